@@ -58,11 +58,12 @@ pub fn understand(
     overlays.extend(&inputs.overlays);
     let families = mapping.extensions.clone();
     openapi::overlay(&sources, &documents, &overlays, sink);
-    let Some(api) = openapi::load_all(sources.clone(), &documents, families, sink) else {
+    let Some(mut api) = openapi::load_all(sources.clone(), &documents, families, sink) else {
         return (sources, Err(Stopped));
     };
     // The API has its own, with all files that references led to.
     drop(sources);
+    api.envelope = lower::default_envelope(&api, &mapping, sink);
     let lowered = sink
         .stop_if_errors()
         .map(|()| lower::lower(&api, &mapping, &inputs.fallback_name, sink));

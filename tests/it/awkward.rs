@@ -4,6 +4,7 @@
 mod answers;
 mod choices;
 mod endings;
+mod envelopes;
 mod identity;
 mod unknown;
 

@@ -2,7 +2,7 @@
 
 use super::Proposal;
 use crate::naming::fold;
-use crate::openapi::{Api, Object, Property, Shape};
+use crate::openapi::{Api, Envelope, Object, Property, Shape};
 use crate::source::{Position, Tree};
 
 /// Names that stand beside the object in an answer.
@@ -77,6 +77,32 @@ pub fn inside<'a>(api: &Api, proposal: &'a Proposal) -> Inside<'a> {
 
 /// The property that holds the object in an answer, and its schema; the whole when there is none.
 pub fn unwrap(api: &Api, schema: &Position, object: &Inside<'_>) -> (String, Position) {
+    match &api.envelope {
+        Some(Envelope::Undocumented(outer)) => {
+            let (below, inner) = unwrap_part(api, schema, object);
+            (format!("{outer}{below}"), inner)
+        }
+        _ => payload(api, schema).unwrap_or_else(|| unwrap_part(api, schema, object)),
+    }
+}
+
+/// What a response has inside the envelope of all responses, and where.
+pub fn payload(api: &Api, schema: &Position) -> Option<(String, Position)> {
+    match api.envelope.as_ref()? {
+        Envelope::Undocumented(pointer) => Some((pointer.clone(), schema.clone())),
+        Envelope::Documented(pointer) => {
+            let mut steps = pointer.split('/').skip(1);
+            let inner = steps.try_fold(schema.clone(), |outer, step| {
+                let name = step.replace("~1", "/").replace("~0", "~");
+                Some(api.schema(&outer).property(&name)?.schema.clone())
+            });
+            Some((pointer.clone(), inner?))
+        }
+    }
+}
+
+/// As `unwrap`, of a part of a response.
+pub fn unwrap_part(api: &Api, schema: &Position, object: &Inside<'_>) -> (String, Position) {
     match envelope(api, schema, object, Beside::Reports) {
         Some((name, inner)) => (
             format!("/{}", name.replace('~', "~0").replace('/', "~1")),
@@ -175,6 +201,13 @@ pub fn possible(api: &Api, schema: &Position, noun: &str) -> Option<Property> {
 
 /// Where the array of a list's answer is, and the schema of its elements.
 pub fn elements(api: &Api, schema: &Position) -> Option<(String, Position)> {
+    let (outer, inner) = payload(api, schema).unwrap_or_else(|| (String::new(), schema.clone()));
+    let (below, element) = elements_of_part(api, &inner)?;
+    Some((outer + &below, element))
+}
+
+/// As `elements`, of a part of a response.
+pub fn elements_of_part(api: &Api, schema: &Position) -> Option<(String, Position)> {
     let outer = api.schema(schema);
     match &outer.shape {
         Shape::Array(Some(element)) => Some((String::new(), element.clone())),

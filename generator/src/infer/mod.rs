@@ -12,7 +12,10 @@ mod variants;
 
 pub use actions::actions;
 pub use classify::{fixed_segments, key, parameters};
-pub use envelope::{Inside, elements, inside, is_mask, possible, unwrap, wrap};
+pub use envelope::{
+    Inside, elements, elements_of_part, inside, is_mask, payload, possible, unwrap, unwrap_part,
+    wrap,
+};
 pub use names::noun;
 pub use paging::{is_page_parameter, paging};
 pub use patch::commands;

@@ -148,7 +148,9 @@ fn in_list(
     let Context { api, servers, .. } = context;
     let resource = own;
     let own = own.and_then(|own| own.read.as_ref());
-    let (pointer, element) = reading::elements(api, list, own)?;
+    let own_list = resource.and_then(|own| own.list.as_ref());
+    let unwrapped = own.filter(|own| own.unwrap.is_some()).or(own_list);
+    let (pointer, element) = reading::elements(api, list, unwrapped)?;
     let element = infer::flat(api, &element);
     let same = match own.filter(|own| !own.same.is_empty()) {
         Some(own) => reading::said(own, &element, attributes, sink),

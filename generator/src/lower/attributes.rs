@@ -259,8 +259,9 @@ fn property(
             because: because.to_owned(),
         });
     }
-    let (equality, reason) = json_text::answered(&own, &kind)
-        .unwrap_or_else(|| presence::equality(&schema, &kind, meaning));
+    let (equality, reason) = json_text::answered(&own, &kind).unwrap_or_else(|| {
+        presence::equality(&schema, &kind, meaning, around.collections_of(name))
+    });
     reasons.extend(reason);
     let described = [&own.create, &own.read, &own.update]
         .into_iter()

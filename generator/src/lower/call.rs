@@ -105,6 +105,7 @@ pub fn lower(
         open: first.into_iter().collect(),
         noun: name.to_owned(),
         updatable: Updatable::Yes,
+        collections: context.mapping.defaults.collections,
         wishes: overrides::wishes(about),
         ..Surroundings::default()
     };

@@ -206,6 +206,7 @@ fn all(
         // Elements are nested in the list, where Terraform keeps no names for itself.
         open: vec![schema.position.clone(), schema.position.clone()],
         noun: proposal.noun.clone(),
+        collections: context.mapping.defaults.collections,
         wishes: overrides::wishes(own),
         ..Surroundings::default()
     };

@@ -5,7 +5,7 @@ use super::kind::{Surroundings, Updatable};
 use super::select::unmatched;
 use super::{
     Context, budget, collision, contradiction, description, envelope, identity, operation,
-    overrides, path, renaming, secrets, versions,
+    overrides, path, renaming, secrets, shared_envelope, versions,
 };
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, Form, Proposal};
@@ -77,7 +77,9 @@ pub fn lower(
     let noun = naming::attribute(noun.last().copied().unwrap_or_default()).unwrap_or_default();
     let noun = naming::singular(&noun);
     let answer = read.success().ok_or("its GET answers nothing")?;
-    let (parent, answer) = envelope::answer(api, answer, &noun.as_str().into(), None);
+    let own_read = shared_envelope::of_call(own);
+    envelope::report(api, read, own_read.as_ref(), sink);
+    let (parent, answer) = envelope::answer(api, answer, &noun.as_str().into(), own_read.as_ref());
     let (wrap, sent) = envelope::request(api, write, &noun.as_str().into(), None);
     let sent = sent.ok_or_else(|| format!("`{}` takes no body", write.call()))?;
     let pointer = envelope::pointer(&element.at.value);
@@ -112,6 +114,7 @@ pub fn lower(
         noun: proposal.noun.clone(),
         updatable: Updatable::Yes,
         server_defaults: mapping.defaults.server_defaults,
+        collections: mapping.defaults.collections,
         wishes: overrides::wishes(Some(own)),
         ..Surroundings::default()
     };

@@ -6,7 +6,7 @@ use super::{place, reading};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer;
 use crate::mapping::OperationMapping;
-use crate::openapi::{Api, Operation, Schema, Shape};
+use crate::openapi::{Api, Envelope, Operation, Schema, Shape};
 use crate::source::Position;
 
 /// The property around the object in a request, and the object's schema.
@@ -21,6 +21,13 @@ pub fn request(
     };
     let (wrap, inner) = match own.and_then(|own| own.wrap.as_deref()) {
         Some("") => (String::new(), schema.clone()),
+        // Beside other properties, one of that name is the object's own.
+        Some(name)
+            if own.is_some_and(|own| own.undocumented)
+                && api.schema(schema).properties().len() > 1 =>
+        {
+            (name.to_owned(), schema.clone())
+        }
         Some(name) => {
             let inner = property(api, schema, name);
             (name.to_owned(), inner.unwrap_or_else(|| schema.clone()))
@@ -59,19 +66,49 @@ pub fn answer(
     match own.and_then(|own| own.unwrap.as_deref()) {
         Some(name) => {
             let pointer = pointer(name);
-            let inner = inside(api, schema, &pointer).unwrap_or_else(|| schema.clone());
+            let described = match own.is_some_and(|own| own.undocumented) {
+                true => parted(api, schema, &pointer).1,
+                false => &pointer,
+            };
+            let inner = inside(api, schema, described).unwrap_or_else(|| schema.clone());
             (pointer, inner)
         }
         None => infer::unwrap(api, schema, object),
     }
 }
 
+/// The steps of an undocumented `pointer` that the schema lacks, the first at least, and the others.
+fn parted<'p>(api: &Api, schema: &Position, pointer: &'p str) -> (&'p str, &'p str) {
+    let mut parts = pointer
+        .match_indices('/')
+        .skip(1)
+        .map(|(at, _)| pointer.split_at(at));
+    parts
+        .find(|(_, rest)| inside(api, schema, rest).is_some())
+        .unwrap_or((pointer, ""))
+}
+
+/// Where a response has what its schema describes; empty where the document is right.
+pub fn undocumented(api: &Api, operation: &Operation, own: Option<&OperationMapping>) -> String {
+    let said = own.and_then(|own| Some((own.unwrap.as_deref()?, own.undocumented)));
+    match (said, operation.success(), &api.envelope) {
+        (Some((name, true)), Some(schema), _) => parted(api, schema, &pointer(name)).0.to_owned(),
+        (None, _, Some(Envelope::Undocumented(pointer))) => pointer.clone(),
+        _ => String::new(),
+    }
+}
+
 /// Tells of what the mapping takes off that the document does not have.
 pub fn report(api: &Api, operation: &Operation, own: Option<&OperationMapping>, sink: &mut Sink) {
-    let Some(own) = own else { return };
+    let Some(own) = own.filter(|own| !own.undocumented) else {
+        return;
+    };
     let call = operation.call();
     let mut lacks = |key: &str, what: &str, name: &str, known: Vec<String>| {
-        let message = format!("the {what} of `{call}` has no property `{name}`");
+        let message = format!(
+            "the {what} of `{call}` has no property `{name}` (`undocumented: true` says that \
+             the API has it all the same)"
+        );
         unmatched(sink, &own.position.child(key), message, name, known);
     };
     if let Some(name) = own.wrap.as_deref().filter(|name| !name.is_empty()) {
@@ -99,11 +136,12 @@ pub fn report_list(api: &Api, list: &Operation, own: &OperationMapping, sink: &m
         return;
     }
     let place = own.position.child("unwrap");
-    let inner = list
-        .success()
-        .and_then(|schema| Some((schema, inside(api, schema, &pointer(name))?)));
+    let inner = list.success().and_then(|schema| match own.undocumented {
+        true => Some(answer(api, schema, &"".into(), Some(own)).1),
+        false => inside(api, schema, &pointer(name)),
+    });
     match inner {
-        Some((_, inner)) => {
+        Some(inner) => {
             let what = place::words(&infer::flat(api, &inner).shape);
             let message = format!(
                 "`{name}` in the answer of `{}` is {what}, and a list of objects is needed here",

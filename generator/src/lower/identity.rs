@@ -279,7 +279,8 @@ impl Finding<'_> {
             return self.said(own, sink);
         }
         let list = self.list.filter(|_| needed == Need::Yes)?;
-        let (pointer, element) = reading::elements(self.api, list, None)?;
+        let own_list = self.own.and_then(|own| own.list.as_ref());
+        let (pointer, element) = reading::elements(self.api, list, own_list)?;
         let element = infer::flat(self.api, &element);
         let name = UNIQUE.into_iter().find(|name| {
             let required = |attribute: &Attribute| {

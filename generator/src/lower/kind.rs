@@ -6,7 +6,7 @@ use super::collision::Collision;
 use super::presence::{self, Order};
 use super::variants;
 use crate::diagnostic::Diagnostic;
-use crate::mapping::{ServerDefaults, Variants};
+use crate::mapping::{Collections, ServerDefaults, Variants};
 use crate::model::{Attributes, Kind, Scalar};
 use crate::openapi::{Additional, Api, Contradiction, Scalars, Schema, Shape};
 use crate::source::Position;
@@ -37,6 +37,8 @@ pub struct Surroundings {
     pub updatable: Updatable,
     /// What the mapping says of values that the server chooses.
     pub server_defaults: ServerDefaults,
+    /// What the mapping says of all arrays.
+    pub collections: Collections,
     /// Properties without an attribute, at any depth, and why.
     pub dropped: Rc<RefCell<Vec<(String, String)>>>,
     /// Properties that wanted the name of another one.
@@ -93,6 +95,15 @@ impl Surroundings {
         self.wishes.variants.get(self.address.trim_end_matches('.'))
     }
 
+    /// What the arrays of the attribute `name` become: an `order` of its own comes before the defaults.
+    pub fn collections_of(&self, name: &str) -> Collections {
+        let mut ordered = self.wishes.ordered.iter();
+        match ordered.any(|own| own == format!("{}{name}", self.address).trim_end_matches('.')) {
+            true => Collections::default(),
+            false => self.collections,
+        }
+    }
+
     /// How often the mapping wants schemas below the attribute `name` to contain themselves.
     fn depth_of(&self, name: &str) -> Option<usize> {
         if self.wishes.depths.is_empty() || name.is_empty() {
@@ -138,6 +149,8 @@ pub struct Wishes {
     pub variants: BTreeMap<String, Variants>,
     /// How often schemas that contain themselves are spelled out.
     pub depths: BTreeMap<String, usize>,
+    /// Attributes with an `order` of their own.
+    pub ordered: Vec<String>,
     /// Where a schema was met inside itself below one of these.
     pub met: RefCell<BTreeSet<String>>,
 }
@@ -233,7 +246,7 @@ pub fn lower(
                     Some("each place of the list has a type of its own"),
                 );
             }
-            let kind = match presence::order(schema, &element).0 {
+            let kind = match presence::order(schema, &element, around.collections_of(name)).0 {
                 Order::Set => Kind::Set(Box::new(element)),
                 _ => Kind::List(Box::new(element)),
             };

@@ -1,6 +1,6 @@
 //! The list of all objects of a resource, filled in from the resource's own attributes.
 
-use super::{Context, envelope, operation, paging, parameter, renaming};
+use super::{Context, envelope, operation, paging, parameter, reading, renaming};
 use crate::diagnostic::Sink;
 use crate::infer::{self, Proposal};
 use crate::mapping::{OperationMapping, ResourceMapping};
@@ -27,13 +27,11 @@ pub fn find(
 ) -> Option<Listing> {
     let Context { api, servers, .. } = context;
     let list = &api.operations[proposal.list?];
-    let (pointer, element) = infer::elements(api, list.success()?)?;
-    let bound = parents(&list.path, resource)?;
     let own_list = own.and_then(|own| own.list.as_ref());
+    let (pointer, element) = reading::elements(api, list, own_list)?;
+    let bound = parents(&list.path, resource)?;
     let mut call = operation::lower(api, servers, list, &bound, own_list);
-    if own_list.is_none_or(|own| own.unwrap.is_none()) {
-        call.unwraps = pointer;
-    }
+    call.unwraps = pointer;
     searches(list, own_list, &mut call);
     // The data source of all objects has told what is wrong.
     let mut told = Sink::default();

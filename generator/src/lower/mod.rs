@@ -62,6 +62,7 @@ mod secrets;
 mod select;
 mod sendable;
 mod server;
+mod shared_envelope;
 mod split;
 mod stated;
 mod then;
@@ -78,6 +79,8 @@ mod version_field;
 mod versions;
 mod waiting;
 mod whole;
+
+pub use self::shared_envelope::default_envelope;
 
 use self::calls::Calls;
 use self::server::Servers;
@@ -179,6 +182,8 @@ pub fn lower(api: &Api, mapping: &Mapping, fallback: &str, sink: &mut Sink) -> (
         }
         let type_name = format!("{}_{}", provider.name, proposal.name);
         let own = mapping.resources.get(&proposal.name);
+        let spread = own.and_then(|own| shared_envelope::spread(api, proposal, own, sink));
+        let own = spread.as_ref().or(own);
         for index in then::used(api, own) {
             used[index] = true;
         }

@@ -47,10 +47,10 @@ pub fn lower(
         cookies: own.map(|own| constants(&own.cookies)).unwrap_or_default(),
         body: own.and_then(|own| own.body.clone()).unwrap_or_default(),
         wraps: own.and_then(|own| own.wrap.clone()).unwrap_or_default(),
-        unwraps: own
-            .and_then(|own| own.unwrap.as_deref())
-            .map(envelope::pointer)
-            .unwrap_or_default(),
+        unwraps: own.and_then(|own| own.unwrap.as_deref()).map_or_else(
+            || envelope::undocumented(api, operation, None),
+            envelope::pointer,
+        ),
         media_type: sent.map(|media| media.name.clone()).unwrap_or_default(),
         brackets: sent.is_some_and(|media| media.brackets && media.is_form()),
         parts: sent.map(|media| parts(api, media)).unwrap_or_default(),

@@ -144,6 +144,9 @@ pub fn wishes(own: Option<&ResourceMapping>) -> Rc<Wishes> {
         wishes
             .given
             .extend(entry.from.clone().map(|from| (address(), from)));
+        wishes
+            .ordered
+            .extend(entry.order.as_ref().map(|_| address()));
         let variants = entry.variants.clone();
         wishes.variants.extend(variants.map(|one| (address(), one)));
         wishes

@@ -19,7 +19,8 @@ pub fn decide(
     call: &mut model::Operation,
     sink: &mut Sink,
 ) -> Option<Reason> {
-    let inferred = infer::paging(api, operation);
+    let outer = envelope::undocumented(api, operation, own);
+    let inferred = infer::paging(api, operation).map(|(paging, why)| (below(&outer, paging), why));
     let stated = own.and_then(|own| Some((own, own.pagination.as_ref()?)));
     let Some((list, own)) = stated else {
         let (paging, reason) = inferred?;
@@ -62,6 +63,21 @@ pub fn decide(
     report(api, operation, (list, own), sink);
     call.paging = Some(paging);
     Some(reason)
+}
+
+/// With its places in a response that has what the document describes at `outer`.
+fn below(outer: &str, mut paging: Paging) -> Paging {
+    let next = match &mut paging.pages {
+        Pages::Cursor { next, .. } | Pages::NextUrl(next) => Some(next),
+        _ => None,
+    };
+    let places = next
+        .into_iter()
+        .chain([&mut paging.more, &mut paging.total]);
+    for pointer in places.filter(|place| place.starts_with('/')) {
+        pointer.insert_str(0, outer);
+    }
+    paging
 }
 
 fn kind(pages: &Pages) -> std::mem::Discriminant<Pages> {
@@ -119,6 +135,14 @@ fn report(
                 }
             }
             Place::Answer(pointer) => {
+                let outer = envelope::undocumented(api, operation, Some(list));
+                // The document knows nothing of what else such an envelope has.
+                let Some(pointer) = pointer
+                    .strip_prefix(&outer)
+                    .filter(|rest| rest.starts_with('/'))
+                else {
+                    continue;
+                };
                 let wanted = match position.pointer.last().as_str() {
                     "more" => Wanted::Flag,
                     "total" => Wanted::Number,

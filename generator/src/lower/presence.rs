@@ -7,7 +7,7 @@ mod names;
 use super::formats::Meaning;
 use super::kind::Updatable;
 use super::secrets::{self, Secret};
-use crate::mapping::ServerDefaults;
+use crate::mapping::{Collection, Collections, ServerDefaults};
 use crate::model::{
     Attributes, Equality, Kind, Literal, PlanRule, Presence, Reason, Returned, Sent,
 };
@@ -381,7 +381,12 @@ pub enum Order {
 }
 
 /// How an array of `element`s is kept.
-pub fn order(schema: &Schema, element: &Kind) -> (Order, Reason) {
+pub fn order(schema: &Schema, element: &Kind, wanted: Collections) -> (Order, Reason) {
+    let (wanted, usual) = match schema.unique_items {
+        true => (wanted.unique, Collection::Set),
+        false => (wanted.arrays, Collection::List),
+    };
+    let mapped = |order| (order, "collection.mapping", "`defaults.order` says so");
     let key = match element {
         Kind::Object(members) => key(schema, members),
         _ => None,
@@ -392,7 +397,8 @@ pub fn order(schema: &Schema, element: &Kind) -> (Order, Reason) {
             "collection.extension_key",
             "a vendor extension says what tells its elements apart",
         ),
-        _ if !schema.unique_items => match key {
+        _ if wanted == Collection::Unordered => mapped(key.map_or(Order::Ignored, Order::Keyed)),
+        _ if wanted == Collection::List => match key {
             Some(key) => (
                 Order::Matched(key),
                 "collection.matched",
@@ -415,6 +421,7 @@ pub fn order(schema: &Schema, element: &Kind) -> (Order, Reason) {
             "collection.computed_members",
             "it has no duplicates, but the API completes its elements, which a set does not allow",
         ),
+        _ if wanted != usual => mapped(Order::Set),
         _ => (
             Order::Set,
             "collection.set",
@@ -459,12 +466,17 @@ fn is_set_by_api(attribute: &crate::model::Attribute) -> bool {
 /// When two spellings of a value mean the same.
 ///
 /// What the `format` of single values means goes for each of many.
-pub fn equality(schema: &Schema, kind: &Kind, format: Meaning) -> (Equality, Option<Reason>) {
+pub fn equality(
+    schema: &Schema,
+    kind: &Kind,
+    format: Meaning,
+    wanted: Collections,
+) -> (Equality, Option<Reason>) {
     match kind {
         Kind::Json => (Equality::Json, None),
         _ if format.equality != Equality::Exact => (format.equality, format.reason),
         Kind::List(element) | Kind::Set(element) => {
-            let (order, reason) = order(schema, element);
+            let (order, reason) = order(schema, element, wanted);
             let told = order != Order::Kept;
             let equality = match order {
                 Order::Ignored => Equality::Unordered,

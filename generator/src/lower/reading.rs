@@ -61,7 +61,7 @@ pub fn elements(
     let (pointer, element) = match own.and_then(|own| own.unwrap.as_ref()) {
         Some(_) => {
             let (pointer, inner) = envelope::answer(api, answer, &"".into(), own);
-            let (below, element) = infer::elements(api, &inner)?;
+            let (below, element) = infer::elements_of_part(api, &inner)?;
             (pointer + &below, element)
         }
         None => infer::elements(api, answer)?,

@@ -138,6 +138,7 @@ pub fn lower(
             Updatable::No
         },
         server_defaults: mapping.defaults.server_defaults,
+        collections: mapping.defaults.collections,
         wishes: overrides::wishes(own),
         only: only.map(str::to_owned),
         ..Surroundings::default()
@@ -201,10 +202,12 @@ pub fn lower(
         if own.is_none_or(|own| own.unwrap.is_none())
             && let Some(answer) = operation.success()
         {
-            lowered.unwraps = match &api.schema(answer).shape {
+            let whole = || (String::new(), answer.clone());
+            let (outer, payload) = infer::payload(api, answer).unwrap_or_else(whole);
+            lowered.unwraps = match &api.schema(&payload).shape {
                 // A list of what was made: its first element.
                 Shape::Array(Some(element)) => {
-                    format!("/0{}", infer::unwrap(api, element, &object).0)
+                    format!("{outer}/0{}", infer::unwrap_part(api, element, &object).0)
                 }
                 _ => infer::unwrap(api, answer, &object).0,
             };

@@ -171,6 +171,7 @@ impl Followed<'_> {
             noun: self.parameters.noun.to_owned(),
             updatable: Updatable::Yes,
             server_defaults: self.context.mapping.defaults.server_defaults,
+            collections: self.context.mapping.defaults.collections,
             wishes: overrides::wishes(self.parameters.own),
             ..Surroundings::default()
         };

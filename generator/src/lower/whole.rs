@@ -54,6 +54,7 @@ pub fn add(
     let mut around = Surroundings {
         open: vec![schema.position.clone()],
         noun: noun.to_owned(),
+        collections: context.mapping.defaults.collections,
         wishes: overrides::wishes(own),
         ..Surroundings::default()
     };

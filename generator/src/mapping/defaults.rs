@@ -1,7 +1,7 @@
 //! What holds for all resources that say nothing else: `defaults`.
 
 use super::read::Reader;
-use super::{Mapping, Placed};
+use super::{EnvelopeMapping, Mapping, Placed};
 use crate::model::{Gone, LifeStep};
 use crate::source::{Position, Tree};
 use std::collections::BTreeMap;
@@ -14,6 +14,35 @@ pub struct Defaults {
     /// Answers that say that an object does not exist.
     pub gone: Vec<Gone>,
     pub server_defaults: ServerDefaults,
+    pub envelope: Option<EnvelopeMapping>,
+    pub collections: Collections,
+}
+
+/// What arrays become: `order`.
+#[derive(Clone, Copy, Debug)]
+pub struct Collections {
+    /// Those without `uniqueItems`.
+    pub arrays: Collection,
+    /// Those with it.
+    pub unique: Collection,
+}
+
+impl Default for Collections {
+    fn default() -> Self {
+        Self {
+            arrays: Collection::List,
+            unique: Collection::Set,
+        }
+    }
+}
+
+/// What an array becomes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Collection {
+    List,
+    Set,
+    /// A list that is compared without its order.
+    Unordered,
 }
 
 /// Which optional attributes have a value of the server's where none is configured.
@@ -29,13 +58,41 @@ pub enum ServerDefaults {
 }
 
 impl Reader<'_> {
+    /// `{arrays: list, unique: set}`
+    fn collections(&mut self, tree: &Tree, at: &Position) -> Collections {
+        let mut collections = Collections::default();
+        for (key, value, place) in self.members(tree, at, &["arrays", "unique"]) {
+            let slot = match key {
+                "arrays" => &mut collections.arrays,
+                _ => &mut collections.unique,
+            };
+            match value.as_str() {
+                Some("list") => *slot = Collection::List,
+                Some("set") => *slot = Collection::Set,
+                Some("ignore") => *slot = Collection::Unordered,
+                _ => self.wrong(&place, value, "`list`, `set` or `ignore`"),
+            }
+        }
+        collections
+    }
+
     /// `defaults: {timeouts: {create: 20m}, gone: [404], server_defaults: never}`
     pub(super) fn defaults(&mut self, tree: &Tree, at: &Position, mapping: &mut Mapping) {
         let defaults = &mut mapping.defaults;
-        let keys = ["timeouts", "gone", "server_defaults"];
+        let keys = [
+            "timeouts",
+            "gone",
+            "server_defaults",
+            "unwrap",
+            "undocumented",
+            "order",
+        ];
+        defaults.envelope = self.envelope(tree, at);
         for (key, value, place) in self.members(tree, at, &keys) {
             match key {
                 "timeouts" => defaults.timeouts = self.timeouts(value, &place),
+                "unwrap" | "undocumented" => {}
+                "order" => defaults.collections = self.collections(value, &place),
                 "gone" => defaults.gone = self.gone(value, &place),
                 _ => match value.as_str() {
                     Some("never") => defaults.server_defaults = ServerDefaults::Never,

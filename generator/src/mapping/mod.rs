@@ -13,6 +13,7 @@ mod custom;
 mod defaults;
 mod destroy;
 mod element;
+mod envelope;
 mod equality;
 mod extent;
 mod identity;
@@ -37,8 +38,9 @@ pub use action::{ActionMapping, EphemeralMapping};
 pub use attribute::{AttributeMapping, Order, Typed, Variants};
 pub use auth::{AuthMapping, FLOWS, Variables};
 pub use custom::CustomMapping;
-pub use defaults::{Defaults, ServerDefaults};
+pub use defaults::{Collection, Collections, Defaults, ServerDefaults};
 pub use element::ElementMapping;
+pub use envelope::EnvelopeMapping;
 pub use identity::{Id, IdentityMapping};
 pub use lookup::{DataSourcesMapping, Lookups};
 pub use operation::OperationMapping;
@@ -197,6 +199,8 @@ pub struct ResourceMapping {
     pub identity: IdentityMapping,
     /// That it is part of another object.
     pub element: Option<ElementMapping>,
+    /// Of the responses of all calls that name no other.
+    pub envelope: Option<EnvelopeMapping>,
     pub etag: Option<Placed<Etag>>,
     /// Operations that are not to be used.
     pub skip: Vec<Step>,
@@ -228,6 +232,7 @@ impl ResourceMapping {
             soft_delete: None,
             identity: IdentityMapping::default(),
             element: None,
+            envelope: None,
             etag: None,
             skip: Vec::new(),
             parameters: Vec::new(),

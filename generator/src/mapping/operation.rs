@@ -18,6 +18,8 @@ pub struct OperationMapping {
     pub cookies: BTreeMap<String, String>,
     pub wrap: Option<String>,
     pub unwrap: Option<String>,
+    /// Whether the document describes the bodies without `wrap` and `unwrap`.
+    pub undocumented: bool,
     pub body: Option<crate::model::Body>,
     /// How a list goes on.
     pub pagination: Option<super::PagingMapping>,
@@ -39,6 +41,7 @@ impl OperationMapping {
             cookies: BTreeMap::new(),
             wrap: None,
             unwrap: None,
+            undocumented: false,
             body: None,
             pagination: None,
             mask: None,

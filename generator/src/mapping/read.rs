@@ -147,6 +147,8 @@ impl Reader<'_> {
             "find",
             "on_conflict",
             "element",
+            "unwrap",
+            "undocumented",
             "etag",
             "lock",
             "skip",
@@ -159,6 +161,7 @@ impl Reader<'_> {
             "attributes",
         ];
         self.contradictions(Words::Resource, tree, at);
+        resource.envelope = self.envelope(tree, at);
         for (key, value, place) in self.members(tree, at, &keys) {
             match key {
                 "at" => {
@@ -178,6 +181,7 @@ impl Reader<'_> {
                 "timeouts" => resource.waiting.timeouts = self.timeouts(value, &place),
                 "consistency" => resource.waiting.consistency = self.consistency(value, &place),
                 "lock" => resource.waiting.lock = self.lock(value, &place),
+                "unwrap" | "undocumented" => {}
                 "etag" => resource.etag = self.etag(value, &place),
                 "on_destroy" => resource.on_destroy = self.on_destroy(value, &place),
                 "element" => resource.element = self.element(value, &place),
@@ -240,12 +244,16 @@ impl Reader<'_> {
             "cookies",
             "wrap",
             "unwrap",
+            "undocumented",
             "body",
             "pagination",
             "gone",
             "mask",
         ];
         self.astray(tree, at);
+        if tree.get("wrap").is_none() {
+            self.needs(&["undocumented"], "unwrap", tree, at);
+        }
         self.contradictions(Words::Operation, tree, at);
         for (key, value, place) in self.members(tree, at, &keys) {
             match key {
@@ -262,6 +270,7 @@ impl Reader<'_> {
                 "cookies" => operation.cookies = self.cookies(value, &place),
                 "wrap" => operation.wrap = self.text(value, &place),
                 "unwrap" => operation.unwrap = self.text(value, &place),
+                "undocumented" => operation.undocumented = self.flag(value, &place),
                 "pagination" => operation.pagination = self.pagination(value, &place),
                 "gone" => operation.gone = self.gone(value, &place),
                 "mask" => operation.mask = self.text(value, &place),

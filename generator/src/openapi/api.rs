@@ -61,6 +61,8 @@ pub struct Api {
     pub operations: Vec<Operation>,
     /// Calls by methods that show no object and change none: `HEAD /beds`.
     pub bodiless: Vec<String>,
+    /// What the mapping says is around the objects of all responses.
+    pub envelope: Option<Envelope>,
     /// Vendor extensions that are understood.
     pub(super) families: Families,
     schemas: RefCell<Recent>,
@@ -78,6 +80,15 @@ pub struct Api {
     given_files: usize,
     /// What was found wrong while schemas were converted on demand.
     pub(super) found: RefCell<Vec<Diagnostic>>,
+}
+
+/// What is around the objects of all responses.
+#[derive(Clone, Debug)]
+pub enum Envelope {
+    /// A JSON pointer, for the responses whose schemas have it.
+    Documented(String),
+    /// A JSON pointer to what the schemas describe.
+    Undocumented(String),
 }
 
 impl Api {
@@ -106,6 +117,7 @@ impl Api {
             security: super::security::requirements(&source.tree),
             operations: Vec::new(),
             bodiless: Vec::new(),
+            envelope: None,
             families: Families::new(),
             schemas: RefCell::default(),
             joined: RefCell::default(),

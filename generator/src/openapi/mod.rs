@@ -39,8 +39,8 @@ mod union;
 mod value;
 
 pub use api::{
-    Api, Encoding, Extensions, Location, MediaType, Method, Operation, Parameter, RequestBody,
-    Response, Written,
+    Api, Encoding, Envelope, Extensions, Location, MediaType, Method, Operation, Parameter,
+    RequestBody, Response, Written,
 };
 use api::{How, Joined};
 pub use dialect::Dialect;

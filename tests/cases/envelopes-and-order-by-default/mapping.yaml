@@ -1,0 +1,4 @@
+version: 1
+defaults: {unwrap: payload, order: {arrays: set, unique: ignore}}
+resources:
+  bed: {attributes: {steps: {order: keep}}}

@@ -1,0 +1,389 @@
+name: garden
+registry: acme/garden
+version: 0.1.0
+title: Garden
+endpoint:
+  default: ''
+  environment: GARDEN_ENDPOINT
+resources:
+  garden_bed:
+    attributes:
+      data:
+        wire: data
+        kind: string
+        presence: optional
+        plan: as_configured
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.nullable
+          because: requests may have it, and null stands for nothing
+      id:
+        wire: id
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request takes it
+        - rule: plan.stable_name
+          because: a server sets what is called so once
+        - rule: identity.path_parameter
+          because: '`{id}` of the path is filled from it'
+      name:
+        wire: name
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.required
+          because: the request that makes the object requires it
+    operations:
+      create:
+        method: POST
+        path: /beds
+        body: by_method
+        unwraps: /data
+      read:
+        method: GET
+        path: /beds/{id}
+        path_parameters:
+          id: id
+        body: by_method
+        unwraps: /data
+      update:
+        method: PATCH
+        path: /beds/{id}
+        path_parameters:
+          id: id
+        body: by_method
+        unwraps: /data
+        always:
+        - name
+      delete:
+        method: DELETE
+        path: /beds/{id}
+        path_parameters:
+          id: id
+        body: by_method
+      list:
+        method: GET
+        path: /beds
+        body: by_method
+        unwraps: /data/items
+        paging:
+          pages:
+            next_url: /data/next
+    import:
+    - id
+    on_destroy: delete
+    schema_version: 0
+    reasons:
+    - rule: create.post_collection
+      because: a POST on the collection makes one
+    - rule: update.covers_create
+      because: '`PATCH /beds/{id}` takes 3 of the 3 fields that a create takes'
+    - rule: list.resource
+      because: the elements of `GET /beds` tell which objects they are
+  garden_pot:
+    attributes:
+      data:
+        wire: data
+        kind: string
+        presence: optional
+        plan: as_configured
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.nullable
+          because: requests may have it, and null stands for nothing
+      id:
+        wire: id
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request takes it
+        - rule: plan.stable_name
+          because: a server sets what is called so once
+        - rule: identity.path_parameter
+          because: '`{id}` of the path is filled from it'
+      name:
+        wire: name
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.required
+          because: the request that makes the object requires it
+    operations:
+      create:
+        method: POST
+        path: /pots
+        body: by_method
+        wraps: pot
+      read:
+        method: GET
+        path: /pots/{id}
+        path_parameters:
+          id: id
+        body: by_method
+        unwraps: /result/pot
+      update:
+        method: PATCH
+        path: /pots/{id}
+        path_parameters:
+          id: id
+        body: by_method
+        always:
+        - name
+      delete:
+        method: DELETE
+        path: /pots/{id}
+        path_parameters:
+          id: id
+        body: by_method
+      list:
+        method: GET
+        path: /pots
+        body: by_method
+        unwraps: /result/items
+        paging:
+          pages:
+            next_url: /result/next
+          total: /meta/count
+    import:
+    - id
+    on_destroy: delete
+    schema_version: 0
+    reasons:
+    - rule: create.post_collection
+      because: a POST on the collection makes one
+    - rule: update.covers_create
+      because: '`PATCH /pots/{id}` takes 3 of the 3 fields that a create takes'
+    - rule: list.resource
+      because: the elements of `GET /pots` tell which objects they are
+data_sources:
+  garden_bed:
+    lookup: one
+    arguments:
+      id:
+        wire: id
+        kind: string
+        presence: optional
+        plan: as_configured
+        sent: never
+        returned: always
+        equality: exact
+        validators:
+        - exactly_one_of:
+          - name
+      name:
+        wire: name
+        kind: string
+        presence: optional
+        plan: as_configured
+        sent: never
+        returned: always
+        equality: exact
+    attributes: garden_bed
+    read:
+      method: GET
+      path: /beds/{id}
+      path_parameters:
+        id: id
+      body: by_method
+      unwraps: /data
+    search:
+      list:
+        method: GET
+        path: /beds
+        body: by_method
+        unwraps: /data/items
+        paging:
+          pages:
+            next_url: /data/next
+      by:
+      - name
+    reasons:
+    - rule: data_source.resource
+      because: it reads what the resource reads
+    - rule: data_source.search.name
+      because: '`GET /beds` shows the `name` of all objects'
+  garden_beds:
+    lookup:
+      many: beds
+    arguments: {}
+    attributes:
+      data:
+        wire: data
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request takes it
+        - rule: plan.never_updated
+          because: nothing changes the object once it is there
+      id:
+        wire: id
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request takes it
+        - rule: plan.never_updated
+          because: nothing changes the object once it is there
+      name:
+        wire: name
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request takes it
+        - rule: plan.never_updated
+          because: nothing changes the object once it is there
+    read:
+      method: GET
+      path: /beds
+      body: by_method
+      unwraps: /data/items
+      paging:
+        pages:
+          next_url: /data/next
+    reasons:
+    - rule: data_source.list
+      because: the collection can be listed
+    - rule: pagination.next_url
+      because: the answer has the next page's address at `/next`
+  garden_pot:
+    lookup: one
+    arguments:
+      id:
+        wire: id
+        kind: string
+        presence: optional
+        plan: as_configured
+        sent: never
+        returned: always
+        equality: exact
+        validators:
+        - exactly_one_of:
+          - name
+      name:
+        wire: name
+        kind: string
+        presence: optional
+        plan: as_configured
+        sent: never
+        returned: always
+        equality: exact
+    attributes: garden_pot
+    read:
+      method: GET
+      path: /pots/{id}
+      path_parameters:
+        id: id
+      body: by_method
+      unwraps: /result/pot
+    search:
+      list:
+        method: GET
+        path: /pots
+        body: by_method
+        unwraps: /result/items
+        paging:
+          pages:
+            next_url: /result/next
+          total: /meta/count
+      by:
+      - name
+    reasons:
+    - rule: data_source.resource
+      because: it reads what the resource reads
+    - rule: data_source.search.name
+      because: '`GET /pots` shows the `name` of all objects'
+  garden_pots:
+    lookup:
+      many: pots
+    arguments: {}
+    attributes:
+      data:
+        wire: data
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request takes it
+        - rule: plan.never_updated
+          because: nothing changes the object once it is there
+      id:
+        wire: id
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request takes it
+        - rule: plan.never_updated
+          because: nothing changes the object once it is there
+      name:
+        wire: name
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request takes it
+        - rule: plan.never_updated
+          because: nothing changes the object once it is there
+    read:
+      method: GET
+      path: /pots
+      body: by_method
+      unwraps: /result/items
+      paging:
+        pages:
+          next_url: /result/next
+        total: /meta/count
+    reasons:
+    - rule: data_source.list
+      because: the collection can be listed
+    - rule: pagination.next_url
+      because: the answer has the next page's address at `/next`

@@ -1,0 +1,4 @@
+version: 1
+defaults: {unwrap: result, order: {arrays: bag}}
+resources:
+  bed: {unwrap: auto, undocumented: true, read: {undocumented: true}}
