@@ -8,7 +8,7 @@ use super::{
     description, examples, fits, formats, json_text, notes, relations, rest, secrets, stated,
     validators, variants,
 };
-use crate::model::{Attribute, AttributeMap, Clear, Presence, Reason};
+use crate::model::{Attribute, AttributeMap, Presence, Reason};
 use crate::naming;
 use crate::openapi::{Api, Schema};
 use crate::source::Position;
@@ -182,7 +182,6 @@ fn property(
     let disagrees = answered.is_some() && read.is_none();
     let absent = request.is_none() && read.is_none();
     let once = of(&sides.created).filter(|(_, schema)| absent && !schema.write_only);
-    let (in_create, in_update) = (create.is_some(), update.is_some());
     let (in_read, shown_once) = (read.is_some(), once.is_some());
     let required = create.as_ref().is_some_and(|(required, _)| *required);
     let always_answered = read
@@ -211,12 +210,6 @@ fn property(
     let fault = default.and_then(|default| fits::fault(api, default, &schema));
     let decided = presence::decide(&Facts {
         name,
-        schema: &schema,
-        kind: &kind,
-        updatable: around.updatable,
-        server_defaults: around.server_defaults,
-        in_create,
-        in_update,
         in_read,
         shown_once,
         required,
@@ -226,6 +219,7 @@ fn property(
         default: default
             .filter(|_| fault.is_none())
             .and_then(|default| fits::literal(default, &kind)),
+        ..Facts::of(api, &own, &schema, &kind, around)
     });
     if decided.presence == Presence::Constant
         && let Some(value) = fits::only(&schema)
@@ -252,7 +246,7 @@ fn property(
         decided: &decided,
     };
     notes::tell(around, &seen);
-    let mut reasons = decided.reasons;
+    let mut reasons = Vec::new();
     if let Some(because) = why_json {
         reasons.push(Reason {
             rule: "kind.json".to_owned(),
@@ -269,19 +263,7 @@ fn property(
         .map(|schema| schema.description.trim())
         .find(|description| !description.is_empty());
     Some(Attribute {
-        wire: wire.to_owned(),
-        presence: decided.presence,
-        plan: decided.plan,
-        replaces: decided.replaces,
-        sent: decided.sent,
-        returned: decided.returned,
-        sensitive: decided.sensitive,
-        write_only: false,
-        inline: false,
-        whole: false,
-        clear: Clear::ByBody,
         equality,
-        default: decided.default,
         validators: if configured {
             validators::lower(api, &schema, &kind)
         } else {
@@ -297,7 +279,6 @@ fn property(
         } else {
             String::new()
         },
-        kind,
-        reasons: reasons.into(),
+        ..decided.attribute(wire, kind, reasons)
     })
 }

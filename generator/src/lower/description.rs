@@ -8,6 +8,29 @@ pub fn clean(text: &str) -> String {
     }
 }
 
+/// What the summary of an operation is about: `Retrieve a task by ID` describes a call, `A task` a resource.
+pub fn subject(summary: &str) -> String {
+    const VERBS: [&str; 12] = [
+        "add", "create", "describe", "fetch", "fetches", "find", "get", "read", "retrieve", "return", "show", "view",
+    ];
+    let is_verb = |word: &str| {
+        let word = word.to_lowercase();
+        VERBS.contains(&word.as_str()) || VERBS.contains(&word.trim_end_matches('s'))
+    };
+    let parts = summary.trim().split_once(' ');
+    let single = |rest: &str| !rest.starts_with("or ") && !rest.starts_with("and ");
+    let Some((_, rest)) = parts.filter(|(verb, rest)| is_verb(verb) && single(rest)) else {
+        return summary.to_owned();
+    };
+    let rest = match rest.trim_end_matches('.').rsplit_once(" by ") {
+        Some((object, "id" | "ID" | "Id" | "its id" | "its ID" | "name" | "its name")) => object,
+        _ => rest,
+    };
+    let mut letters = rest.chars();
+    let first = letters.next().into_iter().flat_map(char::to_uppercase);
+    first.chain(letters).collect()
+}
+
 /// What a tag leaves behind.
 fn left_by(name: &str, closes: bool) -> Option<&'static str> {
     Some(match name {
@@ -120,6 +143,20 @@ mod tests {
             ("a &lt; b", "a < b"),
         ] {
             assert_eq!(clean(html), expected, "{html}");
+        }
+    }
+
+    #[test]
+    fn a_resource_is_not_described_as_a_call() {
+        for (summary, wanted) in [
+            ("Retrieve a task", "A task"),
+            ("Gets one bed by its ID.", "One bed"),
+            ("Get a key owned by a team", "A key owned by a team"),
+            ("Create or update a bed", "Create or update a bed"),
+            ("Settings of the garden", "Settings of the garden"),
+            ("Get", "Get"),
+        ] {
+            assert_eq!(super::subject(summary), wanted);
         }
     }
 

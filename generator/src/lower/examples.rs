@@ -56,9 +56,9 @@ pub fn of_body(
 pub fn inherit(own: Sides, around: &Sides, wire: &str) -> Sides {
     let of = |side: Option<Rc<Schema>>, around: &Option<Rc<Schema>>| {
         let said = around.as_ref().and_then(|around| around.example.as_ref());
-        // Of what is no object, the object around it is asked.
+        // Of what holds no object, the object around it is asked.
         let said = said.and_then(|example| example.get(wire));
-        let said = said.filter(|said| matches!(said, Tree::Object(_)));
+        let said = said.filter(|said| is_object(said) || said.elements().iter().any(is_object));
         Some(with(side?, said.cloned()))
     };
     Sides {
@@ -67,6 +67,16 @@ pub fn inherit(own: Sides, around: &Sides, wire: &str) -> Sides {
         read: of(own.read, &around.read),
         created: own.created,
     }
+}
+
+/// The schema of the elements of `list`, with the first object of the list's example.
+pub fn of_element(element: Rc<Schema>, list: &Schema) -> Rc<Schema> {
+    let mut shown = list.example.iter().flat_map(Tree::elements);
+    with(element, shown.find(|one| is_object(one)).cloned())
+}
+
+fn is_object(value: &Tree) -> bool {
+    matches!(value, Tree::Object(_))
 }
 
 fn with(side: Rc<Schema>, example: Option<Tree>) -> Rc<Schema> {

@@ -124,9 +124,14 @@ pub fn forms(api: &Api, side: &Rc<Schema>, choice: &Choice) -> Vec<Form> {
             .find(|name| !taken.contains(name))
             .unwrap_or_else(|| format!("form_{}", index + 1));
         taken.insert(name.clone());
-        let schema = without(schema, |name| {
+        let mut schema = without(schema, |name| {
             name == property.as_str() || own.contains(name)
         });
+        if let Shape::Object(object) = &mut Rc::make_mut(&mut schema).shape {
+            for property in &mut object.properties {
+                property.required |= choice.required.contains(&property.name);
+            }
+        }
         forms.push(Form {
             name,
             tag,

@@ -4,7 +4,7 @@ use super::attributes::{self, Sides};
 use super::budget::Budget;
 use super::collision::Collision;
 use super::presence::{self, Order};
-use super::variants;
+use super::{examples, variants};
 use crate::diagnostic::Diagnostic;
 use crate::mapping::{Collections, ServerDefaults, Variants};
 use crate::model::{Attributes, Kind, Scalar};
@@ -236,7 +236,7 @@ pub fn lower(
         Shape::Array(None) => (Kind::Json, Some("the elements have no schema")),
         Shape::Array(Some(place)) => {
             let elements = sides.map(|side| match &side.shape {
-                Shape::Array(Some(element)) => Some(api.schema(element)),
+                Shape::Array(Some(element)) => Some(examples::of_element(api.schema(element), side)),
                 _ => None,
             });
             let (element, why) = lower(api, &elements, &around.inside(schema, name), "");

@@ -356,6 +356,15 @@ fn fix(attribute: &mut Attribute, value: &Literal, hide: bool) {
     }
 }
 
+/// Plans the prior value, of a computed object with all that is in it.
+pub fn keep_prior(attribute: &mut Attribute) {
+    attribute.plan = PlanRule::KeepsPriorValue;
+    if let (Presence::Computed, Kind::Object(members)) = (attribute.presence, &mut attribute.kind) {
+        let computed = members.values_mut().filter(|one| one.presence == Presence::Computed);
+        computed.for_each(keep_prior);
+    }
+}
+
 fn set(attribute: &mut Attribute, entry: &AttributeMapping) {
     if let Some(presence) = entry.presence {
         attribute.presence = presence;
@@ -389,11 +398,10 @@ fn set(attribute: &mut Attribute, entry: &AttributeMapping) {
             attribute.plan = PlanRule::AsConfigured;
         }
     }
-    if let Some(stable) = entry.stable {
-        attribute.plan = match stable {
-            true => PlanRule::KeepsPriorValue,
-            false => PlanRule::ChangesOnUpdate,
-        };
+    match entry.stable {
+        Some(true) => keep_prior(attribute),
+        Some(false) => attribute.plan = PlanRule::ChangesOnUpdate,
+        None => {}
     }
     attribute.sensitive = entry.sensitive.unwrap_or(attribute.sensitive);
     if attribute.sensitive {

@@ -2,55 +2,20 @@
 //! most often, so all of it is decided by the tables of this file: the first rule of a table that
 //! holds answers its question, and its name goes to the model as the reason.
 
+mod facts;
 mod names;
+
+pub use facts::{Decided, Facts};
 
 use super::formats::Meaning;
 use super::kind::Updatable;
 use super::secrets::{self, Secret};
 use crate::mapping::{Collection, Collections, ServerDefaults};
 use crate::model::{
-    Attributes, Equality, Kind, Literal, PlanRule, Presence, Reason, Returned, Sent,
+    Attributes, Equality, Kind, PlanRule, Presence, Reason, Returned, Sent,
 };
 use crate::openapi::{LIST_KEY, Schema};
 use crate::source::Tree;
-
-/// What the operations say of one property.
-#[derive(Clone, Debug)]
-pub struct Facts<'a> {
-    pub name: &'a str,
-    /// Of what is sent, or else of what is answered.
-    pub schema: &'a Schema,
-    pub kind: &'a Kind,
-    pub updatable: Updatable,
-    pub server_defaults: ServerDefaults,
-    pub in_create: bool,
-    pub in_update: bool,
-    pub in_read: bool,
-    /// Only the answer to the create has it.
-    pub shown_once: bool,
-    pub required: bool,
-    /// The answer always has it, and not as null.
-    pub always_answered: bool,
-    /// Answers have it as another type, which cannot be read into what requests take.
-    pub disagrees: bool,
-    /// Answers show something else in its place.
-    pub masked: bool,
-    /// The default of the document, if it is one that the schema allows.
-    pub default: Option<Literal>,
-}
-
-/// The answers to all questions.
-#[derive(Clone, Debug)]
-pub struct Decided {
-    pub presence: Presence,
-    pub plan: PlanRule,
-    pub replaces: bool,
-    pub sent: Sent,
-    pub returned: Returned,
-    pub sensitive: bool,
-    pub default: Option<Literal>,
-    pub reasons: Vec<Reason>,
-}
 
 /// A rule: its name, what it saw, and the answer if it holds.
 struct Rule<T> {
@@ -81,6 +46,11 @@ const PRESENCE: &[Rule<Presence>] = &[
     rule("presence.answer_only", "no request takes it", |facts, _| {
         (!facts.in_create && !facts.in_update).then_some(Presence::Computed)
     }),
+    rule(
+        "presence.form",
+        "another form may be given instead",
+        |facts, _| facts.is_form.then_some(Presence::Optional),
+    ),
     rule(
         "presence.constant",
         "requests must have it, and only one value is allowed",
@@ -267,6 +237,11 @@ const SENSITIVE: &[Rule<bool>] = &[
     rule("sensitive.name", "secrets are called so", |facts, _| {
         (secrets::judge(facts.name, facts.schema, facts.kind) == Secret::Certain).then_some(true)
     }),
+    rule(
+        "sensitive.inside",
+        "a secret is part of its value",
+        |facts, _| facts.holds_secret.then_some(true),
+    ),
     rule(
         "sensitive.shown_once",
         "a key that is shown once is a secret",

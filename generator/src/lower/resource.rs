@@ -359,8 +359,8 @@ pub fn lower(
     let description = [
         stated::description(&api.schema(&answer)),
         api.schema(&answer).description.clone(),
-        read.summary.clone(),
-        create.summary.clone(),
+        description::subject(&read.summary),
+        description::subject(&create.summary),
     ]
     .into_iter()
     .map(|text| description::clean(&text))

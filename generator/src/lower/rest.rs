@@ -1,9 +1,9 @@
 //! Objects that have named properties and may have any others: the others are a map.
 
 use super::attributes::Sides;
-use super::kind::{self, Surroundings, Updatable};
-use super::variants::plain;
-use crate::model::{Attribute, AttributeMap, Kind, PlanRule, Presence, Reason, Returned, Sent};
+use super::kind::{self, Surroundings};
+use super::presence::{self, Facts};
+use crate::model::{Attribute, AttributeMap, Kind, Presence, Reason, Returned, Sent};
 use crate::naming;
 use crate::openapi::{Additional, Api, Schema, Shape};
 use std::rc::Rc;
@@ -42,13 +42,15 @@ pub fn add(api: &Api, sides: &Sides, around: &Surroundings, attributes: &mut Att
     };
     let values = sides.map(|side| kind::map_value(api, side));
     let (element, _) = kind::lower(api, &values, around, &name);
-    let presence = match (answered_only, in_read) {
-        (true, _) => Presence::Computed,
+    let kind = Kind::Map(Box::new(element));
+    let decided = presence::decide(&Facts {
+        in_create: create,
+        in_update: update,
+        in_read,
         // The object is nothing else.
-        (false, true) if is_all && create => Presence::Required,
-        (false, true) => Presence::OptionalComputed,
-        (false, false) => Presence::Optional,
-    };
+        required: is_all && create && in_read,
+        ..Facts::of(api, &values, &Schema::default(), &kind, around)
+    });
     let (rule, because) = match is_all {
         true => (
             "kind.map",
@@ -59,39 +61,17 @@ pub fn add(api: &Api, sides: &Sides, around: &Surroundings, attributes: &mut Att
             "the object may have more properties than it names",
         ),
     };
-    let plan = match presence {
-        Presence::OptionalComputed => PlanRule::KeepsPriorValue,
-        Presence::Computed if around.updatable == Updatable::Yes => PlanRule::ChangesOnUpdate,
-        Presence::Computed => PlanRule::KeepsPriorValue,
-        _ => PlanRule::AsConfigured,
+    let reason = Reason {
+        rule: rule.to_owned(),
+        because: because.to_owned(),
     };
     let attribute = Attribute {
-        wire: name.clone(),
-        kind: Kind::Map(Box::new(element)),
-        presence,
-        plan,
-        replaces: create && !update,
-        sent: match (create, update) {
-            _ if answered_only => Sent::Never,
-            (true, false) if around.updatable == Updatable::Yes => Sent::OnCreate,
-            (false, true) => Sent::OnUpdate,
-            _ => Sent::Always,
-        },
-        returned: match in_read {
-            true => Returned::Always,
-            false => Returned::Never,
-        },
         inline: true,
         description: match is_all {
             true => "All that the request has, by its keys.".to_owned(),
             false => "Properties that have no attribute of their own.".to_owned(),
         },
-        reasons: vec![Reason {
-            rule: rule.to_owned(),
-            because: because.to_owned(),
-        }]
-        .into(),
-        ..plain()
+        ..decided.attribute(&name, kind, vec![reason])
     };
     attributes.insert(name, attribute);
 }

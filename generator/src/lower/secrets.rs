@@ -1,6 +1,10 @@
 //! Which values are secrets: certainly, so that Terraform hides them, or likely, so that whoever
 //! makes the provider is asked.
 
+mod inside;
+
+pub use inside::is_inside;
+
 use super::kind::Surroundings;
 use super::told_secret::is_called_secret;
 use crate::diagnostic::{Code, Diagnostic, Sink};
@@ -79,6 +83,10 @@ pub fn judge(name: &str, schema: &Schema, kind: &Kind) -> Secret {
         _ if kind.is_text() && ends(&CERTAIN) => Secret::Certain,
         _ if kind.is_text() && (ends(&LIKELY) || is_called_secret(name, &schema.description)) => {
             Secret::Likely
+        }
+        // A password, or an object that says where one is kept.
+        Kind::Object(forms) if forms.values().any(|form| form.whole && form.kind.is_text()) => {
+            judge(name, schema, &Kind::String)
         }
         // Texts by name, or many of them.
         Kind::List(element) | Kind::Set(element) | Kind::Map(element)

@@ -192,7 +192,7 @@ pub fn apply(api: &Api, sides: &Sides, attribute: &mut Attribute) {
     }
     let suppressed = "x-speakeasy-param-suppress-computed-diff";
     if is_set(suppressed) && attribute.plan == PlanRule::ChangesOnUpdate {
-        attribute.plan = PlanRule::KeepsPriorValue;
+        super::overrides::keep_prior(attribute);
         names.push(suppressed);
     }
     for name in SECRET {

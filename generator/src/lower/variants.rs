@@ -5,7 +5,8 @@ use super::attributes::{self, Sides};
 use super::description;
 use super::flat::Flat;
 use super::form::{Form, Tag, choice, forms, without};
-use super::kind::{self, Surroundings, Updatable};
+use super::kind::{self, Surroundings};
+use super::presence::{self, Facts};
 use super::validators;
 use crate::mapping::Variants;
 use crate::model::{
@@ -238,8 +239,11 @@ pub fn add(
             }
         };
         let configured = sides.create.is_some() || sides.update.is_some();
+        let decided = presence::decide(&Facts {
+            is_form: true,
+            ..Facts::of(api, &sides, &form.schema, &kind, around)
+        });
         let attribute = Attribute {
-            wire: name.clone(),
             equality: match kind {
                 Kind::Json => Equality::Json,
                 _ => Equality::Exact,
@@ -249,30 +253,9 @@ pub fn add(
                 false => Vec::new(),
             },
             whole: form.whole,
-            kind,
-            presence: match configured {
-                true => Presence::Optional,
-                false => Presence::Computed,
-            },
-            plan: match (configured, around.updatable) {
-                (true, _) => PlanRule::AsConfigured,
-                (false, Updatable::No) => PlanRule::KeepsPriorValue,
-                (false, Updatable::Yes) => PlanRule::ChangesOnUpdate,
-            },
-            replaces: sides.create.is_some() && sides.update.is_none(),
-            sent: match (&sides.create, &sides.update) {
-                (Some(_), None) if around.updatable == Updatable::Yes => Sent::OnCreate,
-                (None, Some(_)) => Sent::OnUpdate,
-                _ => Sent::Always,
-            },
-            returned: match sides.read.is_some() {
-                true => Returned::Always,
-                false => Returned::Never,
-            },
             inline: true,
             description: description::clean(&form.schema.description),
-            reasons: reasons(form, why_json).into(),
-            ..plain()
+            ..decided.attribute(&name, kind, reasons(form, why_json))
         };
         attributes.insert(name, attribute);
     }

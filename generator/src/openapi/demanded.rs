@@ -46,10 +46,17 @@ pub fn collect(api: &Api, place: &Position, wanted: &mut Wanted) {
 
 /// Lets the object have what it must have.
 pub fn apply(schema: &mut Schema, wanted: BTreeSet<String>) {
-    if let Shape::Object(object) = &mut schema.shape {
-        for property in &mut object.properties {
-            property.required |= wanted.contains(&property.name);
+    match &mut schema.shape {
+        Shape::Object(object) => {
+            for property in &mut object.properties {
+                property.required |= wanted.contains(&property.name);
+            }
+            object.required.extend(wanted);
+            if let Some(choice) = &mut object.choice {
+                choice.require(object.required.iter().cloned());
+            }
         }
-        object.required.extend(wanted);
+        Shape::Union(choice) => choice.require(wanted),
+        _ => {}
     }
 }

@@ -97,6 +97,7 @@ pub fn read(api: &Api, schema: &mut Schema, node: &Tree, open: &mut Vec<Position
     }
     if told && !itself && heirs.len() <= MOST {
         object.choice = Some(Box::new(Choice {
+            required: object.required.iter().cloned().collect(),
             discriminator: property.clone(),
             branches: heirs.into_iter().map(|heir| heir.branch).collect(),
             wholes: Vec::new(),

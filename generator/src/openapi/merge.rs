@@ -137,6 +137,7 @@ fn either(api: &Api, one: Schema, other: Schema) -> Schema {
         position: one.position,
         shape,
         values,
+        format: format_of_either(one.format, other.format),
         nullable: one.nullable || other.nullable,
         read_only: one.read_only && other.read_only,
         write_only: one.write_only || other.write_only,
@@ -146,6 +147,16 @@ fn either(api: &Api, one: Schema, other: Schema) -> Schema {
             false => one.description,
         },
         ..Schema::default()
+    }
+}
+
+/// The format of a value that has one of two. What may be a password is hidden like one.
+pub(super) fn format_of_either(one: String, other: String) -> String {
+    match (one.as_str(), other.as_str()) {
+        ("password", _) => one,
+        (_, "password") => other,
+        _ if one == other => one,
+        _ => String::new(),
     }
 }
 

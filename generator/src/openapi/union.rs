@@ -1,13 +1,13 @@
 //! `oneOf` and `anyOf`: null branches, branches of constants, single branches and real unions.
 
 use super::discriminator::{self, Discriminator};
-use super::merge::{combine, gathered, together};
+use super::merge::{combine, format_of_either, gathered, together};
 use super::nested::{self, Part};
 use super::schema::{self, Additional, Object, Property, Schema, Shape};
-use super::{Api, How, Scalars, reference, second};
+use super::{Api, How, Scalars, demanded, reference, second};
 use crate::diagnostic::{Code, Diagnostic};
 use crate::source::{Position, Tree};
-use std::collections::HashSet;
+use std::collections::{BTreeSet, HashSet};
 
 /// Several forms, of which a value has one.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -22,6 +22,8 @@ pub struct Choice {
     pub can_be_told: bool,
     /// What the objects may have, all of them together.
     pub properties: Vec<Property>,
+    /// What the schema around the forms requires of each of them.
+    pub required: BTreeSet<String>,
 }
 
 /// One form.
@@ -61,6 +63,9 @@ pub fn read(api: &Api, schema: &mut Schema, node: &Tree, open: &mut Vec<Position
             }),
             false => read_into(api, schema, keyword, list, node, open),
         }
+        let mut wanted = demanded::Wanted::default();
+        wanted.add(node);
+        demanded::apply(schema, wanted.names);
     }
 }
 
@@ -159,7 +164,18 @@ fn read_into(
                 object.properties = together(api, How::One, own, choice.properties);
             }
         }
-        _ => {}
+        // A type beside constants is how 3.1 spells an `enum` whose values have descriptions.
+        own => {
+            let mut listed = Schema {
+                position: place,
+                ..Schema::default()
+            };
+            alternatives(api, &mut listed, rest, node);
+            let both = Scalars::of(own).zip(Scalars::of(&listed.shape));
+            if both.is_some_and(|(own, other)| own.and(other).shape().is_some()) {
+                combine(api, schema, listed);
+            }
+        }
     }
 }
 
@@ -186,6 +202,10 @@ fn alternatives(api: &Api, schema: &mut Schema, rest: Vec<Part>, node: &Tree) {
         .flatten();
     if let Some(shape) = scalars.take().and_then(Scalars::shape) {
         schema.shape = shape;
+        if schema.format.is_empty() {
+            let formats = rest.iter().map(|part| part.schema.format.clone());
+            schema.format = formats.reduce(format_of_either).unwrap_or_default();
+        }
     } else {
         let choice = choice(api, &schema.position, &rest, node);
         schema.shape = match &choice.properties[..] {
@@ -273,6 +293,7 @@ fn choice(api: &Api, place: &Position, rest: &[Part], node: &Tree) -> Choice {
         wholes: wholes.unwrap_or_default(),
         branches,
         properties: counted,
+        required: BTreeSet::new(),
     }
 }
 
@@ -341,6 +362,14 @@ fn wholes(api: &Api, rest: &[Part]) -> Option<Vec<Whole>> {
 }
 
 impl Choice {
+    /// Requires these properties in each form that has them.
+    pub(super) fn require(&mut self, names: impl IntoIterator<Item = String>) {
+        self.required.extend(names);
+        for property in &mut self.properties {
+            property.required |= self.required.contains(&property.name);
+        }
+    }
+
     /// Whether some form is an object with properties, and a value tells which.
     pub fn has_objects(&self) -> bool {
         self.can_be_told && !self.branches.is_empty()

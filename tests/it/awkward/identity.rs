@@ -113,3 +113,23 @@ async fn a_key_that_follows_the_name_is_open_until_it_is_known() -> Result<(), F
     assert_eq!(bench.state("garden_bed.a")["slug"], "b");
     bench.core.shut_down().await
 }
+
+#[tokio::test]
+async fn a_computed_object_is_planned_member_by_member() -> Result<(), Failure> {
+    let digests = keeping(|object| {
+        let metadata = json!({"uid": "u1", "digest": object["name"]});
+        object.insert("metadata".to_owned(), metadata);
+    });
+    let mut bench = bench("metadata-changes-in-part", digests).await?;
+    bench.apply("garden_bed.a", &json!({"name": "a"})).await?;
+    let config = json!({"name": "b"});
+    let plan = bench.core.plan("garden_bed.a", config.clone()).await?;
+    let metadata = plan.planned.member("metadata");
+    assert_eq!(metadata.member("uid").as_str(), Some("u1"));
+    assert!(metadata.member("digest").is_unknown());
+    let warnings = bench.core.apply_plan(&plan, config.clone()).await?;
+    assert!(warnings.is_empty(), "{warnings:?}");
+    assert_eq!(bench.state("garden_bed.a")["metadata"]["digest"], "b");
+    bench.settled("garden_bed.a", &config).await?;
+    bench.core.shut_down().await
+}

@@ -78,6 +78,10 @@ fn attributes(prefix: &str, attributes: &Attributes, lines: &mut Vec<String>) {
     for (name, attribute) in attributes.iter() {
         let place = format!("{prefix}.{name}");
         lines.push(format!("{place}: {}", described(name, attribute)));
+        let checks = attribute.validators.iter();
+        lines.extend(checks.map(|check| format!("check {place}: {check:?}")));
+        let example = attribute.example.iter();
+        lines.extend(example.map(|example| format!("example {place}: {example:?}")));
         if let Some(inner) = attribute.kind.object() {
             self::attributes(&place, inner, lines);
         }

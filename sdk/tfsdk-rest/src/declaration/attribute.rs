@@ -215,6 +215,7 @@ impl Attribute {
     }
 
     /// A computed value that never changes once it is there.
+    /// Of a computed object, members that say [`changes_on_update`](Self::changes_on_update) still do.
     pub const fn keeps_prior_value(mut self) -> Self {
         self.plan = Plan::KeepsPriorValue;
         self

@@ -144,6 +144,8 @@ fn plan_rules(declared: &Attribute, presence: schema::Presence) -> Vec<PlanRule>
     let mut rules = Vec::new();
     match declared.plan {
         Plan::AsConfigured => {}
+        // Without a rule, the engine plans a computed object member by member.
+        Plan::KeepsPriorValue if has_changing_members(declared) => {}
         Plan::KeepsPriorValue => rules.push(PlanRule::KeepsPriorValue),
         Plan::ChangesOnUpdate => rules.push(PlanRule::ChangesOnUpdate),
     }
@@ -158,6 +160,18 @@ fn plan_rules(declared: &Attribute, presence: schema::Presence) -> Vec<PlanRule>
         }
     }
     rules
+}
+
+/// Whether a computed object has a member that updates change, as `metadata` has `updated_at` beside `id`.
+fn has_changing_members(declared: &Attribute) -> bool {
+    let Kind::Object(members) = declared.kind else {
+        return false;
+    };
+    let changes = |member: &Attribute| member.plan == Plan::ChangesOnUpdate || has_changing_members(member);
+    declared.presence == Presence::Computed
+        && declared.returned
+        && members.iter().all(|member| member.presence == Presence::Computed)
+        && members.iter().any(changes)
 }
 
 fn kind(declared: &'static Kind, members: Sets) -> AttributeKind {

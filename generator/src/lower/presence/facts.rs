@@ -1,0 +1,99 @@
+//! What the tables of presence are asked with, and what they answer.
+
+use crate::lower::attributes::Sides;
+use crate::lower::kind::{Surroundings, Updatable};
+use crate::lower::{secrets, variants};
+use crate::mapping::ServerDefaults;
+use crate::model::{Attribute, Kind, Literal, PlanRule, Presence, Reason, Returned, Sent};
+use crate::openapi::{Api, Schema};
+
+/// What the operations say of one property.
+#[derive(Clone, Debug)]
+pub struct Facts<'a> {
+    pub name: &'a str,
+    /// Of what is sent, or else of what is answered.
+    pub schema: &'a Schema,
+    pub kind: &'a Kind,
+    pub updatable: Updatable,
+    pub server_defaults: ServerDefaults,
+    pub in_create: bool,
+    pub in_update: bool,
+    pub in_read: bool,
+    /// Only the answer to the create has it.
+    pub shown_once: bool,
+    pub required: bool,
+    /// The answer always has it, and not as null.
+    pub always_answered: bool,
+    /// Answers have it as another type, which cannot be read into what requests take.
+    pub disagrees: bool,
+    /// Answers show something else in its place.
+    pub masked: bool,
+    /// It is one of several forms of the object that has it.
+    pub is_form: bool,
+    /// A secret is in it and has no attribute of its own that could be hidden.
+    pub holds_secret: bool,
+    /// The default of the document, if it is one that the schema allows.
+    pub default: Option<Literal>,
+}
+
+impl<'a> Facts<'a> {
+    /// Of a value that the operations of `sides` have, when nothing else is known of it.
+    pub fn of(
+        api: &Api,
+        sides: &Sides,
+        schema: &'a Schema,
+        kind: &'a Kind,
+        around: &Surroundings,
+    ) -> Self {
+        Self {
+            name: "",
+            schema,
+            kind,
+            updatable: around.updatable,
+            server_defaults: around.server_defaults,
+            in_create: sides.create.is_some(),
+            in_update: sides.update.is_some(),
+            in_read: sides.read.is_some(),
+            shown_once: false,
+            required: false,
+            always_answered: false,
+            disagrees: false,
+            masked: false,
+            is_form: false,
+            holds_secret: secrets::is_inside(api, sides, kind),
+            default: None,
+        }
+    }
+}
+
+/// The answers to all questions.
+#[derive(Clone, Debug)]
+pub struct Decided {
+    pub presence: Presence,
+    pub plan: PlanRule,
+    pub replaces: bool,
+    pub sent: Sent,
+    pub returned: Returned,
+    pub sensitive: bool,
+    pub default: Option<Literal>,
+    pub reasons: Vec<Reason>,
+}
+
+impl Decided {
+    /// An attribute with these answers, and with `more` reasons after theirs.
+    pub fn attribute(self, wire: &str, kind: Kind, more: Vec<Reason>) -> Attribute {
+        Attribute {
+            wire: wire.to_owned(),
+            kind,
+            presence: self.presence,
+            plan: self.plan,
+            replaces: self.replaces,
+            sent: self.sent,
+            returned: self.returned,
+            sensitive: self.sensitive,
+            default: self.default,
+            reasons: self.reasons.into_iter().chain(more).collect(),
+            ..variants::plain()
+        }
+    }
+}
