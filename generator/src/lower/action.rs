@@ -65,7 +65,7 @@ pub fn add(
 }
 
 fn insert(context: Context<'_>, provider: &mut Provider, name: &str, mut action: Action) {
-    let mut known = context.known.borrow_mut();
+    let mut known = context.objects.known.borrow_mut();
     known.unite(&mut action.arguments);
     let type_name = format!("{}_{name}", provider.name);
     provider.actions.insert(type_name, action);
@@ -175,7 +175,7 @@ fn single(api: &Api, schema: &Position, at: &str) -> BTreeMap<String, bool> {
             Shape::String | Shape::Integer | Shape::Number | Shape::Boolean
         );
         let name = naming::attribute(&property.name).unwrap_or_default();
-        let secret = secrets::judge(&name, &value, &Kind::String) != secrets::Secret::No
+        let secret = secrets::is_likely(&name, &value, &Kind::String)
             || value.format == "password"
             || value.write_only;
         let place = match at {

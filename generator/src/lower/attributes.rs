@@ -16,7 +16,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// The schema of one value in each operation.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Sides {
     pub create: Option<Rc<Schema>>,
     pub update: Option<Rc<Schema>>,
@@ -202,7 +202,7 @@ fn property(
         }
         return None;
     };
-    if !around.budget.take() {
+    if !around.budget.take(1) {
         return None;
     }
     let (kind, why_json) = kind::lower(api, &own, around, name);

@@ -38,9 +38,19 @@ impl Default for Budget {
 }
 
 impl Budget {
-    /// Counts an attribute. False when there are too many: this tree will not be kept.
-    pub fn take(&self) -> bool {
-        self.made.set(self.made.get() + 1);
+    /// How many attributes there are so far.
+    pub fn made(&self) -> usize {
+        self.made.get()
+    }
+
+    /// Whether objects below some level are JSON text.
+    pub fn limits_depth(&self) -> bool {
+        self.deepest != usize::MAX
+    }
+
+    /// Counts attributes. False when there are too many: this tree will not be kept.
+    pub fn take(&self, count: usize) -> bool {
+        self.made.set(self.made.get() + count);
         !self.is_spent()
     }
 

@@ -208,6 +208,7 @@ fn all(
         noun: proposal.noun.clone(),
         collections: context.mapping.defaults.collections,
         wishes: overrides::wishes(own),
+        objects: context.objects.clone(),
         ..Surroundings::default()
     };
     let sides = Sides {

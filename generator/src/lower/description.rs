@@ -2,7 +2,7 @@
 
 /// The text without tags of HTML and with its entities spelled out, its ends trimmed.
 pub fn clean(text: &str) -> String {
-    match text.contains(['<', '&']) {
+    match text.contains('<') || text.contains('&') {
         true => markdown(text),
         false => text.trim().to_owned(),
     }
@@ -11,7 +11,8 @@ pub fn clean(text: &str) -> String {
 /// What the summary of an operation is about: `Retrieve a task by ID` describes a call, `A task` a resource.
 pub fn subject(summary: &str) -> String {
     const VERBS: [&str; 12] = [
-        "add", "create", "describe", "fetch", "fetches", "find", "get", "read", "retrieve", "return", "show", "view",
+        "add", "create", "describe", "fetch", "fetches", "find", "get", "read", "retrieve",
+        "return", "show", "view",
     ];
     let is_verb = |word: &str| {
         let word = word.to_lowercase();

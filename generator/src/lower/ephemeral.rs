@@ -42,7 +42,7 @@ pub fn add(context: Context<'_>, provider: &mut Provider, used: &mut [bool], sin
         }
         match lower(context, name, own, sink) {
             Ok(Some(mut ephemeral)) => {
-                let mut known = context.known.borrow_mut();
+                let mut known = context.objects.known.borrow_mut();
                 known.unite(&mut ephemeral.attributes);
                 let type_name = format!("{}_{name}", provider.name);
                 provider.ephemeral.insert(type_name, ephemeral);

@@ -67,6 +67,7 @@ pub fn add(
         let argument = parameter::argument(parameter, name, &value.kind);
         filled.insert(parameter.name.clone(), argument);
     }
+    arguments.shrink_to_fit();
 }
 
 /// Of the optional arguments, leaves those that the mapping names.

@@ -1,13 +1,14 @@
 //! The type of an attribute from the schemas that describe it.
 
-use super::attributes::{self, Sides};
+use super::attributes::Sides;
 use super::budget::Budget;
 use super::collision::Collision;
+use super::objects::Objects;
 use super::presence::{self, Order};
 use super::{examples, variants};
 use crate::diagnostic::Diagnostic;
 use crate::mapping::{Collections, ServerDefaults, Variants};
-use crate::model::{Attributes, Kind, Scalar};
+use crate::model::{Kind, Scalar};
 use crate::openapi::{Additional, Api, Contradiction, Scalars, Schema, Shape};
 use crate::source::Position;
 use std::cell::RefCell;
@@ -57,6 +58,8 @@ pub struct Surroundings {
     pub notes: Rc<RefCell<Vec<Diagnostic>>>,
     /// Attributes that may hold secrets, by full names, with their schemas.
     pub likely: Rc<RefCell<Vec<(String, Position)>>>,
+    /// Nested objects that were lowered before.
+    pub objects: Rc<Objects>,
     /// How much the tree may still grow.
     pub budget: Budget,
     /// Schemas that no value can satisfy, with the attributes' full names and who sets them.
@@ -88,6 +91,19 @@ impl Surroundings {
         inside.open.push(object.clone());
         inside.forms += 1;
         inside
+    }
+
+    /// Whether these attributes are nested, and neither the mapping nor the budget makes them special.
+    pub fn is_ordinary(&self) -> bool {
+        self.open.len() > 1 && *self.wishes == Wishes::default() && !self.budget.limits_depth()
+    }
+
+    /// How many things there are to report so far, likely secrets apart.
+    pub fn findings(&self) -> usize {
+        self.dropped.borrow().len()
+            + self.collisions.borrow().len()
+            + self.notes.borrow().len()
+            + self.contradictions.borrow().len()
     }
 
     /// How the forms of these attributes are spelled.
@@ -141,7 +157,7 @@ impl Surroundings {
 }
 
 /// What the mapping wants of single attributes, by full names.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Wishes {
     /// The properties that attributes stand for.
     pub given: BTreeMap<String, String>,
@@ -179,7 +195,9 @@ pub fn lower(
         ..around.clone()
     });
     let around = unrolled.as_ref().unwrap_or(around);
+    around.objects.meet(schema);
     if around.ends_at(schema, name) {
+        around.objects.cut();
         return (Kind::Json, Some(RECURSION));
     }
     // A list of objects is two levels.
@@ -187,6 +205,7 @@ pub fn lower(
         .unrolled
         .map_or(DEEPEST, |(depth, open)| DEEPEST.max(open + 2 * depth));
     if around.open.len() > deepest {
+        around.objects.cut();
         return (Kind::Json, Some(TOO_DEEP));
     }
     if let Some(contradiction) = &schema.contradiction {
@@ -236,7 +255,9 @@ pub fn lower(
         Shape::Array(None) => (Kind::Json, Some("the elements have no schema")),
         Shape::Array(Some(place)) => {
             let elements = sides.map(|side| match &side.shape {
-                Shape::Array(Some(element)) => Some(examples::of_element(api.schema(element), side)),
+                Shape::Array(Some(element)) => {
+                    Some(examples::of_element(api.schema(element), side))
+                }
                 _ => None,
             });
             let (element, why) = lower(api, &elements, &around.inside(schema, name), "");
@@ -290,11 +311,13 @@ fn object(
     if around.budget.ends_at(around.open.len()) {
         return (Kind::Json, Some("the whole would have too many attributes"));
     }
-    let attributes = attributes::lower(api, sides, &around.inside(schema, name));
+    let attributes = around
+        .objects
+        .lower(api, schema, sides, &around.inside(schema, name));
     match attributes.is_empty() {
         true => (Kind::Json, Some("none of its properties can be named")),
         false => {
-            let attributes = Attributes::from(attributes).called(schema.name().as_deref());
+            let attributes = attributes.called(schema.name().as_deref());
             (Kind::Object(attributes), None)
         }
     }

@@ -39,6 +39,7 @@ mod lock;
 mod methods;
 mod missing;
 mod notes;
+mod objects;
 mod one_each;
 mod operation;
 mod overrides;
@@ -83,6 +84,7 @@ mod whole;
 pub use self::shared_envelope::default_envelope;
 
 use self::calls::Calls;
+use self::objects::Objects;
 use self::server::Servers;
 use self::uncalled::Uncalled;
 use self::undeleted::Undeleted;
@@ -93,8 +95,8 @@ use crate::model::{AttributeMap, Attributes, Known, Provider, Skipped};
 use crate::naming;
 use crate::openapi::{self, Api, Shape};
 use crate::source::{Pointer, Position};
-use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 
 /// What all resources and data sources are lowered with.
 #[derive(Clone, Copy)]
@@ -106,14 +108,14 @@ struct Context<'a> {
     uncalled: &'a Uncalled,
     calls: &'a Calls,
     /// The different objects so far: each place is told at once, or there would be thousands alike.
-    known: &'a RefCell<Known>,
+    objects: &'a Rc<Objects>,
 }
 
 impl Context<'_> {
     /// The attributes of something that is made, with the objects that others have too.
     fn united(self, attributes: AttributeMap) -> Attributes {
         let mut attributes = Attributes::from(attributes);
-        self.known.borrow_mut().unite(&mut attributes);
+        self.objects.known.borrow_mut().unite(&mut attributes);
         attributes
     }
 }
@@ -132,7 +134,7 @@ pub fn lower(api: &Api, mapping: &Mapping, fallback: &str, sink: &mut Sink) -> (
     let undeleted = Undeleted::default();
     let uncalled = Uncalled::default();
     let calls = Calls::new(api);
-    let known = RefCell::default();
+    let objects = Rc::<Objects>::default();
     let context = Context {
         api,
         mapping,
@@ -140,7 +142,7 @@ pub fn lower(api: &Api, mapping: &Mapping, fallback: &str, sink: &mut Sink) -> (
         undeleted: &undeleted,
         uncalled: &uncalled,
         calls: &calls,
-        known: &known,
+        objects: &objects,
     };
     required::report(api, mapping, sink);
     let mut provider = Provider {
@@ -198,7 +200,7 @@ pub fn lower(api: &Api, mapping: &Mapping, fallback: &str, sink: &mut Sink) -> (
         match resource::lower(context, proposal, own, None, sink) {
             Ok(resource) => {
                 let mut resource = provided::resource(context, resource);
-                known.borrow_mut().unite(&mut resource.attributes);
+                objects.known.borrow_mut().unite(&mut resource.attributes);
                 let dropped = resource
                     .reasons
                     .iter()
@@ -292,7 +294,7 @@ pub fn lower(api: &Api, mapping: &Mapping, fallback: &str, sink: &mut Sink) -> (
     if empty && !sink.has_errors() {
         sink.push(nothing(mapping));
     }
-    (provider, known.into_inner())
+    (provider, objects.known.take())
 }
 
 /// Why there is nothing.

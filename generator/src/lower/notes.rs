@@ -4,7 +4,7 @@ use super::fits;
 use super::kind::Surroundings;
 use super::pattern::{self, Unfit};
 use super::presence::Decided;
-use super::secrets::{self, Secret};
+use super::secrets;
 use super::variants;
 use crate::diagnostic::{Code, Diagnostic};
 use crate::model::{Kind, Presence};
@@ -34,7 +34,7 @@ pub struct Seen<'a> {
 pub fn tell(around: &Surroundings, seen: &Seen) {
     let Seen { schema, kind, .. } = *seen;
     let address = format!("{}{}", around.address, seen.name);
-    if !seen.decided.sensitive && secrets::judge(seen.name, schema, kind) == Secret::Likely {
+    if !seen.decided.sensitive && secrets::is_likely(seen.name, schema, kind) {
         let mut likely = around.likely.borrow_mut();
         likely.push((address.clone(), schema.position.clone()));
     }

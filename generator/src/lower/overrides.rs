@@ -118,7 +118,10 @@ pub fn hide(attributes: &mut AttributeMap, own: &ResourceMapping) {
 /// What is a secret in the resource is one wherever it is read.
 pub fn keep_secret(attributes: &mut AttributeMap, resource: &AttributeMap) {
     for (name, attribute) in attributes {
-        let Some(own) = resource.get(name) else {
+        let Some(own) = resource
+            .get(name)
+            .filter(|own| shows_secret(attribute, own))
+        else {
             continue;
         };
         attribute.sensitive |= own.sensitive;
@@ -126,6 +129,16 @@ pub fn keep_secret(attributes: &mut AttributeMap, resource: &AttributeMap) {
             keep_secret(inner, own);
         }
     }
+}
+
+/// Asked first, because changing a nested object copies it.
+fn shows_secret(read: &Attribute, own: &Attribute) -> bool {
+    let nested = read.kind.object().zip(own.kind.object());
+    own.sensitive && !read.sensitive
+        || nested.is_some_and(|(read, own)| {
+            read.iter()
+                .any(|(name, read)| own.get(name).is_some_and(|own| shows_secret(read, own)))
+        })
 }
 
 /// What the entries say that has to be known before there are attributes.
@@ -360,7 +373,9 @@ fn fix(attribute: &mut Attribute, value: &Literal, hide: bool) {
 pub fn keep_prior(attribute: &mut Attribute) {
     attribute.plan = PlanRule::KeepsPriorValue;
     if let (Presence::Computed, Kind::Object(members)) = (attribute.presence, &mut attribute.kind) {
-        let computed = members.values_mut().filter(|one| one.presence == Presence::Computed);
+        let computed = members
+            .values_mut()
+            .filter(|one| one.presence == Presence::Computed);
         computed.for_each(keep_prior);
     }
 }

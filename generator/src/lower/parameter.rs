@@ -143,7 +143,9 @@ pub fn attribute(
         replaces: false,
         sent: Sent::Never,
         returned: Returned::Never,
-        sensitive: schema.as_ref().is_some_and(|s| s.format == "password"),
+        sensitive: schema
+            .as_ref()
+            .is_some_and(|s| s.format == "password" || super::secrets::is_certain(name, s, &kind)),
         write_only: false,
         inline: false,
         whole: false,

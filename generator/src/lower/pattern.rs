@@ -26,7 +26,7 @@ pub enum Unfit {
 
 /// Why `pattern` is not to be matched with texts of up to `longest` characters, if so.
 pub fn unfit(pattern: &str, longest: Option<u64>) -> Option<Unfit> {
-    if regress::Regex::new(pattern).is_err() {
+    if regress::Regex::new(pattern).is_err() || is_of_another_dialect(pattern) {
         return Some(Unfit::Malformed);
     }
     let walks = parse::read(pattern)?;
@@ -36,6 +36,41 @@ pub fn unfit(pattern: &str, longest: Option<u64>) -> Option<Unfit> {
     let is_long = longest.is_none_or(|longest| longest > slow::LONGEST);
     let is_slow = |walk: &Walk| slow::power(walk, pattern) >= slow::TOO_MUCH;
     (is_long && walks.iter().any(is_slow)).then_some(Unfit::Slow)
+}
+
+/// Whether it has syntax of Java, Python or POSIX, such as `\Z` or `[[:alpha:]]`. Annex B of ECMA-262 reads
+/// these as plain characters, so the check would refuse what the API takes.
+fn is_of_another_dialect(pattern: &str) -> bool {
+    let mut in_class = false;
+    let mut has_property = false;
+    let mut letters = pattern.chars();
+    while let Some(letter) = letters.next() {
+        let rest = letters.as_str();
+        match letter {
+            '\\' => match letters.next() {
+                Some('p' | 'P') => has_property = true,
+                Some('x') if rest.starts_with("x{") => return true,
+                Some('A' | 'E' | 'G' | 'H' | 'K' | 'Q' | 'R' | 'X' | 'Z' | 'h' | 'z') => {
+                    return true;
+                }
+                _ => {}
+            },
+            '[' if in_class => {
+                let name = rest.strip_prefix(':').unwrap_or_default();
+                if name
+                    .trim_start_matches(char::is_alphabetic)
+                    .starts_with(":]")
+                {
+                    return true;
+                }
+            }
+            '&' if in_class && rest.starts_with("&[") => return true,
+            '[' | ']' => in_class = letter == '[',
+            _ => {}
+        }
+    }
+    // `\p{L}` is a Unicode property only in a pattern that the `u` flag allows as a whole.
+    has_property && regress::Regex::with_flags(pattern, "u").is_err()
 }
 
 /// Whether two walks that differ read one text and meet again where they began.
@@ -114,6 +149,24 @@ mod tests {
             "^(a*){4}$",
         ] {
             assert_eq!(unfit(pattern, None), Some(Unfit::Endless), "{pattern}");
+        }
+    }
+
+    #[test]
+    fn syntax_of_other_dialects_is_not_taken_for_letters() {
+        for pattern in [
+            r"^\p{Alnum}+$",
+            r"\A[a-z]+\z",
+            r"^a\Z",
+            "^[[:alpha:]]+$",
+            "[a-z&&[^b]]",
+            r"^[\p{L}\_]+$",
+            r"\x{41}",
+        ] {
+            assert_eq!(unfit(pattern, None), Some(Unfit::Malformed), "{pattern}");
+        }
+        for pattern in [r"^\p{L}+$", r"^\\A$", r"^[a\_\-]$", "^[[:]$", "^a&&[b]$"] {
+            assert_eq!(unfit(pattern, None), None, "{pattern}");
         }
     }
 

@@ -9,11 +9,9 @@ pub use facts::{Decided, Facts};
 
 use super::formats::Meaning;
 use super::kind::Updatable;
-use super::secrets::{self, Secret};
+use super::secrets;
 use crate::mapping::{Collection, Collections, ServerDefaults};
-use crate::model::{
-    Attributes, Equality, Kind, PlanRule, Presence, Reason, Returned, Sent,
-};
+use crate::model::{Attributes, Equality, Kind, PlanRule, Presence, Reason, Returned, Sent};
 use crate::openapi::{LIST_KEY, Schema};
 use crate::source::Tree;
 
@@ -235,7 +233,7 @@ const SENSITIVE: &[Rule<bool>] = &[
         },
     ),
     rule("sensitive.name", "secrets are called so", |facts, _| {
-        (secrets::judge(facts.name, facts.schema, facts.kind) == Secret::Certain).then_some(true)
+        secrets::is_certain(facts.name, facts.schema, facts.kind).then_some(true)
     }),
     rule(
         "sensitive.inside",
@@ -283,7 +281,7 @@ pub fn decide(facts: &Facts) -> Decided {
     reasons.retain(|reason| {
         let told =
             plain.contains(&reason.rule.as_str()) || sent_twice && reason.rule == "sent.on_create";
-        !reason.because.is_empty() && !told
+        !told
     });
     Decided {
         presence,
@@ -303,12 +301,13 @@ pub fn decide(facts: &Facts) -> Decided {
 
 /// What everybody can read in a document protects nothing: somebody has to choose another value.
 fn without_public_secret<'a>(facts: &Facts<'a>, reasons: &mut Vec<Reason>) -> Facts<'a> {
-    let secret = first(
-        (SENSITIVE, false),
-        facts,
-        Presence::Optional,
-        &mut Vec::new(),
-    );
+    let secret = facts.default.is_some()
+        && first(
+            (SENSITIVE, false),
+            facts,
+            Presence::Optional,
+            &mut Vec::new(),
+        );
     let mut facts = facts.clone();
     if secret && facts.default.take().is_some() {
         reasons.push(Reason {
@@ -333,10 +332,12 @@ fn first<T: Copy>(
     let Some((rule, answer)) = answers.next() else {
         return otherwise;
     };
-    reasons.push(Reason {
-        rule: rule.name.to_owned(),
-        because: rule.because.to_owned(),
-    });
+    if !rule.because.is_empty() {
+        reasons.push(Reason {
+            rule: rule.name.to_owned(),
+            because: rule.because.to_owned(),
+        });
+    }
     answer
 }
 

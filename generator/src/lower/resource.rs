@@ -140,6 +140,7 @@ pub fn lower(
         server_defaults: mapping.defaults.server_defaults,
         collections: mapping.defaults.collections,
         wishes: overrides::wishes(own),
+        objects: context.objects.clone(),
         only: only.map(str::to_owned),
         ..Surroundings::default()
     };

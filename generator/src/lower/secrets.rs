@@ -13,16 +13,12 @@ use crate::model::{Attribute, Kind, PlanRule, Presence};
 use crate::openapi::Schema;
 use crate::source::{Position, Tree};
 
-/// How sure a name makes.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Secret {
-    No,
-    Likely,
-    Certain,
-}
-
 /// Names, or ends of names, of what is always a secret.
-const CERTAIN: [&str; 11] = [
+const CERTAIN: [&str; 15] = [
+    "pre_shared_key",
+    "psk",
+    "pwd",
+    "secret_access_key",
     "token",
     "secret_key",
     "credentials",
@@ -37,7 +33,7 @@ const CERTAIN: [&str; 11] = [
 ];
 
 /// Names, or ends of names, of what often is one.
-const LIKELY: [&str; 32] = [
+const LIKELY: [&str; 33] = [
     "access_key",
     "account_key",
     "apikey",
@@ -58,6 +54,7 @@ const LIKELY: [&str; 32] = [
     "license_key",
     "master_key",
     "otp",
+    "pass",
     "passcode",
     "passwords",
     "pin",
@@ -72,29 +69,31 @@ const LIKELY: [&str; 32] = [
     "webhook_url",
 ];
 
-/// Whether values of the attribute are secrets. `token_kind` with listed values, or a limit named
+/// Whether the name says that values are secrets. A `token` with listed values, or a limit named
 /// `max_token`, is none.
-pub fn judge(name: &str, schema: &Schema, kind: &Kind) -> Secret {
-    let ends = |words: &[&str]| is_named(name, words);
-    if !schema.values.is_empty() {
-        return Secret::No;
-    }
+pub fn is_certain(name: &str, schema: &Schema, kind: &Kind) -> bool {
+    schema.values.is_empty() && may_be_text(kind) && is_named(name, &CERTAIN)
+}
+
+/// Whether name or description suggest it.
+pub fn is_likely(name: &str, schema: &Schema, kind: &Kind) -> bool {
+    let named = || is_named(name, &CERTAIN) || is_named(name, &LIKELY);
     match kind {
-        _ if kind.is_text() && ends(&CERTAIN) => Secret::Certain,
-        _ if kind.is_text() && (ends(&LIKELY) || is_called_secret(name, &schema.description)) => {
-            Secret::Likely
+        _ if !schema.values.is_empty() => false,
+        Kind::List(element) | Kind::Set(element) | Kind::Map(element) => {
+            **element == Kind::String && named()
         }
-        // A password, or an object that says where one is kept.
-        Kind::Object(forms) if forms.values().any(|form| form.whole && form.kind.is_text()) => {
-            judge(name, schema, &Kind::String)
-        }
-        // Texts by name, or many of them.
-        Kind::List(element) | Kind::Set(element) | Kind::Map(element)
-            if **element == Kind::String && (ends(&CERTAIN) || ends(&LIKELY)) =>
-        {
-            Secret::Likely
-        }
-        _ => Secret::No,
+        _ => may_be_text(kind) && (named() || is_called_secret(name, &schema.description)),
+    }
+}
+
+fn may_be_text(kind: &Kind) -> bool {
+    match kind {
+        // The password may be one of several forms, or the `value` of an object that says more of it.
+        Kind::Object(members) => members
+            .iter()
+            .any(|(name, one)| (one.whole || name == "value") && one.kind.is_text()),
+        _ => kind.is_text(),
     }
 }
 
@@ -112,10 +111,19 @@ pub fn hides_write_only(name: &str, schema: &Schema, kind: &Kind) -> bool {
 }
 
 fn is_named(name: &str, words: &[&str]) -> bool {
-    words.iter().any(|word| {
-        let rest = name.strip_suffix(word);
-        rest.is_some_and(|rest| rest.is_empty() || rest.ends_with('_'))
-    })
+    // `password2`, `private_key_pem` and `secret_value` are what they begin with.
+    let name = name.trim_end_matches(|last: char| last.is_ascii_digit() || last == '_');
+    let name = match name.rsplit_once('_') {
+        Some((
+            start,
+            "base" | "confirm" | "confirmation" | "hash" | "json" | "pem" | "repeat" | "value",
+        )) => start,
+        _ => name,
+    };
+    let mut ends = std::iter::successors(Some(name), |end| Some(end.split_once('_')?.1));
+    // No other word ends as `bindpassword` does.
+    ends.any(|end| words.contains(&end))
+        || name.ends_with("password") && words.contains(&"password")
 }
 
 /// Whether answers show a mask where the value was, as the document's own words have it.

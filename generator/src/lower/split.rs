@@ -98,7 +98,7 @@ fn add(
         );
         return;
     }
-    let mut known = context.known.borrow_mut();
+    let mut known = context.objects.known.borrow_mut();
     known.unite(&mut resource.attributes);
     data_source::one(provider, &type_name, &resource);
     provider.resources.insert(type_name, resource);

@@ -56,6 +56,7 @@ pub fn add(
         noun: noun.to_owned(),
         collections: context.mapping.defaults.collections,
         wishes: overrides::wishes(own),
+        objects: context.objects.clone(),
         ..Surroundings::default()
     };
     let sides = Sides {

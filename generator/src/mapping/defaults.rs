@@ -19,7 +19,7 @@ pub struct Defaults {
 }
 
 /// What arrays become: `order`.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Collections {
     /// Those without `uniqueItems`.
     pub arrays: Collection,

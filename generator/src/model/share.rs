@@ -30,21 +30,25 @@ impl Known {
             return;
         }
         for attribute in attributes.values_mut() {
-            let Some(object) = object_of_mut(&mut attribute.kind) else {
-                continue;
-            };
-            if self.identities.contains(&object.identity()) {
-                continue;
+            if let Some(object) = object_of_mut(&mut attribute.kind) {
+                self.unite_nested(object);
             }
-            self.unite_inside(object);
-            let alike = self.alike.entry(digest(object)).or_default();
-            match alike.iter().find(|known| *known == object) {
-                Some(known) => object.take_from(known),
-                None => {
-                    object.fit(&mut self.reasons);
-                    self.identities.insert(object.identity());
-                    alike.push(object.here());
-                }
+        }
+    }
+
+    /// Lets a nested object be one with an equal one that was seen before.
+    pub fn unite_nested(&mut self, object: &mut Attributes) {
+        if self.identities.contains(&object.identity()) {
+            return;
+        }
+        self.unite_inside(object);
+        let alike = self.alike.entry(digest(object)).or_default();
+        match alike.iter().find(|known| *known == object) {
+            Some(known) => object.take_from(known),
+            None => {
+                object.fit(&mut self.reasons);
+                self.identities.insert(object.identity());
+                alike.push(object.here());
             }
         }
     }

@@ -18,9 +18,18 @@ pub struct Unnameable(pub String);
 
 /// The attribute name for a wire name: `HTTPSOnly` → `https_only`, `24h` → `n24h`.
 pub fn attribute(wire: &str) -> Result<String, Unnameable> {
-    let name = words(wire)
-        .ok_or_else(|| Unnameable(wire.to_owned()))?
-        .join("_");
+    let is_word = |word: &[u8]| {
+        !word.is_empty()
+            && word
+                .iter()
+                .all(|byte| byte.is_ascii_lowercase() || byte.is_ascii_digit())
+    };
+    let name = match wire.as_bytes().split(|byte| *byte == b'_').all(is_word) {
+        true => wire.to_owned(),
+        false => words(wire)
+            .ok_or_else(|| Unnameable(wire.to_owned()))?
+            .join("_"),
+    };
     match name.chars().next() {
         None => Err(Unnameable(wire.to_owned())),
         Some(first) if first.is_ascii_digit() => Ok(format!("n{name}")),

@@ -58,6 +58,9 @@ fn ends_acronym(characters: &[char], index: usize) -> bool {
 /// The text with only ASCII letters and digits counting: accents are taken off, `ß` is `ss`, German
 /// umlauts and their like get their usual two letters. Other scripts have no agreed spelling.
 fn ascii(text: &str) -> Option<String> {
+    if text.is_ascii() {
+        return Some(text.to_owned());
+    }
     let mut plain = String::with_capacity(text.len());
     for character in text.nfc() {
         if character.is_ascii() {

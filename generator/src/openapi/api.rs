@@ -178,6 +178,9 @@ impl Api {
 
     /// A place for the schema that all of `places` make together; `None` when there are none.
     pub(super) fn join_all(&self, how: How, places: Vec<Position>) -> Option<Position> {
+        if let [only] = &places[..] {
+            return Some(only.clone());
+        }
         let mut seen = BTreeSet::new();
         let mut parts = Vec::new();
         for place in places {

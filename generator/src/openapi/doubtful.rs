@@ -143,9 +143,9 @@ const HOLDERS: [&str; 8] = [
 
 /// Tells of what is no schema at all, and of what the version of the document ignores beside `$ref`.
 pub(super) fn schema(api: &Api, position: &Position, node: &Tree) {
-    let holder = position.pointer.parent().last();
+    let holder = || position.pointer.parent().last();
     let is_schema = matches!(node, Tree::Object(_) | Tree::Boolean(_) | Tree::Null);
-    if !is_schema && HOLDERS.contains(&holder.as_str()) {
+    if !is_schema && HOLDERS.contains(&holder().as_str()) {
         api.found.borrow_mut().push(
             Diagnostic::warning(
                 Code::Malformed,

@@ -265,7 +265,7 @@ fn operation(
         });
         media.collect()
     };
-    let parameters = read
+    let mut parameters: Vec<Parameter> = read
         .parameters
         .iter()
         .enumerate()
@@ -332,6 +332,8 @@ fn operation(
         })
         .collect();
     responses.sort_by(|a, b| a.status.cmp(&b.status));
+    responses.shrink_to_fit();
+    parameters.shrink_to_fit();
     Ok(Operation {
         id: read.operation_id,
         method,

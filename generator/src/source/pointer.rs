@@ -29,7 +29,7 @@ impl Pointer {
         let mut text = String::with_capacity(self.0.len() + 1 + segment.len());
         text.push_str(&self.0);
         text.push('/');
-        match segment.contains(['~', '/']) {
+        match segment.bytes().any(|byte| matches!(byte, b'~' | b'/')) {
             true => text.push_str(&segment.replace('~', "~0").replace('/', "~1")),
             false => text.push_str(segment),
         }
@@ -49,14 +49,18 @@ impl Pointer {
     /// The same, each with the text of the pointer that leads to it.
     pub(super) fn steps(&self) -> impl Iterator<Item = (&str, Cow<'_, str>)> {
         let mut end = 0;
-        self.0.split('/').skip(1).map(move |raw| {
-            let above = &self.0[..end];
-            end += 1 + raw.len();
-            let segment = match raw.contains('~') {
+        // By bytes: segments are too short for the searchers of `str` to pay.
+        let segments = self.0.as_bytes().split(|byte| *byte == b'/');
+        segments.filter_map(move |bytes| {
+            let start = end;
+            end = start + bytes.len() + 1;
+            let above = &self.0[..start.checked_sub(1)?];
+            let raw = &self.0[start..end - 1];
+            let segment = match bytes.contains(&b'~') {
                 true => Cow::Owned(raw.replace("~1", "/").replace("~0", "~")),
                 false => Cow::Borrowed(raw),
             };
-            (above, segment)
+            Some((above, segment))
         })
     }
 
@@ -83,7 +87,7 @@ impl Pointer {
 
     /// The last segment; empty for the root.
     pub fn last(&self) -> String {
-        self.segments().last().unwrap_or_default()
+        self.parts().last().unwrap_or_default().into_owned()
     }
 
     /// The text form.
@@ -100,6 +104,9 @@ impl fmt::Display for Pointer {
 
 /// `%7B` as `{`; a text that would not be UTF-8 then stays as it is.
 pub fn percent_decoded(text: &str) -> String {
+    if !text.contains('%') {
+        return text.to_owned();
+    }
     let bytes = text.as_bytes();
     let mut decoded = Vec::with_capacity(bytes.len());
     let mut index = 0;

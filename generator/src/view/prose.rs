@@ -9,16 +9,24 @@ pub fn plain(text: &str) -> String {
         return text.to_owned();
     }
     let mut line = String::with_capacity(text.len());
-    let mut gap = false;
-    for letter in text.chars() {
-        if letter.is_whitespace() {
-            gap = true;
-        } else if !is_invisible(letter) {
+    for part in text.split('\n').filter(|part| !part.is_empty()) {
+        let mut gap = true;
+        let mut add = |text: &str, gap: bool| {
             if gap && !line.is_empty() {
                 line.push(' ');
             }
-            gap = false;
-            line.push(letter);
+            line.push_str(text);
+        };
+        if is_plain(part) {
+            add(part, gap);
+            continue;
+        }
+        for letter in part.chars() {
+            if letter.is_whitespace() {
+                gap = true;
+            } else if !is_invisible(letter) {
+                add(letter.encode_utf8(&mut [0; 4]), std::mem::take(&mut gap));
+            }
         }
     }
     line
@@ -26,8 +34,11 @@ pub fn plain(text: &str) -> String {
 
 /// Whether there is nothing to change: words of ASCII with one space between them, as most texts are.
 fn is_plain(text: &str) -> bool {
-    let mut words = text.as_bytes().split(|byte| *byte == b' ');
-    text.is_empty() || words.all(|word| !word.is_empty() && word.iter().all(u8::is_ascii_graphic))
+    // Without an early exit, the compiler looks at many bytes at once.
+    let printable = text
+        .bytes()
+        .fold(true, |all, byte| all & matches!(byte, b' '..=b'~'));
+    printable && !text.starts_with(' ') && !text.ends_with(' ') && !text.contains("  ")
 }
 
 /// One line of Markdown, without HTML.
@@ -140,7 +151,7 @@ fn lowered(line: String) -> String {
 }
 
 fn without_html(line: String) -> String {
-    if !line.contains(['<', '`']) {
+    if !line.contains('<') && !line.contains('`') {
         return line;
     }
     let mut text = String::with_capacity(line.len());
@@ -168,7 +179,7 @@ pub(super) fn code(text: &str) -> String {
     if code.contains('`') {
         code = code.replace('`', "'");
     }
-    format!("`{code}`")
+    ["`", &code, "`"].concat()
 }
 
 /// A string of YAML or TOML.

@@ -16,24 +16,22 @@ const LONGEST: f64 = 2.0;
 /// Prints the tables of `docs/corpus.md`. The crates stay in the target folder: what has not changed since
 /// the last run, also one that was broken off, is not compiled again.
 pub fn measure(root: &Path) -> Result<()> {
-    let specs = root.join("../shared/specs");
-    let Ok(index) = std::fs::read_to_string(specs.join("INDEX.tsv")) else {
+    let Some(listed) = documents(root) else {
         println!("corpus: skipped, ../shared/specs is not there");
         return Ok(());
     };
-    let listed: Vec<(&str, &str)> = index.lines().skip(1).filter_map(columns).collect();
     let generator = crate::build::generator(root)?;
     let crates = crate::build::target(root).join("corpus");
     std::fs::create_dir_all(&crates)?;
     let bar = bar(listed.len())?;
     let mut apis: BTreeMap<&str, Vec<Row>> = BTreeMap::new();
-    for (number, (api, file)) in listed.iter().enumerate() {
-        bar.set_message((*file).to_owned());
-        let document = specs.join(file);
+    for (number, (api, document)) in listed.iter().enumerate() {
+        bar.set_message(api.clone());
+        let file = document.display();
         let row = Row::run(
             root,
             &generator,
-            &document,
+            document,
             &crates.join(format!("n{number}")),
         )?;
         if row.cpu > LONGEST || row.panicked {
@@ -116,10 +114,15 @@ pub fn bar(steps: usize) -> Result<ProgressBar> {
     Ok(ProgressBar::new(steps as u64).with_style(style))
 }
 
-/// The API and the document's path.
-fn columns(line: &str) -> Option<(&str, &str)> {
-    let mut columns = line.split('\t').skip(1);
-    Some((columns.next()?, columns.next()?))
+/// All real documents, each with the name of its API; `None` where they are not beside the checkout.
+pub fn documents(root: &Path) -> Option<Vec<(String, PathBuf)>> {
+    let specs = root.join("../shared/specs");
+    let index = std::fs::read_to_string(specs.join("INDEX.tsv")).ok()?;
+    let listed = index.lines().skip(1).filter_map(|line| {
+        let mut columns = line.split('\t').skip(1);
+        Some((columns.next()?.to_owned(), specs.join(columns.next()?)))
+    });
+    Some(listed.collect())
 }
 
 struct Row {

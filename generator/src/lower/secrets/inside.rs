@@ -1,7 +1,7 @@
 //! Secrets that have no attribute of their own: elements of collections and parts of JSON text.
 //! Terraform hides whole attributes only.
 
-use super::{Secret, judge};
+use super::is_certain;
 use crate::lower::attributes::Sides;
 use crate::model::Kind;
 use crate::naming;
@@ -42,7 +42,7 @@ pub fn is_inside(api: &Api, sides: &Sides, kind: &Kind) -> bool {
 }
 
 fn is_secret(name: &str, schema: &Schema) -> bool {
-    let certain = |name: String| judge(&name, schema, &Kind::String) == Secret::Certain;
+    let certain = |name: String| is_certain(&name, schema, &Kind::String);
     let named = || !name.is_empty() && naming::attribute(name).is_ok_and(certain);
     schema.shape == Shape::String && (schema.format == "password" || named())
 }

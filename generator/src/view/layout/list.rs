@@ -30,7 +30,7 @@ fn rewrite_list(
     (open, close): (&str, &str),
 ) -> Option<String> {
     if items.is_empty() {
-        return Some(format!("{name}{open}{close}"));
+        return Some([name, open, close].concat());
     }
     if columns(name) + open.len() > shape.width {
         return None;
@@ -56,7 +56,7 @@ fn rewrite_list(
     };
     let room = shape.width.saturating_sub(columns(name));
     if tactic == Tactic::Horizontal && first_line_width(&body) < room {
-        return Some(format!("{name}{open}{body}{close}"));
+        return Some([name, open, &body, close].concat());
     }
     Some(format!(
         "{name}{open}{}{body}{}{close}",

@@ -67,7 +67,9 @@ impl Shape {
 }
 
 fn newline(indent: usize) -> String {
-    format!("\n{:indent$}", "")
+    std::iter::once('\n')
+        .chain(std::iter::repeat_n(' ', indent))
+        .collect()
 }
 
 /// What follows `left =` in an item: a space or a line break, and the expression.
@@ -164,7 +166,7 @@ fn last_line_width(text: &str) -> usize {
 /// How many columns a text takes.
 pub(super) fn columns(text: &str) -> usize {
     let plain = |byte: u8| matches!(byte, b' '..=b'~' | b'\n');
-    match text.bytes().all(plain) {
+    match text.bytes().fold(true, |all, byte| all & plain(byte)) {
         true => text.len(),
         false => text.width(),
     }

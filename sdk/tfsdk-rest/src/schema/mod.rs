@@ -167,10 +167,13 @@ fn has_changing_members(declared: &Attribute) -> bool {
     let Kind::Object(members) = declared.kind else {
         return false;
     };
-    let changes = |member: &Attribute| member.plan == Plan::ChangesOnUpdate || has_changing_members(member);
+    let changes =
+        |member: &Attribute| member.plan == Plan::ChangesOnUpdate || has_changing_members(member);
     declared.presence == Presence::Computed
         && declared.returned
-        && members.iter().all(|member| member.presence == Presence::Computed)
+        && members
+            .iter()
+            .all(|member| member.presence == Presence::Computed)
         && members.iter().any(changes)
 }
 

@@ -1,0 +1,145 @@
+//! Nested objects that were lowered before. A document names a schema once and uses it in hundreds of
+//! places, and in most of them it becomes the same attributes.
+
+use super::attributes::{self, Sides};
+use super::kind::{Surroundings, Updatable};
+use crate::mapping::{Collections, ServerDefaults};
+use crate::model::{Attributes, Known};
+use crate::openapi::{Api, Schema, Shape};
+use crate::source::Position;
+use std::cell::{Cell, RefCell};
+use std::collections::{BTreeSet, HashMap};
+
+/// Objects of so many schemas are remembered; each keeps its converted schemas alive.
+const KEPT: usize = 200;
+/// So many different uses of one schema are remembered.
+const USES: usize = 8;
+
+/// What all resources and data sources share while they are lowered.
+#[derive(Debug, Default)]
+pub struct Objects {
+    /// The different objects of the model so far.
+    pub known: RefCell<Known>,
+    lowered: RefCell<HashMap<Position, Vec<Lowered>>>,
+    /// For each object that is being lowered to be remembered, the schemas met in it.
+    met: RefCell<Vec<BTreeSet<Position>>>,
+    /// How often a schema became JSON text because of where it stands.
+    cuts: Cell<usize>,
+}
+
+/// An object in which nothing was cut and nothing is to be reported, with all that it depends on.
+#[derive(Debug)]
+struct Lowered {
+    sides: Sides,
+    rules: (Updatable, ServerDefaults, Collections, usize),
+    /// Deeper down, something of it might be too deep.
+    depth: usize,
+    /// Inside one of these, it would contain itself.
+    met: BTreeSet<Position>,
+    attributes: Attributes,
+    /// What it takes of the budget.
+    count: usize,
+    /// Likely secrets, by their addresses below it.
+    likely: Vec<(String, Position)>,
+}
+
+impl Objects {
+    /// Notes that the object being lowered has this schema.
+    pub fn meet(&self, schema: &Schema) {
+        let nests = matches!(
+            schema.shape,
+            Shape::Array(_) | Shape::Object(_) | Shape::Union(_)
+        );
+        if nests && let Some(met) = self.met.borrow_mut().last_mut() {
+            met.insert(schema.position.clone());
+        }
+    }
+
+    /// Notes that the objects being lowered would be others in another place.
+    pub fn cut(&self) {
+        self.cuts.set(self.cuts.get() + 1);
+    }
+
+    /// The attributes of the object `schema`, as [`attributes::lower`] gives them.
+    pub fn lower(
+        &self,
+        api: &Api,
+        schema: &Schema,
+        sides: &Sides,
+        inside: &Surroundings,
+    ) -> Attributes {
+        if schema.name().is_none() || !inside.is_ordinary() {
+            return attributes::lower(api, sides, inside).into();
+        }
+        if let Some(known) = self.recall(schema, sides, inside) {
+            return known;
+        }
+        let before = (self.cuts.get(), inside.findings());
+        let (made, likely) = (inside.budget.made(), inside.likely.borrow().len());
+        self.met.borrow_mut().push(BTreeSet::new());
+        let mut attributes = attributes::lower(api, sides, inside).into();
+        let met = self.met.borrow_mut().pop().unwrap_or_default();
+        self.meet_all(&met);
+        if before != (self.cuts.get(), inside.findings()) || inside.budget.is_spent() {
+            return attributes;
+        }
+        self.known.borrow_mut().unite_nested(&mut attributes);
+        let below = |(address, place): &(String, Position)| {
+            (address[inside.address.len()..].to_owned(), place.clone())
+        };
+        let mut all = self.lowered.borrow_mut();
+        if all.len() >= KEPT {
+            all.clear();
+        }
+        let uses = all.entry(schema.position.clone()).or_default();
+        uses.truncate(USES - 1);
+        uses.insert(
+            0,
+            Lowered {
+                sides: sides.clone(),
+                rules: rules(inside),
+                depth: inside.open.len(),
+                met,
+                attributes: attributes.clone(),
+                count: inside.budget.made() - made,
+                likely: inside.likely.borrow()[likely..].iter().map(below).collect(),
+            },
+        );
+        attributes
+    }
+
+    fn recall(&self, schema: &Schema, sides: &Sides, inside: &Surroundings) -> Option<Attributes> {
+        let all = self.lowered.borrow();
+        let known = all.get(&schema.position)?.iter().find(|known| {
+            known.rules == rules(inside)
+                && known.depth >= inside.open.len()
+                && inside.open.iter().all(|open| !known.met.contains(open))
+                && known.sides == *sides
+        })?;
+        self.meet_all(&known.met);
+        inside.budget.take(known.count);
+        let here = |(address, place): &(String, Position)| {
+            (format!("{}{address}", inside.address), place.clone())
+        };
+        inside
+            .likely
+            .borrow_mut()
+            .extend(known.likely.iter().map(here));
+        Some(known.attributes.clone())
+    }
+
+    fn meet_all(&self, inner: &BTreeSet<Position>) {
+        if let Some(met) = self.met.borrow_mut().last_mut() {
+            met.extend(inner.iter().cloned());
+        }
+    }
+}
+
+fn rules(around: &Surroundings) -> (Updatable, ServerDefaults, Collections, usize) {
+    (
+        around.updatable,
+        around.server_defaults,
+        around.collections,
+        around.forms,
+    )
+}
