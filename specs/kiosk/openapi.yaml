@@ -383,6 +383,7 @@ paths:
             encoding:
               image: {contentType: "image/png, image/jpeg"}
               frame: {contentType: application/vnd.kiosk.frame+json}
+              motifs: {explode: false}
       responses:
         "201":
           description: The picture as it hangs.
@@ -1849,6 +1850,12 @@ components:
       properties:
         caption: {type: string, description: What hangs below it.}
         image: {type: string, format: binary, description: The picture itself.}
+        motifs: {type: array, items: {type: string}, description: What it shows.}
+        credit:
+          type: object
+          required: [painter]
+          properties:
+            painter: {type: [string, "null"], description: Null where nobody knows.}
         frame:
           type: object
           description: What hangs around it.

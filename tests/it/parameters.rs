@@ -207,3 +207,20 @@ async fn calls_go_to_the_servers_that_the_document_names() -> Result<(), Failure
     assert_eq!(last(&api, "DELETE").line, "DELETE /v3/beds/1");
     core.shut_down().await
 }
+
+#[tokio::test]
+async fn fields_of_forms_and_parameters_of_one_name_arrive_as_declared() -> Result<(), Failure> {
+    let api = MockApi::start(Behaviour::default());
+    let mut core = core("encodings-of-form-fields", &api, json!({})).await?;
+    let config = json!({"crops": ["leek", "kale"], "rows": ["a"], "mode": "now", "mode_2": "hard"});
+    core.apply("garden_bed.a", config).await?;
+    assert_eq!(
+        last(&api, "POST").body,
+        json!({"crops": "leek,kale", "rows": r#"["a"]"#})
+    );
+    core.refresh("garden_bed.a").await?;
+    assert_eq!(last(&api, "GET").headers["accept"], "application/json; v=2");
+    core.destroy("garden_bed.a").await?;
+    assert_eq!(last(&api, "DELETE").line, "DELETE /beds/1?mode=hard");
+    core.shut_down().await
+}

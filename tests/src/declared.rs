@@ -237,6 +237,7 @@ fn parts(all: &BTreeMap<String, model::Part>) -> &'static [(&'static str, declar
     let all = all.iter().map(|(name, part)| {
         let part = match part {
             model::Part::File(media_type) => declared::file(text(media_type)),
+            model::Part::Joined(separator) => declared::joined(text(separator)),
             model::Part::Typed(media_type) => declared::typed(text(media_type)),
         };
         (text(name), part)
@@ -314,6 +315,7 @@ fn attribute(name: &'static str, attribute: &model::Attribute) -> declared::Attr
     made.clear = match attribute.clear {
         model::Clear::ByBody => declared::Clear::ByBody,
         model::Clear::Null => declared::Clear::Null,
+        model::Clear::AlwaysNull => declared::Clear::AlwaysNull,
         model::Clear::Empty => declared::Clear::Empty,
         model::Clear::Omit => declared::Clear::Omit,
     };

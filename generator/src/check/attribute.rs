@@ -92,7 +92,9 @@ fn single(place: &str, attribute: &Attribute, owner: Owner, findings: &mut Findi
         let what = format!("{} has no empty value", type_words(&attribute.kind));
         findings.add(place, "clear", &what);
     }
-    if attribute.clear != Clear::ByBody && attribute.presence == Presence::Required {
+    if !matches!(attribute.clear, Clear::ByBody | Clear::AlwaysNull)
+        && attribute.presence == Presence::Required
+    {
         findings.add(place, "clear", "it is required, so it is never removed");
     }
     if let Some(default) = &attribute.default {

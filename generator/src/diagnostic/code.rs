@@ -51,7 +51,7 @@ codes! {
     NothingToGenerate = "G302",
     /// A schema that contains itself.
     Recursion = "G304",
-    /// The provider cannot be named.
+    /// The provider, or something that requests require, cannot be named.
     Unnamed = "G303",
     /// Schemas that contain each other make too many attributes.
     TooLarge = "G305",

@@ -202,7 +202,16 @@ fn update(
         })
         .max()?;
     if covered == 0 && !wanted.is_empty() {
-        return None;
+        let operation = &api.operations[index];
+        let body = api.schema(operation.body()?.schema.as_ref()?);
+        // A POST with an empty object is as likely an action.
+        if operation.method == Method::Post || made.may_be_wrapped() || !api.takes_any_object(&body)
+        {
+            return None;
+        }
+        let because = format!("`{}` takes any object", operation.call());
+        reasons.push(reason("update.free_form", &because));
+        return Some(index);
     }
     reasons.push(reason(
         "update.covers_create",

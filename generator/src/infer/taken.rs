@@ -37,6 +37,11 @@ impl Taken {
         }
     }
 
+    /// Whether its only property may be an envelope.
+    pub fn may_be_wrapped(&self) -> bool {
+        self.inside.is_some()
+    }
+
     /// The fields of the object, without an envelope.
     pub fn fields(&self) -> &BTreeSet<String> {
         self.inside.as_ref().unwrap_or(&self.whole)

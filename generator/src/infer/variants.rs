@@ -60,7 +60,16 @@ fn shared(api: &Api, choice: &Choice) -> Vec<Property> {
         let own = api.schema(&property.schema);
         others.iter().all(|other| {
             let other = other.property(&property.name);
-            other.is_some_and(|other| alike(&own, &api.schema(&other.schema)))
+            other.is_some_and(|other| {
+                let other = api.schema(&other.schema);
+                alike(&own, &other)
+                    && match (&own.shape, &other.shape) {
+                        (Shape::Array(Some(own)), Shape::Array(Some(other))) => {
+                            alike(&api.schema(own), &api.schema(other))
+                        }
+                        _ => true,
+                    }
+            })
         })
     };
     let required = |name: &str| {

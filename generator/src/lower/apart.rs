@@ -3,9 +3,10 @@
 
 use super::parameter;
 use crate::diagnostic::{Code, Diagnostic, Sink};
-use crate::model::{Attribute, AttributeMap, Kind, Sent, Validator};
+use crate::model::{Attribute, AttributeMap, Kind, Presence, Sent, Validator};
 use crate::naming;
 use crate::openapi::{Api, Location, Operation, Parameter};
+use crate::source::Position;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Whose calls they are.
@@ -21,6 +22,8 @@ type Key = (Location, String);
 #[derive(Debug, Default)]
 pub struct Names {
     by: BTreeMap<Key, String>,
+    /// Those that share their name with a parameter of another call, and none of its values.
+    unlike: BTreeMap<Position, String>,
     /// Those that are required under the name of a parameter of the path, which are the same value:
     /// that parameter, and the name where a call does not have it in its path.
     in_path: BTreeMap<Key, (String, String)>,
@@ -70,6 +73,21 @@ impl Names {
         let mut names = Self::default();
         for (parameter, name) in parameters {
             let key = key(parameter);
+            if let Some(holder) = names
+                .by
+                .get(&key)
+                .and_then(|name| holders.get(name))
+                .copied()
+                && !names.unlike.contains_key(&parameter.position)
+                && exclude_each_other(api, holder, parameter)
+            {
+                let own = free(&format!("{name}_2"), |own| {
+                    holders.contains_key(own) || wanted.contains(own) || is_taken(own)
+                });
+                tell(owner, (holder, parameter), (&name, &own), sink);
+                holders.insert(own.clone(), parameter);
+                names.unlike.insert(parameter.position.clone(), own);
+            }
             if names.by.contains_key(&key) || names.in_path.contains_key(&key) {
                 continue;
             }
@@ -122,7 +140,11 @@ impl Names {
         let key = key(parameter);
         match self.in_path.get(&key) {
             Some((wire, name)) => Some(in_path(wire).unwrap_or_else(|| name.clone())),
-            None => self.by.get(&key).cloned(),
+            None => self
+                .unlike
+                .get(&parameter.position)
+                .or(self.by.get(&key))
+                .cloned(),
         }
     }
 }
@@ -138,6 +160,14 @@ fn stands_for(api: &Api, attribute: &Attribute, parameter: &Parameter) -> bool {
     let same = single || attribute.kind == own.kind;
     let differ = choice(attribute).zip(choice(&own));
     (same || attribute.sent == Sent::Never) && differ.is_none_or(|(one, other)| one == other)
+}
+
+/// Whether both list their values, and no value is in both lists.
+fn exclude_each_other(api: &Api, one: &Parameter, other: &Parameter) -> bool {
+    let [one, other] =
+        [one, other].map(|own| parameter::attribute(api, own, "", Presence::Required, None));
+    let both = choice(&one).zip(choice(&other));
+    both.is_some_and(|(one, other)| one.is_disjoint(&other))
 }
 
 /// What an attribute may be, where that is listed.
@@ -212,6 +242,10 @@ fn tell(
         }
     };
     let message = match kept.name == other.name {
+        true if kept.location == other.location => format!(
+            "the parameter `{}` has other values in each of two calls",
+            kept.name
+        ),
         true => format!(
             "`{}` is a parameter of the {} and of the {}, and both would be the attribute `{name}`",
             kept.name,

@@ -5,8 +5,8 @@ use super::collision::{Claim, Collision};
 use super::kind::{self, Surroundings};
 use super::presence::{self, Facts};
 use super::{
-    description, examples, fits, formats, json_text, notes, relations, rest, secrets, stated,
-    validators, variants,
+    description, examples, fits, formats, json_text, notes, relations, requests, rest, secrets,
+    stated, unsent, validators, variants,
 };
 use crate::model::{Attribute, AttributeMap, Presence, Reason};
 use crate::naming;
@@ -54,8 +54,20 @@ impl Sides {
 
 /// The attributes of an object by name. What cannot be named is noted in `around.dropped`.
 pub fn lower(api: &Api, sides: &Sides, around: &Surroundings) -> AttributeMap {
-    let parts = variants::split(api, sides, around);
+    let parts = variants::split(api, &requests::of_object(api, sides), around);
     let sides = parts.sides;
+    if let Some(create) = &sides.create {
+        let is_named = |wire: &str| {
+            around
+                .given_name(wire)
+                .or_else(|| stated::name(api, &sides, wire))
+                .is_some()
+        };
+        around
+            .notes
+            .borrow_mut()
+            .extend(unsent::properties(api, create, is_named));
+    }
     let mut attributes = named(api, &sides, around);
     rest::add(api, &sides, around, &mut attributes);
     relations::add(&sides, &mut attributes);
@@ -142,8 +154,8 @@ fn named(api: &Api, sides: &Sides, around: &Surroundings) -> AttributeMap {
     attributes
 }
 
-/// Of properties with one name, the least weak is kept: one that is still wanted and can be sent.
-fn weakness(api: &Api, sides: &Sides, wire: &str) -> (bool, bool) {
+/// Of properties with one name, the least weak is kept: one that a create needs, is still wanted and can be sent.
+fn weakness(api: &Api, sides: &Sides, wire: &str) -> (bool, bool, bool) {
     let of = |side: &Option<Rc<Schema>>| {
         let property = side.as_ref()?.property(wire)?;
         Some(api.schema(&property.schema))
@@ -151,7 +163,9 @@ fn weakness(api: &Api, sides: &Sides, wire: &str) -> (bool, bool) {
     let all = [of(&sides.create), of(&sides.update), of(&sides.read)];
     let deprecated = all.iter().flatten().any(|schema| schema.deprecated);
     let sent = all[..2].iter().flatten().any(|schema| !schema.read_only);
-    (deprecated, !sent)
+    let made = sides.create.as_ref().and_then(|side| side.property(wire));
+    let needed = sent && made.is_some_and(|property| property.required);
+    (!needed, deprecated, !sent)
 }
 
 fn property(
@@ -194,7 +208,7 @@ fn property(
         created: None,
     };
     let own = examples::inherit(own, sides, wire);
-    let Some(schema) = own.first().cloned() else {
+    let Some(schema) = requests::widened(&own) else {
         if sides.create.is_some() || sides.update.is_some() {
             let because = "requests must not have it, and answers do not";
             let mut dropped = around.dropped.borrow_mut();

@@ -2,7 +2,7 @@
 
 use super::apart::{Names, Owner};
 use super::required::Parameters;
-use super::{Context, parameter, renaming, select};
+use super::{Context, parameter, renaming, select, unsent};
 use crate::diagnostic::Sink;
 use crate::infer;
 use crate::mapping::{Placed, ResourceMapping};
@@ -28,7 +28,11 @@ pub fn add(
         own,
     };
     let wanted = operation.parameters.iter().filter_map(|parameter| {
-        let root = naming::root_attribute(&parameter.name, noun).ok()?.name;
+        let Ok(naming::RootName { name: root, .. }) = naming::root_attribute(&parameter.name, noun)
+        else {
+            sink.push(unsent::parameter(parameter)?);
+            return None;
+        };
         let is_query = parameter.location == Location::Query;
         let pages = turns_pages(api, operation, call, parameter);
         let needed = is_query || parameter.required || parameters.wants(parameter);

@@ -28,6 +28,7 @@ pub fn without(side: &Rc<Schema>, unwanted: impl Fn(&str) -> bool) -> Rc<Schema>
     object
         .properties
         .retain(|property| !unwanted(&property.name));
+    object.required.retain(|name| !unwanted(name));
     Rc::new(Schema {
         shape: Shape::Object(object),
         ..Schema::clone(side)
@@ -162,6 +163,47 @@ pub fn names(api: &Api, sides: &Sides) -> Vec<String> {
         Some(forms.into_iter().map(|form| form.name).collect())
     });
     found.unwrap_or_default()
+}
+
+/// Gives forms of another side the names of the same forms among `first`, where the names of their schemas
+/// differ (`Disk`, `DiskUpdate`). Two are the same when each is clearly the most similar to the other.
+pub fn pair(first: &[Form], others: &mut [Form]) {
+    /// Each is compared with each.
+    const MOST: usize = 200;
+    let unpaired = |forms: &[Form], with: &[Form]| -> Vec<Form> {
+        let names: BTreeSet<&String> = with.iter().map(|form| &form.name).collect();
+        let left = forms
+            .iter()
+            .filter(|form| !form.whole && !names.contains(&form.name));
+        left.take(MOST).cloned().collect()
+    };
+    let (own, foreign) = (unpaired(first, others), unpaired(others, first));
+    for form in &own {
+        if let Some(same) = most_similar(form, &foreign)
+            && most_similar(same, &own).is_some_and(|back| back.name == form.name)
+            && let Some(other) = others.iter_mut().find(|other| other.name == same.name)
+        {
+            other.name.clone_from(&form.name);
+        }
+    }
+}
+
+fn most_similar<'a>(form: &Form, among: &'a [Form]) -> Option<&'a Form> {
+    let may_be = |other: &&Form| form.tag.is_none() || other.tag.is_none() || form.tag == other.tag;
+    let scored = among.iter().filter(may_be).map(|other| {
+        let all = other.schema.properties();
+        let shared = all
+            .iter()
+            .filter(|one| form.schema.property(&one.name).is_some());
+        ((shared.count(), std::cmp::Reverse(all.len())), other)
+    });
+    let mut scored: Vec<_> = scored.filter(|((shared, _), _)| *shared > 0).collect();
+    scored.sort_by_key(|(score, _)| *score);
+    let (score, best) = scored.pop()?;
+    scored
+        .last()
+        .is_none_or(|(next, _)| *next < score)
+        .then_some(best)
 }
 
 /// A property that has another single value in each form.

@@ -191,7 +191,8 @@ pub fn meaning(schema: &Schema, kind: &Kind) -> Meaning {
                     Kind::Integer => Equality::Exact,
                     _ => Equality::Form(form),
                 },
-                check: (check == Strict).then_some(form),
+                // A pattern says more exactly what is meant: `ipv4` stands beside patterns of ranges.
+                check: (check == Strict && schema.patterns.is_empty()).then_some(form),
                 // Plain numbers need no words.
                 reason: reason(because).filter(|_| *kind == Kind::String),
             },

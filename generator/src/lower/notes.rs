@@ -81,6 +81,21 @@ pub fn tell(around: &Surroundings, seen: &Seen) {
             .help("give both the same type"),
         );
     }
+    if let Some(changed) = seen.changed
+        && super::requests::are_other_constants(schema, changed)
+    {
+        notes.push(
+            Diagnostic::warning(
+                Code::Conflict,
+                format!("`{address}` is one constant in the create and another in the update"),
+            )
+            .at(&schema.position, "sent like this, always")
+            .at(&changed.position, "not like this")
+            .help(
+                "state the body of the update in the mapping: `update: {body: {NAME: VALUE, …}}`",
+            ),
+        );
+    }
     if schema.read_only && schema.write_only {
         notes.push(
             Diagnostic::warning(

@@ -109,24 +109,29 @@ pub fn whole(media: &MediaType) -> Option<Whole> {
     })
 }
 
-/// Parts of a multipart form that are files, or of a type that their values do not tell.
+/// Fields of a form that are files, or are written in a way that their values do not tell.
 fn parts(api: &Api, media: &MediaType) -> BTreeMap<String, Part> {
-    if media.essence() != "multipart/form-data" {
-        return BTreeMap::new();
-    }
-    let Some(schema) = &media.schema else {
+    let Some(place) = media.schema.as_ref().filter(|_| media.is_form()) else {
         return BTreeMap::new();
     };
-    let form = infer::flat(api, schema);
+    let multipart = media.essence() == "multipart/form-data";
+    let form = infer::flat(api, place);
     let parts = form.properties().iter().filter_map(|property| {
         let schema = api.schema(&property.schema);
         let stated = media.types.get(&property.name);
-        let part = match is_file(api, &schema) {
+        let part = match multipart && is_file(api, &schema) {
             true => {
                 let of_type = stated.map_or("application/octet-stream", String::as_str);
                 Part::File(of_type.to_owned())
             }
-            false => Part::Typed(stated?.clone()),
+            false => match (&schema.shape, openapi::separator(api, place, property)) {
+                (Shape::Array(_), Some(separator)) => Part::Joined(separator.to_owned()),
+                _ => Part::Typed(
+                    stated
+                        .filter(|stated| multipart || stated.ends_with("json"))?
+                        .clone(),
+                ),
+            },
         };
         Some((property.name.clone(), part))
     });
@@ -140,7 +145,7 @@ pub fn describe_bytes(operations: &Operations, attributes: &mut AttributeMap) {
     for call in calls.into_iter().flatten() {
         let files = call.parts.iter().filter_map(|(wire, part)| match part {
             Part::File(_) => Some(wire),
-            Part::Typed(_) => None,
+            Part::Typed(_) | Part::Joined(_) => None,
         });
         let files: Vec<&String> = files.collect();
         for (name, attribute) in &mut *attributes {

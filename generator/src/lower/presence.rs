@@ -11,7 +11,7 @@ use super::formats::Meaning;
 use super::kind::Updatable;
 use super::secrets;
 use crate::mapping::{Collection, Collections, ServerDefaults};
-use crate::model::{Attributes, Equality, Kind, PlanRule, Presence, Reason, Returned, Sent};
+use crate::model::{Attributes, Clear, Equality, Kind, PlanRule, Presence, Reason, Returned, Sent};
 use crate::openapi::{LIST_KEY, Schema};
 use crate::source::Tree;
 
@@ -64,7 +64,7 @@ const PRESENCE: &[Rule<Presence>] = &[
     rule(
         "presence.required",
         "the request that makes the object requires it",
-        |facts, _| facts.required.then_some(Presence::Required),
+        |facts, _| (facts.required && !facts.schema.nullable).then_some(Presence::Required),
     ),
     rule(
         "presence.request_only",
@@ -193,6 +193,16 @@ const SENT: &[Rule<Sent>] = &[
     ),
 ];
 
+/// What is sent when it has no value.
+const CLEAR: &[Rule<Clear>] = &[rule(
+    "clear.required_nullable",
+    "requests must have it and it may be null, which a required attribute cannot be",
+    |facts, _| {
+        let null = facts.required && facts.schema.nullable && facts.default.is_none();
+        null.then_some(Clear::AlwaysNull)
+    },
+)];
+
 /// Whether answers are to be believed.
 const RETURNED: &[Rule<Returned>] = &[
     rule(
@@ -268,6 +278,7 @@ pub fn decide(facts: &Facts) -> Decided {
         &mut reasons,
     );
     let sent = first((SENT, Sent::Always), facts, presence, &mut reasons);
+    let clear = first((CLEAR, Clear::ByBody), facts, presence, &mut reasons);
     let returned = first((RETURNED, Returned::Always), facts, presence, &mut reasons);
     let sensitive = first((SENSITIVE, false), facts, presence, &mut reasons);
     // Reasons that say no more than the presence does.
@@ -288,6 +299,7 @@ pub fn decide(facts: &Facts) -> Decided {
         plan,
         replaces,
         sent,
+        clear,
         returned,
         sensitive,
         // A request without it is refused, so the provider says what the server would.

@@ -3,7 +3,7 @@
 
 use super::apart::{Names, Owner};
 use super::select::unmatched;
-use super::{parameter, safety, stated};
+use super::{parameter, safety, stated, unsent};
 use crate::diagnostic::Sink;
 use crate::mapping::{Mapping, Placed, ResourceMapping};
 use crate::model::{
@@ -104,7 +104,10 @@ impl Parameters<'_> {
         let named = needed.filter_map(|parameter| {
             let stated = stated::parameter(self.api, &parameter.position);
             let called = stated.as_deref().unwrap_or(&parameter.name);
-            let root = naming::root_attribute(called, self.noun).ok()?;
+            let Ok(root) = naming::root_attribute(called, self.noun) else {
+                sink.push(unsent::parameter(parameter)?);
+                return None;
+            };
             Some((parameter, root.name))
         });
         let around = (self.api, used, self.noun);

@@ -4,7 +4,7 @@
 use super::attributes::{self, Sides};
 use super::description;
 use super::flat::Flat;
-use super::form::{Form, Tag, choice, forms, without};
+use super::form::{Form, Tag, choice, forms, pair, without};
 use super::kind::{self, Surroundings};
 use super::presence::{self, Facts};
 use super::validators;
@@ -78,11 +78,17 @@ pub fn split(api: &Api, sides: &Sides, around: &Surroundings) -> Parts {
         let side = side.as_ref()?;
         Some(forms(api, side, choice(side)?))
     };
-    let all = Forms {
+    let mut all = Forms {
         create: of(&sides.create),
         update: of(&sides.update),
         read: of(&sides.read),
     };
+    let mut each = [&mut all.create, &mut all.update, &mut all.read]
+        .into_iter()
+        .flatten();
+    if let Some(first) = each.next() {
+        each.for_each(|other| pair(first, other));
+    }
     if let (Some(only), "") = (&around.only, around.address.as_str()) {
         return all.one(sides, only);
     }

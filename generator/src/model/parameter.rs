@@ -62,13 +62,15 @@ pub enum Style {
     Reserved,
 }
 
-/// A part of a multipart form, with its media type.
+/// How a field of a form is written.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Part {
     /// Its attribute has base 64.
     File(String),
     Typed(String),
+    /// An array in one field, with this between its elements.
+    Joined(String),
 }
 
 /// The attribute that is a whole body.

@@ -42,6 +42,8 @@ pub enum Clear {
     #[default]
     ByBody,
     Null,
+    /// Null, also where it never had a value.
+    AlwaysNull,
     Empty,
     Omit,
 }

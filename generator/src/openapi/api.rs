@@ -4,7 +4,9 @@ use super::anchor::{self, Anchors};
 use super::heirs::{Extended, Heirs};
 use super::recent::{Keep, Recent};
 use super::unchecked::{self, Unchecked};
-use super::{Dialect, Families, Schema, SecurityScheme, Server, media, schema};
+use super::{
+    Additional, Dialect, Families, Object, Schema, SecurityScheme, Server, Shape, media, schema,
+};
 use crate::diagnostic::{Diagnostic, Sink};
 use crate::model::Style;
 use crate::source::{Pointer, Position, Sources, Tree};
@@ -218,6 +220,22 @@ impl Api {
     /// The schemas that a place made by `join` stands for.
     pub(super) fn parts(&self, position: &Position) -> Option<Joined> {
         self.joined.borrow().get(position).cloned()
+    }
+
+    /// Whether a schema takes any object, whatever its members.
+    pub fn takes_any_object(&self, schema: &Schema) -> bool {
+        match &schema.shape {
+            Shape::Object(object) if object.properties.is_empty() && object.choice.is_none() => {
+                match &object.additional {
+                    Additional::Forbidden => false,
+                    // Java's `Map<String, Object>` has values of `type: object`.
+                    Additional::Schema(value) => [Shape::Any, Shape::Object(Object::default())]
+                        .contains(&self.schema(value).shape),
+                    Additional::Any | Additional::Unstated => true,
+                }
+            }
+            shape => *shape == Shape::Any,
+        }
     }
 
     /// Whether the place stands for any of several schemas.

@@ -2,6 +2,7 @@
 
 use super::nested::Part;
 use super::{Api, reference};
+use crate::naming::fold;
 use crate::source::{Position, Tree};
 
 /// Endings of files, which are no part of a name.
@@ -106,6 +107,36 @@ impl Discriminator {
             }
         }
         values
+    }
+
+    /// Where no mapping names a form and its property lists several values, gives it those that no other
+    /// form lists; of an `enum` that all share, the one that is spelled like the form's name.
+    pub fn add_listed(&self, api: &Api, forms: &[&Part], values: &mut [Vec<String>]) {
+        let listed = |form: &&Part| -> Vec<String> {
+            let own = form.schema.property(&self.property);
+            let own = own.map(|own| super::schema::read(api, &own.schema, &mut Vec::new()));
+            let texts = own
+                .iter()
+                .flat_map(|own| &own.values)
+                .filter_map(Tree::as_str);
+            texts.map(str::to_owned).collect()
+        };
+        if self.property.is_empty() || values.iter().all(|mapped| !mapped.is_empty()) {
+            return;
+        }
+        let all: Vec<_> = forms.iter().map(listed).collect();
+        let mut count = std::collections::HashMap::<&str, usize>::new();
+        for value in all.iter().flatten() {
+            *count.entry(value).or_default() += 1;
+        }
+        for ((form, listed), mapped) in forms.iter().zip(&all).zip(values) {
+            if mapped.is_empty() && listed.len() > 1 {
+                let name = name(api, &form.place).map(|name| fold(&name));
+                let is_own =
+                    |value: &&String| count[value.as_str()] == 1 || name == Some(fold(value));
+                mapped.extend(listed.iter().filter(is_own).cloned());
+            }
+        }
     }
 }
 

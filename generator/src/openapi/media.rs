@@ -168,7 +168,11 @@ impl MediaType {
     /// Whether it is plain JSON, or no type in particular.
     pub fn is_plain(&self) -> bool {
         let essence = self.essence();
-        essence == "application/json" || essence.contains('*')
+        // A parameter such as `v=2` chooses a version of the API.
+        let mut parameters = self.name.split(';').skip(1).map(str::trim);
+        let bare =
+            parameters.all(|one| one.is_empty() || one.to_ascii_lowercase().starts_with("charset"));
+        essence == "application/json" && bare || essence.contains('*')
     }
 
     /// Whether it is a form.

@@ -120,10 +120,21 @@ fn either(api: &Api, one: Schema, other: Schema) -> Schema {
     }
     let scalars = Scalars::of(&one.shape).zip(Scalars::of(&other.shape));
     let shape = match (one.shape, other.shape) {
-        (Shape::Object(a), Shape::Object(b)) => Shape::Object(Object {
-            properties: together(api, How::One, a.properties, b.properties),
-            ..Object::default()
-        }),
+        (Shape::Object(a), Shape::Object(b)) => {
+            let required = |object: &Object| -> HashSet<String> {
+                let required = object.properties.iter().filter(|one| one.required);
+                required.map(|one| one.name.clone()).collect()
+            };
+            let of_both = &required(&a) & &required(&b);
+            let mut properties = together(api, How::One, a.properties, b.properties);
+            for property in &mut properties {
+                property.required = of_both.contains(&property.name);
+            }
+            Shape::Object(Object {
+                properties,
+                ..Object::default()
+            })
+        }
         (a, b) if a == b => a,
         (Shape::Integer | Shape::Number, Shape::Integer | Shape::Number) => Shape::Number,
         (a, _) if let Some((one, other)) = scalars => one.or(other).shape().unwrap_or(a),

@@ -47,7 +47,7 @@ pub use dialect::Dialect;
 pub use extension::{Families, LIST_KEY};
 pub use media::{WHOLE, commands};
 pub use merge::Contradiction;
-pub use operation::catch_all;
+pub use operation::{catch_all, separator};
 pub use overlay::apply as overlay;
 pub use relation::Relation;
 pub use scalar::Scalars;

@@ -7,7 +7,7 @@ mod repeated;
 mod style;
 mod twice;
 
-pub use style::{catch_all, impossible_key};
+pub use style::{catch_all, impossible_key, separator};
 
 use super::api::{Location, MediaType, Method, Operation, Parameter, RequestBody, Response};
 use super::{Api, extension, media, reference, security, server};

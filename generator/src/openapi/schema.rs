@@ -255,10 +255,12 @@ fn convert(api: &Api, position: &Position, open: &mut Vec<Position>) -> Schema {
 fn ignore(api: &Api, schema: &mut Schema, node: &Tree) {
     if let (false, Shape::Object(object)) = (api.families.is_empty(), &mut schema.shape) {
         let properties = node.get("properties");
-        object.properties.retain(|property| {
-            let own = properties.and_then(|all| all.get(&property.name));
+        let stays = |name: &String| {
+            let own = properties.and_then(|all| all.get(name));
             !own.is_some_and(|own| extension::is_ignored(&api.families, own))
-        });
+        };
+        object.properties.retain(|property| stays(&property.name));
+        object.required.retain(stays);
     }
 }
 
@@ -287,7 +289,7 @@ pub(super) fn own(position: &Position, node: &Tree) -> Schema {
     };
     let null_value = values.contains(&Tree::Null);
     values.retain(|value| *value != Tree::Null);
-    let only_null = node.get("const") == Some(&Tree::Null) || null_type && types.is_empty();
+    let only_null = null_value && values.is_empty() || null_type && types.is_empty();
     let shape = shape(position, node, &types, &values);
     let whole = shape == Shape::Integer;
     let minimum = bound(node, "minimum", "exclusiveMinimum", whole, 1);

@@ -100,17 +100,17 @@ fn read_into(
     let owner = schema.position.clone();
     let place = owner.child(keyword);
     let branches = branches(api, &place, list, open);
+    // A base that is read for one of its own forms has nothing of the other forms.
+    let is_base = branches
+        .iter()
+        .any(|branch| open.contains(&branch.position) && branch.position != owner);
+    if is_base && !schema.properties().is_empty() {
+        return;
+    }
     let several = branches.len() > 1;
-    let is_null = |index: usize| {
-        let branch = &list.elements()[index];
-        branch.get("type").and_then(Tree::as_str) == Some("null")
-            || branch.get("enum").map(Tree::elements) == Some(&[Tree::Null])
-            || branch.get("const") == Some(&Tree::Null)
-            || several && only_nullable(branch)
-    };
     let mut rest: Vec<(Position, Schema)> = Vec::new();
     for (index, branch) in branches.into_iter().enumerate() {
-        if is_null(index) {
+        if branch.only_null || several && only_nullable(&list.elements()[index]) {
             schema.nullable = true;
         } else {
             schema.nullable |= branch.nullable;
@@ -134,6 +134,10 @@ fn read_into(
         _ => false,
     };
     let any = |branch: &Schema| branch.shape == Shape::Any && branch.values.is_empty();
+    // `minimum` restricts the numbers among the branches, and excludes no text (JSON Schema, core 7.6.1).
+    if is_guessed(schema, node) && !rest.is_empty() && !rest.iter().any(|part| any(&part.schema)) {
+        schema.shape = Shape::Any;
+    }
     match &mut schema.shape {
         // Branches such as `required: [a]` only restrict what another schema describes.
         Shape::Any if rest.iter().all(|Part { schema: branch, .. }| any(branch)) => {}
@@ -177,6 +181,15 @@ fn read_into(
             }
         }
     }
+}
+
+/// Whether the shape follows from nothing but keywords that restrict values of one type.
+fn is_guessed(schema: &Schema, node: &Tree) -> bool {
+    let stated = ["type", "allOf", "enum", "const", "properties", "items"];
+    let is_map = matches!(&schema.shape, Shape::Object(object) if matches!(object.additional, Additional::Schema(_)));
+    !is_map
+        && schema.properties().is_empty()
+        && stated.iter().all(|keyword| node.get(keyword).is_none())
 }
 
 /// `{nullable: true}`: before 3.1 there was no other word for null, and it is meant as that.
@@ -236,7 +249,8 @@ fn alternatives(api: &Api, schema: &mut Schema, rest: Vec<Part>, node: &Tree) {
 fn choice(api: &Api, place: &Position, rest: &[Part], node: &Tree) -> Choice {
     let discriminator = Discriminator::read(api, place, node);
     let objects: Vec<&Part> = rest.iter().filter(|part| is_object(&part.schema)).collect();
-    let values = discriminator.values(api, &objects);
+    let mut values = discriminator.values(api, &objects);
+    discriminator.add_listed(api, &objects, &mut values);
     let mut branches = Vec::new();
     let mut untold = None;
     for (part, values) in objects.into_iter().zip(values) {

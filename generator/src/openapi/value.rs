@@ -22,6 +22,19 @@ pub fn format(node: &Tree) -> String {
     let held = match (encoding.to_ascii_lowercase().as_str(), media) {
         ("base64" | "base64url", _) => "byte",
         ("", "application/json") => "json",
+        // How 3.1 says `format: binary`.
+        (
+            "",
+            "application/octet-stream" | "application/pdf" | "application/zip" | "application/gzip",
+        ) => "binary",
+        ("", _)
+            if matches!(
+                media.split_once('/'),
+                Some(("audio" | "image" | "video", _))
+            ) =>
+        {
+            "binary"
+        }
         _ => "",
     };
     text("format").unwrap_or(held).to_owned()

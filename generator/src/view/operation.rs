@@ -54,6 +54,7 @@ pub fn operation(operation: &model::Operation) -> Expression {
         let parts = operation.parts.iter().map(|(name, part)| {
             let part = match part {
                 model::Part::File(media_type) => call("file", [string(media_type)]),
+                model::Part::Joined(separator) => call("joined", [string(separator)]),
                 model::Part::Typed(media_type) => call("typed", [string(media_type)]),
             };
             tuple([string(name), part])

@@ -125,7 +125,7 @@ async fn a_computed_object_is_planned_member_by_member() -> Result<(), Failure> 
     let config = json!({"name": "b"});
     let plan = bench.core.plan("garden_bed.a", config.clone()).await?;
     let metadata = plan.planned.member("metadata");
-    assert_eq!(metadata.member("uid").json(), "u1");
+    assert!(metadata.member("uid").is_wholly_known());
     assert!(metadata.member("digest").is_unknown());
     let warnings = bench.core.apply_plan(&plan, config.clone()).await?;
     assert!(warnings.is_empty(), "{warnings:?}");

@@ -4,7 +4,7 @@ use crate::lower::attributes::Sides;
 use crate::lower::kind::{Surroundings, Updatable};
 use crate::lower::{secrets, variants};
 use crate::mapping::ServerDefaults;
-use crate::model::{Attribute, Kind, Literal, PlanRule, Presence, Reason, Returned, Sent};
+use crate::model::{Attribute, Clear, Kind, Literal, PlanRule, Presence, Reason, Returned, Sent};
 use crate::openapi::{Api, Schema};
 
 /// What the operations say of one property.
@@ -73,6 +73,7 @@ pub struct Decided {
     pub plan: PlanRule,
     pub replaces: bool,
     pub sent: Sent,
+    pub clear: Clear,
     pub returned: Returned,
     pub sensitive: bool,
     pub default: Option<Literal>,
@@ -89,6 +90,7 @@ impl Decided {
             plan: self.plan,
             replaces: self.replaces,
             sent: self.sent,
+            clear: self.clear,
             returned: self.returned,
             sensitive: self.sensitive,
             default: self.default,

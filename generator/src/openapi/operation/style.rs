@@ -1,6 +1,6 @@
 //! How parameters are written: `style` and `explode`, or 2.0's `collectionFormat`.
 
-use super::super::{Api, Dialect, Shape, Written, extension};
+use super::super::{Api, Dialect, Property, Shape, Written, extension};
 use crate::diagnostic::{Code, Diagnostic};
 use crate::model::Style;
 use crate::source::{Position, Tree};
@@ -49,6 +49,30 @@ pub fn of(api: &Api, node: &Tree, location: &str) -> (Option<Style>, Written) {
     match style {
         None if reserved && location == "query" => (Some(Style::Reserved), Written::Plain),
         style => (style, Written::Plain),
+    }
+}
+
+/// What stands between the elements of an array in a form, unless each is a field of its own. Fields are
+/// written as parameters of a query are; 3.0 says how under `encoding`, beside the schema `form`.
+pub fn separator(api: &Api, form: &Position, field: &Property) -> Option<&'static str> {
+    let (file, pointer) = match api
+        .sources
+        .file(field.schema.file)
+        .at(&field.schema.pointer)
+        .and_then(|node| node.get("in"))
+    {
+        Some(_) => (field.schema.file, field.schema.pointer.clone()),
+        None => (
+            form.file,
+            form.pointer.parent().child("encoding").child(&field.name),
+        ),
+    };
+    match of(api, api.sources.file(file).at(&pointer)?, "query").0? {
+        Style::Commas => Some(","),
+        Style::Spaces => Some(" "),
+        Style::Pipes => Some("|"),
+        Style::Tabs => Some("\t"),
+        Style::Members | Style::Json | Style::Reserved => None,
     }
 }
 

@@ -1,12 +1,19 @@
 //! Bodies that are no JSON: parts of multipart forms, and bodies that are one value.
 
-/// A part of a multipart form that is more than a text or JSON.
+/// How a field of a form is written, where its value does not tell.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Part {
     /// A file of this media type. Its value is given in base 64.
     File(&'static str),
     /// A text of this media type.
     Typed(&'static str),
+    /// An array in one field, with this text between its elements.
+    Joined(&'static str),
+}
+
+/// An array in one field, as `explode: false` or 2.0's `collectionFormat` say: `joined(",")` sends `tags=a,b`.
+pub const fn joined(separator: &'static str) -> Part {
+    Part::Joined(separator)
 }
 
 /// A file of the media type `media_type`; the value is given in base 64.

@@ -41,7 +41,7 @@ pub use attribute::{
 pub use authentication::{Authentication, Placement, Signing, api_key, basic, bearer};
 pub use binding::{Binding, OnDestroy};
 pub use connection::{Connection, connection};
-pub use content::{Part, Whole, bytes_of, file, text_of, typed};
+pub use content::{Part, Whole, bytes_of, file, joined, text_of, typed};
 pub use custom::{Custom, OwnDataSource, OwnFunction, OwnResource, custom};
 pub use data_source::{DataSource, Lookup};
 pub use element::{Element, element};

@@ -7,6 +7,8 @@ pub enum Clear {
     ByBody,
     /// Null.
     Null,
+    /// Null, and in full bodies also when it never had a value: the property is `required` and `nullable`.
+    AlwaysNull,
     /// The empty value: `""`, `[]` or `{}`.
     Empty,
     /// Nothing: the API keeps its value.

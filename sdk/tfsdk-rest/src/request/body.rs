@@ -148,6 +148,7 @@ pub(super) fn build(
     let mut body = Json::Null;
     body.insert(&pointer::of(operation.wraps), json);
     mask::put(&mut body, operation, attributes, step);
+    form::flatten(&mut body, operation.parts);
     let stated = match operation.media_type {
         "" => "application/json",
         media_type => media_type,

@@ -27,7 +27,7 @@ pub(super) fn partial(attribute: &Attribute) -> Option<Json> {
 pub(super) fn full(attribute: &Attribute) -> Option<Json> {
     match (attribute.clear, &attribute.kind) {
         (Clear::ByBody | Clear::Omit, _) => None,
-        (Clear::Null, _) => Some(Json::Null),
+        (Clear::Null | Clear::AlwaysNull, _) => Some(Json::Null),
         (Clear::Empty, Kind::List(_) | Kind::Set(_)) => Some(Json::Array(Vec::new())),
         (Clear::Empty, Kind::Map(_) | Kind::Object(_)) => Some(Json::object()),
         (Clear::Empty, Kind::String | Kind::Scalar(_)) => Some(Json::from("")),

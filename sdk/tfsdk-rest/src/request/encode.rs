@@ -2,7 +2,7 @@
 
 use super::Phase;
 use super::free;
-use crate::declaration::{Attribute, Kind, Literal, Presence, Sent};
+use crate::declaration::{Attribute, Clear, Kind, Literal, Presence, Sent};
 use crate::failure::Failure;
 use crate::{pointer, schema};
 use std::borrow::Cow;
@@ -78,14 +78,16 @@ pub(super) fn put(object: &mut Json, attribute: &Attribute, member: Json) {
     }
 }
 
-/// The JSON of one attribute; `None` for null.
+/// The JSON of one attribute; `None` for a null that is left out.
 pub(super) fn member(
     attribute: &Attribute,
     value: &Value,
     phase: Phase,
 ) -> Result<Option<Json>, Failure> {
     if value.is_null() || value.is_unknown() {
-        return Ok(None);
+        // In an update, null would clear what only the API knows.
+        let kept = phase == Phase::Update && (value.is_unknown() || attribute.write_only);
+        return Ok((attribute.clear == Clear::AlwaysNull && !kept).then_some(Json::Null));
     }
     json(&attribute.kind, value, phase)
         .map(Some)

@@ -1,6 +1,7 @@
 //! Request bodies that are URL-encoded forms.
 
 use super::path::encode;
+use crate::declaration::Part;
 use tfsdk::value::json::Json;
 
 /// `a=1&b=x%20y`: the members of `json`.
@@ -19,6 +20,24 @@ pub(super) fn url_encoded(json: &Json, brackets: bool) -> String {
         .map(|(name, text)| format!("{}={}", encode(&name), encode(&text)))
         .collect();
     pairs.join("&")
+}
+
+/// Makes one text of each nested field that `parts` declare as one.
+pub(super) fn flatten(json: &mut Json, parts: &[(&str, Part)]) {
+    for (name, part) in parts {
+        let Some(field) = json.pointer_mut(&crate::pointer::of(name)) else {
+            continue;
+        };
+        *field = Json::String(match (part, &*field) {
+            (Part::Joined(separator), Json::Array(elements)) => elements
+                .iter()
+                .map(text)
+                .collect::<Vec<_>>()
+                .join(separator),
+            (Part::Typed(_), value) => text(value),
+            _ => continue,
+        });
+    }
 }
 
 pub(super) fn members(json: &Json) -> impl Iterator<Item = (&String, &Json)> {

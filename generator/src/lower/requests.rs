@@ -1,0 +1,64 @@
+//! Where the create and the update describe one value differently. A configuration is checked before
+//! anybody knows which of the two will carry it.
+
+use super::attributes::Sides;
+use super::form::choice;
+use crate::openapi::{Api, Schema};
+use std::collections::HashSet;
+use std::rc::Rc;
+
+/// The sides of an object, where an update that takes any object takes what the create names.
+pub fn of_object(api: &Api, sides: &Sides) -> Sides {
+    let mut sides = sides.clone();
+    if let (Some(create), Some(update)) = (&sides.create, &mut sides.update)
+        && (!create.properties().is_empty() || choice(create).is_some())
+        && api.takes_any_object(update)
+    {
+        *update = Rc::clone(create);
+    }
+    sides
+}
+
+/// The schema of the first side, with the wider of each limit that both requests state. A limit that only
+/// one states is taken as forgotten in the other.
+pub fn widened(sides: &Sides) -> Option<Rc<Schema>> {
+    let (Some(create), Some(update)) = (&sides.create, &sides.update) else {
+        return sides.first().cloned();
+    };
+    if create == update
+        || std::mem::discriminant(&create.shape) != std::mem::discriminant(&update.shape)
+    {
+        return Some(Rc::clone(create));
+    }
+    let mut wide = Schema::clone(create);
+    if !create.values.is_empty() && !are_other_constants(create, update) {
+        let known: HashSet<_> = create.values.iter().collect();
+        let new = update.values.iter().filter(|value| !known.contains(value));
+        wide.values.extend(new.cloned());
+    }
+    let number = |digits: &String| digits.parse::<f64>().ok();
+    widen(&mut wide.minimum, &update.minimum, |a, b| {
+        number(a) < number(b)
+    });
+    widen(&mut wide.maximum, &update.maximum, |a, b| {
+        number(a) > number(b)
+    });
+    widen(&mut wide.min_length, &update.min_length, u64::lt);
+    widen(&mut wide.max_length, &update.max_length, u64::gt);
+    widen(&mut wide.min_items, &update.min_items, u64::lt);
+    widen(&mut wide.max_items, &update.max_items, u64::gt);
+    Some(Rc::new(wide))
+}
+
+fn widen<T: Clone>(own: &mut Option<T>, other: &Option<T>, is_wider: impl Fn(&T, &T) -> bool) {
+    if let (Some(own), Some(other)) = (own, other)
+        && is_wider(other, own)
+    {
+        own.clone_from(other);
+    }
+}
+
+/// Whether each allows one value, and not the same.
+pub fn are_other_constants(create: &Schema, update: &Schema) -> bool {
+    matches!((&create.values[..], &update.values[..]), ([one], [other]) if one != other)
+}
