@@ -2449,6 +2449,39 @@ resources:
         reasons:
         - rule: presence.required
           because: the request that makes the object requires it
+      credit:
+        wire: credit
+        kind:
+          object:
+            painter:
+              wire: painter
+              kind: string
+              presence: optional
+              plan: as_configured
+              replaces: true
+              sent: on_create
+              returned: never
+              clear: always_null
+              equality: exact
+              description: Null where nobody knows.
+              reasons:
+              - rule: presence.request_only
+                because: requests may have it and answers never do
+              - rule: replace.create_only
+                because: the request that makes the object takes it, and the one that changes it does not
+              - rule: clear.required_nullable
+                because: requests must have it and it may be null, which a required attribute cannot be
+        presence: optional
+        plan: as_configured
+        replaces: true
+        sent: on_create
+        returned: never
+        equality: exact
+        reasons:
+        - rule: presence.request_only
+          because: requests may have it and answers never do
+        - rule: replace.create_only
+          because: the request that makes the object takes it, and the one that changes it does not
       frame:
         wire: frame
         kind:
@@ -2523,6 +2556,22 @@ resources:
           because: requests may have it and answers never do
         - rule: replace.create_only
           because: the request that makes the object takes it, and the one that changes it does not
+      motifs:
+        wire: motifs
+        kind:
+          list: string
+        presence: optional
+        plan: as_configured
+        replaces: true
+        sent: on_create
+        returned: never
+        equality: exact
+        description: What it shows.
+        reasons:
+        - rule: presence.request_only
+          because: requests may have it and answers never do
+        - rule: replace.create_only
+          because: the request that makes the object takes it, and the one that changes it does not
     operations:
       create:
         method: POST
@@ -2537,6 +2586,8 @@ resources:
             typed: application/vnd.kiosk.frame+json
           image:
             file: image/png
+          motifs:
+            joined: ','
       read:
         method: GET
         path: /pictures/{pictureId}
@@ -2569,7 +2620,7 @@ resources:
     - rule: create.post_collection
       because: a POST on the collection makes one
     - rule: update.covers_create
-      because: '`PATCH /pictures/{pictureId}` takes 1 of the 3 fields that a create takes'
+      because: '`PATCH /pictures/{pictureId}` takes 1 of the 5 fields that a create takes'
     - rule: list.resource
       because: the elements of `GET /pictures` tell which objects they are
   kiosk_safe:
@@ -3267,6 +3318,8 @@ resources:
               equality: exact
               description: A roof of cloth at the wall.
               reasons:
+              - rule: presence.form
+                because: another form may be given instead
               - rule: kind.variant
                 because: it is one of several forms that the object may have
             parasol:
@@ -3306,6 +3359,8 @@ resources:
               equality: exact
               description: Stands by itself.
               reasons:
+              - rule: presence.form
+                because: another form may be given instead
               - rule: kind.variant
                 because: it is one of several forms that the object may have
         presence: optional_computed
@@ -3371,6 +3426,8 @@ resources:
               equality: exact
               description: One that is more than a text.
               reasons:
+              - rule: presence.form
+                because: another form may be given instead
               - rule: kind.variant
                 because: it is one of several forms that the object may have
             text:
@@ -3386,6 +3443,8 @@ resources:
               validators:
               - length_at_most: 30
               reasons:
+              - rule: presence.form
+                because: another form may be given instead
               - rule: kind.variant
                 because: it is one of several forms that the value may have
         presence: optional_computed
@@ -3549,6 +3608,8 @@ resources:
               inline: true
               equality: exact
               reasons:
+              - rule: presence.form
+                because: another form may be given instead
               - rule: kind.variant
                 because: it is one of several forms that the object may have
             open_contract:
@@ -3573,6 +3634,8 @@ resources:
               inline: true
               equality: exact
               reasons:
+              - rule: presence.form
+                because: another form may be given instead
               - rule: kind.variant
                 because: it is one of several forms that the object may have
         presence: optional
@@ -6198,6 +6261,10 @@ data_sources:
               equality: exact
               description: A roof of cloth at the wall.
               reasons:
+              - rule: presence.answer_only
+                because: no request takes it
+              - rule: plan.never_updated
+                because: nothing changes the object once it is there
               - rule: kind.variant
                 because: it is one of several forms that the object may have
             parasol:
@@ -6239,6 +6306,10 @@ data_sources:
               equality: exact
               description: Stands by itself.
               reasons:
+              - rule: presence.answer_only
+                because: no request takes it
+              - rule: plan.never_updated
+                because: nothing changes the object once it is there
               - rule: kind.variant
                 because: it is one of several forms that the object may have
         presence: computed

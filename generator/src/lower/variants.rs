@@ -83,12 +83,7 @@ pub fn split(api: &Api, sides: &Sides, around: &Surroundings) -> Parts {
         update: of(&sides.update),
         read: of(&sides.read),
     };
-    let mut each = [&mut all.create, &mut all.update, &mut all.read]
-        .into_iter()
-        .flatten();
-    if let Some(first) = each.next() {
-        each.for_each(|other| pair(first, other));
-    }
+    all.pair();
     if let (Some(only), "") = (&around.only, around.address.as_str()) {
         return all.one(sides, only);
     }
@@ -158,6 +153,16 @@ pub struct Forms {
 }
 
 impl Forms {
+    /// Lets all sides call their forms as the first does.
+    fn pair(&mut self) {
+        let mut each = [&mut self.create, &mut self.update, &mut self.read]
+            .into_iter()
+            .flatten();
+        if let Some(first) = each.next() {
+            each.for_each(|other| pair(first, other));
+        }
+    }
+
     /// The object as if it had no other form than `only`.
     fn one(&self, sides: &Sides, only: &str) -> Parts {
         let found = |forms: &Option<Vec<Form>>| {

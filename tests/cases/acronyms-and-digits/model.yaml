@@ -186,10 +186,13 @@ resources:
         plan: keeps_prior_value
         sent: always
         returned: always
+        sensitive: true
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
           because: requests may have it, and answers show what the server chose otherwise
+        - rule: sensitive.name
+          because: secrets are called so
       s3_bucket:
         wire: s3Bucket
         kind: string
@@ -556,12 +559,15 @@ data_sources:
         plan: keeps_prior_value
         sent: always
         returned: always
+        sensitive: true
         equality: exact
         reasons:
         - rule: presence.answer_only
           because: no request takes it
         - rule: plan.never_updated
           because: nothing changes the object once it is there
+        - rule: sensitive.name
+          because: secrets are called so
       s3_bucket:
         wire: s3Bucket
         kind: string

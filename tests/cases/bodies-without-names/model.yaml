@@ -20,6 +20,8 @@ resources:
         equality: exact
         description: All that the request has, by its keys.
         reasons:
+        - rule: presence.required
+          because: the request that makes the object requires it
         - rule: kind.map
           because: the request names no property, so all of it is this map
       id:
@@ -83,6 +85,8 @@ resources:
         equality: exact
         description: All that the request has, by its keys.
         reasons:
+        - rule: presence.request_only
+          because: requests may have it and answers never do
         - rule: kind.map
           because: the request names no property, so all of it is this map
       id:
@@ -186,6 +190,8 @@ resources:
         equality: exact
         description: All that the request has, by its keys.
         reasons:
+        - rule: presence.required
+          because: the request that makes the object requires it
         - rule: kind.map
           because: the request names no property, so all of it is this map
     operations:

@@ -73,6 +73,8 @@ resources:
               inline: true
               equality: exact
               reasons:
+              - rule: presence.form
+                because: another form may be given instead
               - rule: kind.variant
                 because: it is one of several forms that the object may have
             drip:
@@ -110,6 +112,8 @@ resources:
               inline: true
               equality: exact
               reasons:
+              - rule: presence.form
+                because: another form may be given instead
               - rule: kind.variant
                 because: it is one of several forms that the object may have
         presence: optional_computed

@@ -240,6 +240,10 @@ resources:
               inline: true
               equality: exact
               reasons:
+              - rule: presence.form
+                because: another form may be given instead
+              - rule: replace.create_only
+                because: the request that makes the object takes it, and the one that changes it does not
               - rule: kind.variant
                 because: it is one of several forms that the object may have
             leased:
@@ -281,6 +285,10 @@ resources:
               inline: true
               equality: exact
               reasons:
+              - rule: presence.form
+                because: another form may be given instead
+              - rule: replace.create_only
+                because: the request that makes the object takes it, and the one that changes it does not
               - rule: kind.variant
                 because: it is one of several forms that the object may have
         presence: required

@@ -50,6 +50,8 @@ resources:
         inline: true
         equality: exact
         reasons:
+        - rule: presence.form
+          because: another form may be given instead
         - rule: kind.variant
           because: it is one of several forms that the object may have
       dog:
@@ -76,6 +78,8 @@ resources:
         inline: true
         equality: exact
         reasons:
+        - rule: presence.form
+          because: another form may be given instead
         - rule: kind.variant
           because: it is one of several forms that the object may have
       equine:
@@ -113,6 +117,8 @@ resources:
         inline: true
         equality: exact
         reasons:
+        - rule: presence.form
+          because: another form may be given instead
         - rule: kind.variant
           because: it is one of several forms that the object may have
       id:
@@ -187,6 +193,8 @@ resources:
         inline: true
         equality: exact
         reasons:
+        - rule: presence.form
+          because: another form may be given instead
         - rule: kind.variant
           because: it is one of several forms that the object may have
     operations:
@@ -371,6 +379,8 @@ resources:
               inline: true
               equality: exact
               reasons:
+              - rule: presence.form
+                because: another form may be given instead
               - rule: kind.variant
                 because: it is one of several forms that the object may have
             horse:
@@ -408,6 +418,8 @@ resources:
               inline: true
               equality: exact
               reasons:
+              - rule: presence.form
+                because: another form may be given instead
               - rule: kind.variant
                 because: it is one of several forms that the object may have
             since:

@@ -23,6 +23,8 @@ resources:
               inline: true
               equality: exact
               reasons:
+              - rule: presence.form
+                because: another form may be given instead
               - rule: kind.variant
                 because: it is one of several forms that the object may have
             glass:
@@ -36,6 +38,8 @@ resources:
               inline: true
               equality: exact
               reasons:
+              - rule: presence.form
+                because: another form may be given instead
               - rule: kind.variant
                 because: it is one of several forms that the object may have
             net:
@@ -60,6 +64,8 @@ resources:
               inline: true
               equality: exact
               reasons:
+              - rule: presence.form
+                because: another form may be given instead
               - rule: kind.variant
                 because: it is one of several forms that the object may have
         presence: required
@@ -100,6 +106,8 @@ resources:
               inline: true
               equality: exact
               reasons:
+              - rule: presence.form
+                because: another form may be given instead
               - rule: kind.variant
                 because: it is one of several forms that the object may have
             glass:
@@ -113,6 +121,8 @@ resources:
               inline: true
               equality: exact
               reasons:
+              - rule: presence.form
+                because: another form may be given instead
               - rule: kind.variant
                 because: it is one of several forms that the object may have
             text:
@@ -126,16 +136,21 @@ resources:
               whole: true
               equality: exact
               reasons:
+              - rule: presence.form
+                because: another form may be given instead
               - rule: kind.variant
                 because: it is one of several forms that the value may have
-        presence: required
+        presence: optional
         plan: as_configured
         sent: always
         returned: always
+        clear: always_null
         equality: exact
         reasons:
-        - rule: presence.required
-          because: the request that makes the object requires it
+        - rule: presence.nullable
+          because: requests may have it, and null stands for nothing
+        - rule: clear.required_nullable
+          because: requests must have it and it may be null, which a required attribute cannot be
       name:
         wire: name
         kind: string
@@ -186,6 +201,8 @@ resources:
               inline: true
               equality: exact
               reasons:
+              - rule: presence.form
+                because: another form may be given instead
               - rule: kind.variant
                 because: it is one of several forms that the object may have
             drip:
@@ -210,6 +227,8 @@ resources:
               inline: true
               equality: exact
               reasons:
+              - rule: presence.form
+                because: another form may be given instead
               - rule: kind.variant
                 because: it is one of several forms that the object may have
             hose:
@@ -247,6 +266,8 @@ resources:
               inline: true
               equality: exact
               reasons:
+              - rule: presence.form
+                because: another form may be given instead
               - rule: kind.variant
                 because: it is one of several forms that the object may have
         presence: required
@@ -341,6 +362,8 @@ resources:
         inline: true
         equality: exact
         reasons:
+        - rule: presence.form
+          because: another form may be given instead
         - rule: kind.variant
           because: it is one of several forms that the object may have
       tent:
@@ -378,6 +401,8 @@ resources:
         inline: true
         equality: exact
         reasons:
+        - rule: presence.form
+          because: another form may be given instead
         - rule: kind.variant
           because: it is one of several forms that the object may have
       timber:
@@ -415,6 +440,8 @@ resources:
         inline: true
         equality: exact
         reasons:
+        - rule: presence.form
+          because: another form may be given instead
         - rule: kind.variant
           because: it is one of several forms that the object may have
     operations:

@@ -269,6 +269,8 @@ objects:
       inline: true
       equality: exact
       reasons:
+      - rule: presence.form
+        because: another form may be given instead
       - rule: kind.variant
         because: it is one of several forms that the object may have
     wood:
@@ -306,6 +308,8 @@ objects:
       inline: true
       equality: exact
       reasons:
+      - rule: presence.form
+        because: another form may be given instead
       - rule: kind.variant
         because: it is one of several forms that the object may have
   garden_beds_border_answer:
@@ -346,6 +350,10 @@ objects:
       inline: true
       equality: exact
       reasons:
+      - rule: presence.answer_only
+        because: no request takes it
+      - rule: plan.never_updated
+        because: nothing changes the object once it is there
       - rule: kind.variant
         because: it is one of several forms that the object may have
     wood:
@@ -385,5 +393,9 @@ objects:
       inline: true
       equality: exact
       reasons:
+      - rule: presence.answer_only
+        because: no request takes it
+      - rule: plan.never_updated
+        because: nothing changes the object once it is there
       - rule: kind.variant
         because: it is one of several forms that the object may have

@@ -18,12 +18,16 @@ resources:
                 map: integer
               presence: computed
               plan: changes_on_update
-              sent: never
+              sent: always
               returned: always
               inline: true
               equality: exact
               description: Properties that have no attribute of their own.
               reasons:
+              - rule: presence.answer_only
+                because: no request takes it
+              - rule: plan.volatile
+                because: a change of the object may change it too
               - rule: kind.additional
                 because: the object may have more properties than it names
             worms:
@@ -80,6 +84,8 @@ resources:
               equality: exact
               description: Properties that have no attribute of their own.
               reasons:
+              - rule: presence.optional_in_answer
+                because: requests may have it, and answers show what the server chose otherwise
               - rule: kind.additional
                 because: the object may have more properties than it names
             env:
@@ -207,12 +213,16 @@ data_sources:
                 map: integer
               presence: computed
               plan: keeps_prior_value
-              sent: never
+              sent: always
               returned: always
               inline: true
               equality: exact
               description: Properties that have no attribute of their own.
               reasons:
+              - rule: presence.answer_only
+                because: no request takes it
+              - rule: plan.never_updated
+                because: nothing changes the object once it is there
               - rule: kind.additional
                 because: the object may have more properties than it names
             worms:
@@ -261,12 +271,16 @@ data_sources:
                 map: string
               presence: computed
               plan: keeps_prior_value
-              sent: never
+              sent: always
               returned: always
               inline: true
               equality: exact
               description: Properties that have no attribute of their own.
               reasons:
+              - rule: presence.answer_only
+                because: no request takes it
+              - rule: plan.never_updated
+                because: nothing changes the object once it is there
               - rule: kind.additional
                 because: the object may have more properties than it names
             env:

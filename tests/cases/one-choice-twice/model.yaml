@@ -34,6 +34,8 @@ resources:
               inline: true
               equality: exact
               reasons:
+              - rule: presence.form
+                because: another form may be given instead
               - rule: kind.variant
                 because: it is one of several forms that the object may have
             size:
@@ -58,6 +60,8 @@ resources:
               inline: true
               equality: exact
               reasons:
+              - rule: presence.form
+                because: another form may be given instead
               - rule: kind.variant
                 because: it is one of several forms that the object may have
         presence: optional_computed
@@ -109,6 +113,8 @@ resources:
               inline: true
               equality: exact
               reasons:
+              - rule: presence.form
+                because: another form may be given instead
               - rule: kind.variant
                 because: it is one of several forms that the object may have
             public:
@@ -133,6 +139,8 @@ resources:
               inline: true
               equality: exact
               reasons:
+              - rule: presence.form
+                because: another form may be given instead
               - rule: kind.variant
                 because: it is one of several forms that the object may have
         presence: required

@@ -34,6 +34,8 @@ resources:
               inline: true
               equality: exact
               reasons:
+              - rule: presence.form
+                because: another form may be given instead
               - rule: kind.variant
                 because: it is one of several forms that the object may have
             user:
@@ -69,6 +71,8 @@ resources:
               inline: true
               equality: exact
               reasons:
+              - rule: presence.form
+                because: another form may be given instead
               - rule: kind.variant
                 because: it is one of several forms that the object may have
         presence: optional_computed
@@ -119,6 +123,8 @@ resources:
                 inline: true
                 equality: exact
                 reasons:
+                - rule: presence.form
+                  because: another form may be given instead
                 - rule: kind.variant
                   because: it is one of several forms that the object may have
               wall:
@@ -156,6 +162,8 @@ resources:
                 inline: true
                 equality: exact
                 reasons:
+                - rule: presence.form
+                  because: another form may be given instead
                 - rule: kind.variant
                   because: it is one of several forms that the object may have
         presence: optional_computed
@@ -231,6 +239,8 @@ resources:
               inline: true
               equality: exact
               reasons:
+              - rule: presence.form
+                because: another form may be given instead
               - rule: kind.variant
                 because: it is one of several forms that the object may have
             drip:
@@ -268,6 +278,8 @@ resources:
               inline: true
               equality: exact
               reasons:
+              - rule: presence.form
+                because: another form may be given instead
               - rule: kind.variant
                 because: it is one of several forms that the object may have
         presence: optional_computed

@@ -95,6 +95,8 @@ resources:
               equality: exact
               description: Properties that have no attribute of their own.
               reasons:
+              - rule: presence.optional_in_answer
+                because: requests may have it, and answers show what the server chose otherwise
               - rule: kind.additional
                 because: the object may have more properties than it names
             colour:

@@ -55,17 +55,20 @@ resources:
       soil:
         wire: soil
         kind: string
-        presence: required
+        presence: optional
         plan: as_configured
         sent: always
         returned: always
+        clear: always_null
         equality: exact
         validators:
         - length_at_most: 7
         description: Said beside the reference.
         reasons:
-        - rule: presence.required
-          because: the request that makes the object requires it
+        - rule: presence.nullable
+          because: requests may have it, and null stands for nothing
+        - rule: clear.required_nullable
+          because: requests must have it and it may be null, which a required attribute cannot be
     operations:
       create:
         method: POST

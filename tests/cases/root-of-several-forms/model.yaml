@@ -80,6 +80,8 @@ resources:
         inline: true
         equality: exact
         reasons:
+        - rule: presence.form
+          because: another form may be given instead
         - rule: kind.variant
           because: it is one of several forms that the object may have
       sunken:
@@ -128,6 +130,8 @@ resources:
         inline: true
         equality: exact
         reasons:
+        - rule: presence.form
+          because: another form may be given instead
         - rule: kind.variant
           because: it is one of several forms that the object may have
     operations:

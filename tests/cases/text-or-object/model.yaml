@@ -39,6 +39,8 @@ resources:
                 inline: true
                 equality: exact
                 reasons:
+                - rule: presence.form
+                  because: another form may be given instead
                 - rule: kind.variant
                   because: it is one of several forms that the object may have
               number:
@@ -52,6 +54,8 @@ resources:
                 whole: true
                 equality: exact
                 reasons:
+                - rule: presence.form
+                  because: another form may be given instead
                 - rule: kind.variant
                   because: it is one of several forms that the value may have
         presence: optional_computed
@@ -116,6 +120,8 @@ resources:
               inline: true
               equality: exact
               reasons:
+              - rule: presence.form
+                because: another form may be given instead
               - rule: kind.variant
                 because: it is one of several forms that the object may have
             text:
@@ -131,6 +137,8 @@ resources:
               validators:
               - length_at_most: 9
               reasons:
+              - rule: presence.form
+                because: another form may be given instead
               - rule: kind.variant
                 because: it is one of several forms that the value may have
         presence: optional_computed
@@ -157,6 +165,8 @@ resources:
               whole: true
               equality: exact
               reasons:
+              - rule: presence.form
+                because: another form may be given instead
               - rule: kind.variant
                 because: it is one of several forms that the value may have
             value:
@@ -171,6 +181,8 @@ resources:
               whole: true
               equality: exact
               reasons:
+              - rule: presence.form
+                because: another form may be given instead
               - rule: kind.variant
                 because: it is one of several forms that the value may have
         presence: optional_computed

@@ -34,6 +34,8 @@ resources:
               inline: true
               equality: exact
               reasons:
+              - rule: presence.form
+                because: another form may be given instead
               - rule: kind.variant
                 because: it is one of several forms that the object may have
             wall:
@@ -58,6 +60,8 @@ resources:
               inline: true
               equality: exact
               reasons:
+              - rule: presence.form
+                because: another form may be given instead
               - rule: kind.variant
                 because: it is one of several forms that the object may have
         presence: optional_computed
@@ -120,6 +124,8 @@ resources:
               inline: true
               equality: exact
               reasons:
+              - rule: presence.form
+                because: another form may be given instead
               - rule: kind.variant
                 because: it is one of several forms that the object may have
             side:
@@ -166,6 +172,8 @@ resources:
               inline: true
               equality: exact
               reasons:
+              - rule: presence.form
+                because: another form may be given instead
               - rule: kind.variant
                 because: it is one of several forms that the object may have
         presence: optional_computed
@@ -202,6 +210,8 @@ resources:
               inline: true
               equality: exact
               reasons:
+              - rule: presence.form
+                because: another form may be given instead
               - rule: kind.variant
                 because: it is one of several forms that the object may have
             drip:
@@ -226,6 +236,8 @@ resources:
               inline: true
               equality: exact
               reasons:
+              - rule: presence.form
+                because: another form may be given instead
               - rule: kind.variant
                 because: it is one of several forms that the object may have
             evening:

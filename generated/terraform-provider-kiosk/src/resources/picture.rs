@@ -10,6 +10,11 @@ pub static RESOURCE: Resource =
 /// What a practitioner writes.
 pub static ATTRIBUTES: &[Attribute] = &[
     string("caption").required().doc("What hangs below it."),
+    object("credit", CREDIT)
+        .optional()
+        .forces_replacement()
+        .sent_on_create()
+        .not_returned(),
     object("frame", FRAME)
         .optional()
         .computed()
@@ -24,7 +29,21 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .sent_on_create()
         .not_returned()
         .doc("The picture itself. In base 64, as `filebase64(\"path\")` gives it."),
+    list("motifs", &STRING)
+        .optional()
+        .forces_replacement()
+        .sent_on_create()
+        .not_returned()
+        .doc("What it shows."),
 ];
+
+static CREDIT: &[Attribute] = &[string("painter")
+    .optional()
+    .forces_replacement()
+    .sent_on_create()
+    .not_returned()
+    .clear(Clear::AlwaysNull)
+    .doc("Null where nobody knows.")];
 
 static FRAME: &[Attribute] = &[
     string("colour")
@@ -50,6 +69,7 @@ static BINDING: Binding = Binding::new()
             .parts(&[
                 ("frame", typed("application/vnd.kiosk.frame+json")),
                 ("image", file("image/png")),
+                ("motifs", joined(",")),
             ]),
     )
     .read(get("/pictures/{pictureId}"))

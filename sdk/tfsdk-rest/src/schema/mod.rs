@@ -86,6 +86,11 @@ pub(crate) fn attribute(declared: &'static Attribute, sets: Sets) -> schema::Att
     };
     // What the API alone sets has no members that a practitioner could set.
     let members = match presence {
+        schema::Presence::Computed
+            if sets == Sets::AsDeclared && is_planned_by_members(declared) =>
+        {
+            sets
+        }
         schema::Presence::Computed => Sets::Computed,
         _ => Sets::AsDeclared,
     };
@@ -145,7 +150,7 @@ fn plan_rules(declared: &Attribute, presence: schema::Presence) -> Vec<PlanRule>
     match declared.plan {
         Plan::AsConfigured => {}
         // Without a rule, the engine plans a computed object member by member.
-        Plan::KeepsPriorValue if has_changing_members(declared) => {}
+        Plan::KeepsPriorValue if is_planned_by_members(declared) => {}
         Plan::KeepsPriorValue => rules.push(PlanRule::KeepsPriorValue),
         Plan::ChangesOnUpdate => rules.push(PlanRule::ChangesOnUpdate),
     }
@@ -162,14 +167,15 @@ fn plan_rules(declared: &Attribute, presence: schema::Presence) -> Vec<PlanRule>
     rules
 }
 
-/// Whether a computed object has a member that updates change, as `metadata` has `updated_at` beside `id`.
-fn has_changing_members(declared: &Attribute) -> bool {
+/// Whether a computed object stays and has a member that updates change, as `metadata` has `updated_at` beside `id`.
+fn is_planned_by_members(declared: &Attribute) -> bool {
     let Kind::Object(members) = declared.kind else {
         return false;
     };
     let changes =
-        |member: &Attribute| member.plan == Plan::ChangesOnUpdate || has_changing_members(member);
+        |member: &Attribute| member.plan == Plan::ChangesOnUpdate || is_planned_by_members(member);
     declared.presence == Presence::Computed
+        && declared.plan == Plan::KeepsPriorValue
         && declared.returned
         && members
             .iter()

@@ -1,0 +1,189 @@
+# warning[G303]: `区` is required, and no Terraform name can be made of it
+#  --> openapi.yaml:9:9
+#   |
+# 9 |       - {name: 区, in: query, required: true, schema: {type: string}}
+#   |         ^ this parameter
+#   |
+#   = help: give it a fixed value in the mapping, under `query`, `headers` or `cookies` of the call
+# warning[G301]: the parameter `mode` has other values in each of two calls
+#   --> openapi.yaml:24:20
+#    |
+# 24 |       parameters: [{name: mode, in: query, required: true, schema: {enum: [soft, hard]}}]
+#    |                    ^ becomes `mode_2`
+#    |
+#   ::: openapi.yaml:8:9
+#    |
+#  8 |       - {name: mode, in: query, required: true, schema: {enum: [now, later]}}
+#    |         - keeps the name `mode`
+#    |
+#    = help: give it a name that says what it is: `mode_2: {rename: NAME}` in the mapping, among the `attributes` of the resource
+name: garden
+registry: acme/garden
+version: 0.1.0
+title: Garden
+endpoint:
+  default: https://garden.example
+  environment: GARDEN_ENDPOINT
+resources:
+  garden_bed:
+    attributes:
+      crops:
+        wire: crops
+        kind:
+          list: string
+        presence: optional
+        plan: as_configured
+        sent: always
+        returned: never
+        equality: exact
+        reasons:
+        - rule: presence.request_only
+          because: requests may have it and answers never do
+      id:
+        wire: id
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request takes it
+        - rule: plan.stable_name
+          because: a server sets what is called so once
+        - rule: identity.path_parameter
+          because: '`{id}` of the path is filled from it'
+      mode:
+        wire: mode
+        kind: string
+        presence: required
+        plan: as_configured
+        replaces: true
+        sent: never
+        returned: never
+        equality: exact
+        validators:
+        - one_of:
+          - now
+          - later
+        reasons:
+        - rule: parameter.required
+          because: '`POST /beds` requires it'
+      mode_2:
+        wire: mode
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: never
+        returned: never
+        equality: exact
+        validators:
+        - one_of:
+          - soft
+          - hard
+        reasons:
+        - rule: parameter.required
+          because: '`DELETE /beds/{id}` requires it'
+      photo:
+        wire: photo
+        kind: string
+        presence: optional
+        plan: as_configured
+        sent: on_update
+        returned: never
+        equality: exact
+        description: In base 64, as `filebase64("path")` gives it.
+        reasons:
+        - rule: presence.request_only
+          because: requests may have it and answers never do
+        - rule: sent.on_update
+          because: only the request that changes the object takes it, so that follows a create
+      rows:
+        wire: rows
+        kind:
+          list: string
+        presence: optional
+        plan: as_configured
+        sent: always
+        returned: never
+        equality: exact
+        reasons:
+        - rule: presence.request_only
+          because: requests may have it and answers never do
+    operations:
+      create:
+        method: POST
+        path: /beds
+        query:
+          mode:
+            attribute: mode
+        body: by_method
+        media_type: application/x-www-form-urlencoded
+        parts:
+          crops:
+            joined: ','
+          rows:
+            typed: application/json
+      read:
+        method: GET
+        path: /beds/{id}
+        path_parameters:
+          id: id
+        headers:
+          Accept:
+            constant: application/json; v=2
+        body: by_method
+      update:
+        method: PATCH
+        path: /beds/{id}
+        path_parameters:
+          id: id
+        body: by_method
+        media_type: multipart/form-data
+        parts:
+          photo:
+            file: application/octet-stream
+      delete:
+        method: DELETE
+        path: /beds/{id}
+        path_parameters:
+          id: id
+        query:
+          mode:
+            attribute: mode_2
+        body: by_method
+    import:
+    - id
+    on_destroy: delete
+    schema_version: 0
+    reasons:
+    - rule: create.post_collection
+      because: a POST on the collection makes one
+    - rule: update.covers_create
+      because: '`PATCH /beds/{id}` takes 3 of the 3 fields that a create takes'
+data_sources:
+  garden_bed:
+    lookup: one
+    arguments:
+      id:
+        wire: id
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: never
+        returned: always
+        equality: exact
+    attributes: garden_bed
+    read:
+      method: GET
+      path: /beds/{id}
+      path_parameters:
+        id: id
+      headers:
+        Accept:
+          constant: application/json; v=2
+      body: by_method
+    reasons:
+    - rule: data_source.resource
+      because: it reads what the resource reads

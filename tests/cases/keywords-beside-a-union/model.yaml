@@ -1,0 +1,247 @@
+name: garden
+registry: acme/garden
+version: 0.1.0
+title: Garden
+endpoint:
+  default: https://garden.example
+  environment: GARDEN_ENDPOINT
+resources:
+  garden_bed:
+    attributes:
+      cover:
+        wire: cover
+        kind:
+          object: garden_bed_cover
+        presence: optional_computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.optional_in_answer
+          because: requests may have it, and answers show what the server chose otherwise
+      crop:
+        wire: crop
+        kind: string
+        presence: optional_computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.optional_in_answer
+          because: requests may have it, and answers show what the server chose otherwise
+      depth:
+        wire: depth
+        kind: integer
+        presence: optional_computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        validators:
+        - one_of:
+          - '1'
+          - '2'
+          - '3'
+        reasons:
+        - rule: presence.optional_in_answer
+          because: requests may have it, and answers show what the server chose otherwise
+      id:
+        wire: id
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request takes it
+        - rule: plan.stable_name
+          because: a server sets what is called so once
+        - rule: identity.path_parameter
+          because: '`{id}` of the path is filled from it'
+      rows:
+        wire: rows
+        kind:
+          list:
+            object:
+              plant:
+                wire: plant
+                kind: string
+                presence: optional_computed
+                plan: keeps_prior_value
+                sent: always
+                returned: always
+                equality: exact
+                example:
+                  string: kale
+                reasons:
+                - rule: presence.optional_in_answer
+                  because: requests may have it, and answers show what the server chose otherwise
+        presence: optional_computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.optional_in_answer
+          because: requests may have it, and answers show what the server chose otherwise
+      soil:
+        wire: soil
+        kind: string
+        presence: optional_computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        validators:
+        - one_of:
+          - clay
+          - sand
+        reasons:
+        - rule: presence.optional_in_answer
+          because: requests may have it, and answers show what the server chose otherwise
+      spare:
+        wire: spare
+        kind:
+          object: garden_bed_cover
+        presence: optional_computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.optional_in_answer
+          because: requests may have it, and answers show what the server chose otherwise
+    operations:
+      create:
+        method: POST
+        path: /beds
+        body: by_method
+      read:
+        method: GET
+        path: /beds/{id}
+        path_parameters:
+          id: id
+        body: by_method
+      update:
+        method: PATCH
+        path: /beds/{id}
+        path_parameters:
+          id: id
+        body: by_method
+      delete:
+        method: DELETE
+        path: /beds/{id}
+        path_parameters:
+          id: id
+        body: by_method
+    import:
+    - id
+    on_destroy: delete
+    schema_version: 0
+    reasons:
+    - rule: create.post_collection
+      because: a POST on the collection makes one
+    - rule: update.covers_create
+      because: '`PATCH /beds/{id}` takes 7 of the 7 fields that a create takes'
+data_sources:
+  garden_bed:
+    lookup: one
+    arguments:
+      id:
+        wire: id
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: never
+        returned: always
+        equality: exact
+    attributes: garden_bed
+    read:
+      method: GET
+      path: /beds/{id}
+      path_parameters:
+        id: id
+      body: by_method
+    reasons:
+    - rule: data_source.resource
+      because: it reads what the resource reads
+objects:
+  garden_bed_cover:
+    foil:
+      wire: foil
+      kind:
+        object:
+          colour:
+            wire: colour
+            kind: string
+            presence: optional_computed
+            plan: keeps_prior_value
+            sent: always
+            returned: always
+            equality: exact
+            reasons:
+            - rule: presence.optional_in_answer
+              because: requests may have it, and answers show what the server chose otherwise
+          width:
+            wire: width
+            kind: integer
+            presence: required
+            plan: as_configured
+            sent: always
+            returned: always
+            equality: exact
+            reasons:
+            - rule: presence.required
+              because: the request that makes the object requires it
+      presence: optional
+      plan: as_configured
+      sent: always
+      returned: always
+      inline: true
+      equality: exact
+      reasons:
+      - rule: presence.form
+        because: another form may be given instead
+      - rule: kind.variant
+        because: it is one of several forms that the object may have
+    net:
+      wire: net
+      kind:
+        object:
+          mesh:
+            wire: mesh
+            kind: integer
+            presence: optional_computed
+            plan: keeps_prior_value
+            sent: always
+            returned: always
+            equality: exact
+            reasons:
+            - rule: presence.optional_in_answer
+              because: requests may have it, and answers show what the server chose otherwise
+          width:
+            wire: width
+            kind: integer
+            presence: required
+            plan: as_configured
+            sent: always
+            returned: always
+            equality: exact
+            reasons:
+            - rule: presence.required
+              because: the request that makes the object requires it
+      presence: optional
+      plan: as_configured
+      sent: always
+      returned: always
+      inline: true
+      equality: exact
+      reasons:
+      - rule: presence.form
+        because: another form may be given instead
+      - rule: kind.variant
+        because: it is one of several forms that the object may have
