@@ -8,3 +8,4 @@ pub mod real_life;
 pub mod real_provider;
 pub mod real_server;
 pub mod scripted;
+pub mod validating_proxy;

@@ -3,38 +3,17 @@
 //! All of a server's objects live at once, so that one run of terraform takes each through a step:
 //! made, changed, drifted, vanished, imported, replaced, destroyed. After each step the plan is empty.
 
+mod coverage;
+mod object;
+
+pub use object::{Gone, Object};
+
 use crate::real_provider::RealProvider;
 use crate::real_server::RealServer;
 use serde_json::Value as Json;
 use std::collections::BTreeSet;
 use std::process::Command;
 use tfsdk_testing::terraform::Workspace;
-
-/// One object: its block in each step, and how the server is told things behind Terraform's back.
-/// `{name}` in a path or an import text is that attribute of the state.
-#[derive(Clone, Copy, Debug, Default)]
-pub struct Object {
-    /// `unleash_segment.main`
-    pub address: &'static str,
-    /// The block's content when it is made.
-    pub made: &'static str,
-    /// Contents that change it in place, one after the other.
-    pub changes: &'static [&'static str],
-    /// A content that needs another object.
-    pub replaced: Option<&'static str>,
-    /// The text that imports it. `None` where the API does not show enough.
-    pub import: Option<&'static str>,
-    /// Attributes that an import cannot know, so that the next apply sends them once more.
-    pub unseen: &'static [&'static str],
-    /// A call that changes it, and what the plan then shows.
-    pub drift: Option<(&'static str, &'static str, &'static str)>,
-    /// Calls that remove it.
-    pub remove: &'static [(&'static str, &'static str)],
-    /// Where it is read, and what that answers when it is gone; status 0 where it never is.
-    pub read: &'static str,
-    /// Attributes that this suite never sets, each for a reason that stands beside it.
-    pub unset: &'static [&'static str],
-}
 
 /// A server, its provider, and the objects on it.
 #[derive(Debug)]
@@ -60,57 +39,50 @@ impl RealLife<'_> {
     /// When anything is not as it should be, with terraform's words.
     pub fn run(&self) {
         let workspace = self.workspace();
-        let made: Vec<_> = self.objects.iter().map(|object| object.made).collect();
-        let mut now = made.clone();
-        self.write(&workspace, &now, "");
-        self.everything_is_set(&workspace);
-        workspace.apply().success();
-        workspace.expect_empty_plan();
-
+        let mut now: Vec<_> = self.objects.iter().map(|object| object.made).collect();
+        self.reconfigure(
+            &workspace,
+            &mut now,
+            |object| Some(object.made),
+            &["create"],
+        );
+        let mut updates = Vec::new();
         let rounds = self.objects.iter().map(|object| object.changes.len()).max();
         for round in 0..rounds.unwrap_or(0) {
-            let mut changed = BTreeSet::new();
-            for (content, object) in now.iter_mut().zip(self.objects) {
-                if let Some(change) = object.changes.get(round) {
-                    *content = change;
-                    changed.insert(object.address);
-                }
-            }
-            self.write(&workspace, &now, "");
-            self.expect_actions(&workspace, &changed, &["update"]);
-            workspace.apply().success();
-            workspace.expect_empty_plan();
+            let change = |object: &Object| object.changes.get(round).copied();
+            updates.extend(self.reconfigure(&workspace, &mut now, change, &["update"]));
         }
         self.drift(&workspace);
         self.vanish(&workspace);
         self.import(&workspace, &now);
+        self.reconfigure(
+            &workspace,
+            &mut now,
+            |object| object.replaced,
+            &["delete", "create"],
+        );
+        self.destroy(&workspace);
+        let gaps = coverage::gaps(&self.provider.model, self.objects, &updates);
+        assert!(gaps.is_empty(), "{}", gaps.join("\n"));
+    }
 
-        let mut replaced = BTreeSet::new();
+    /// Gives the objects their `next` content, where they have one, and takes that step.
+    fn reconfigure(
+        &self,
+        workspace: &Workspace,
+        now: &mut [&'static str],
+        next: impl Fn(&Object) -> Option<&'static str>,
+        actions: &[&str],
+    ) -> Vec<Json> {
+        let mut addresses = BTreeSet::new();
         for (content, object) in now.iter_mut().zip(self.objects) {
-            if let Some(other) = object.replaced {
-                *content = other;
-                replaced.insert(object.address);
+            if let Some(next) = next(object) {
+                *content = next;
+                addresses.insert(object.address);
             }
         }
-        self.write(&workspace, &now, "");
-        self.expect_actions(&workspace, &replaced, &["delete", "create"]);
-        workspace.apply().success();
-        workspace.expect_empty_plan();
-
-        let reads: Vec<_> = self
-            .objects
-            .iter()
-            .map(|object| self.place(&workspace, object, object.read))
-            .collect();
-        workspace.destroy().success();
-        for (object, path) in self.objects.iter().zip(reads) {
-            let (status, body) = self.server.call("GET", &path, self.headers, "");
-            assert!(
-                is_gone(status, &body),
-                "{} is still there: {status} {body}",
-                object.address
-            );
-        }
+        self.write(workspace, now, "");
+        step(workspace, &addresses, actions)
     }
 
     /// A workspace that finds the provider and its configuration.
@@ -122,16 +94,14 @@ impl RealLife<'_> {
         workspace
     }
 
-    fn write(&self, workspace: &Workspace, contents: &[&str], more: &str) {
+    /// Writes a configuration: a block with its content for each object, and `more`.
+    pub fn write(&self, workspace: &Workspace, contents: &[&str], more: &str) {
         let name = &self.provider.name;
         let mut text = format!(
             "terraform {{\n  required_providers {{\n    {name} = {{ source = \"example.com/test/{name}\" }}\n  }}\n}}\n{more}"
         );
         for (object, content) in self.objects.iter().zip(contents) {
-            let (kind, label) = object.address.split_once('.').expect("TYPE.NAME");
-            text.push_str(&format!(
-                "\nresource \"{kind}\" \"{label}\" {{{content}}}\n"
-            ));
+            text.push_str(&object.block(content));
         }
         for (word, meaning) in self.words {
             text = text.replace(word, meaning);
@@ -139,174 +109,134 @@ impl RealLife<'_> {
         workspace.write("main.tf", &text);
     }
 
-    /// What a configuration may set is set in some step, unless the object says why not.
-    fn everything_is_set(&self, workspace: &Workspace) {
-        let shown = workspace.run(&["providers", "schema", "-json"]).success();
-        let schemas: Json = serde_json::from_str(&shown.stdout).expect("terraform shows JSON");
-        let source = format!(
-            "/provider_schemas/example.com~1test~1{}/resource_schemas",
-            self.provider.name
-        );
-        let types = schemas.pointer(&source).expect("the provider's resources");
-        let mut missing = Vec::new();
+    fn drift(&self, workspace: &Workspace) {
+        println!("drift");
+        let mut drifted = BTreeSet::new();
         for object in self.objects {
-            let kind = object.address.split_once('.').expect("TYPE.NAME").0;
-            let contents: Vec<_> = self
-                .objects
-                .iter()
-                .filter(|other| other.address.starts_with(&format!("{kind}.")))
-                .flat_map(|other| other.changes.iter().copied().chain([other.made]))
-                .collect();
-            let attributes = types[kind]["block"]["attributes"]
-                .as_object()
-                .expect("attributes");
-            for (name, attribute) in attributes {
-                let configurable = attribute["required"] == true || attribute["optional"] == true;
-                let set = contents.iter().any(|content| {
-                    content
-                        .lines()
-                        .any(|line| line.split_whitespace().next() == Some(name))
-                });
-                if configurable
-                    && !set
-                    && name != "timeouts"
-                    && !object.unset.contains(&name.as_str())
-                {
-                    missing.push(format!("{kind}.{name}"));
-                }
+            if let Some(call) = object.drift {
+                self.tell(workspace, object, call);
+                drifted.insert(object.address);
             }
         }
-        assert!(missing.is_empty(), "never set: {}", missing.join(", "));
+        step(workspace, &drifted, &["update"]);
     }
 
-    /// Expects `actions` for each of `addresses`, and nothing for the others.
-    fn expect_actions(&self, workspace: &Workspace, addresses: &BTreeSet<&str>, actions: &[&str]) {
-        let plan = workspace.plan_json();
-        for change in plan["resource_changes"].as_array().into_iter().flatten() {
-            let address = change["address"].as_str().unwrap_or_default();
-            let expected = if addresses.contains(address) {
-                actions
-            } else {
-                &["no-op"]
-            };
+    fn vanish(&self, workspace: &Workspace) {
+        println!("vanish");
+        let mut removed = BTreeSet::new();
+        for object in self.objects.iter().rev() {
+            for call in object.remove {
+                self.tell(workspace, object, *call);
+                removed.insert(object.address);
+            }
+        }
+        step(workspace, &removed, &["create"]);
+    }
+
+    fn import(&self, workspace: &Workspace, contents: &[&str]) {
+        println!("import");
+        let other = self.workspace();
+        let block = |object: &Object| {
+            let (to, id) = (object.address, filled(workspace, object, object.import));
+            format!("\nimport {{\n  to = {to}\n  id = \"{id}\"\n}}\n")
+        };
+        let blocks: String = self.objects.iter().map(block).collect();
+        self.write(&other, contents, &blocks);
+        let again = self
+            .objects
+            .iter()
+            .filter(|object| !object.unseen.is_empty());
+        let again = again.map(|object| object.address).collect();
+        for change in step(&other, &again, &["update"]) {
+            let mut objects = self.objects.iter();
+            let object = objects.find(|object| change["address"] == object.address);
+            let object = object.expect("one of the objects");
+            let changed: Vec<_> = coverage::changed(&change).collect();
             assert_eq!(
-                change["change"]["actions"],
-                serde_json::json!(expected),
-                "{address}: {}",
-                serde_json::to_string_pretty(&change["change"]).unwrap_or_default()
+                changed, object.unseen,
+                "{} after its import",
+                object.address
             );
         }
     }
 
-    fn drift(&self, workspace: &Workspace) {
-        let mut drifted = BTreeSet::new();
-        for object in self.objects {
-            if let Some((method, path, body)) = object.drift {
-                let path = self.place(workspace, object, path);
-                let body = self.place(workspace, object, body);
-                self.tell(method, &path, &body);
-                drifted.insert(object.address);
-            }
-        }
-        self.expect_actions(workspace, &drifted, &["update"]);
-        workspace.apply().success();
-        workspace.expect_empty_plan();
-    }
-
-    fn vanish(&self, workspace: &Workspace) {
-        let mut removed = BTreeSet::new();
-        for object in self.objects.iter().rev() {
-            for (method, path) in object.remove {
-                self.tell(method, &self.place(workspace, object, path), "");
-                removed.insert(object.address);
-            }
-        }
-        self.expect_actions(workspace, &removed, &["create"]);
-        workspace.apply().success();
-        workspace.expect_empty_plan();
-    }
-
-    fn import(&self, workspace: &Workspace, contents: &[&str]) {
-        let other = self.workspace();
-        let (mut blocks, mut imported) = (String::new(), 0);
-        let mut again = BTreeSet::new();
-        for object in self.objects {
-            if let Some(text) = object.import {
-                let id = self.place(workspace, object, text);
-                blocks.push_str(&format!(
-                    "\nimport {{\n  to = {}\n  id = \"{id}\"\n}}\n",
+    fn destroy(&self, workspace: &Workspace) {
+        let read = |object: &Object| filled(workspace, object, object.read);
+        let reads: Vec<_> = self.objects.iter().map(read).collect();
+        let expect_gone = |destroyed: bool| {
+            for (object, path) in self.objects.iter().zip(&reads) {
+                let (status, body) = self.server.call("GET", path, self.headers, "");
+                let expected = destroyed && object.gone != Gone::Never;
+                let is_gone = object.gone.is_shown(status, &body);
+                assert_eq!(
+                    is_gone, expected,
+                    "whether {} is gone: {status} {body}",
                     object.address
-                ));
-                imported += 1;
-                if !object.unseen.is_empty() {
-                    again.insert(object.address);
-                }
+                );
             }
-        }
-        let kept: Vec<_> = self
-            .objects
-            .iter()
-            .zip(contents)
-            .filter(|(object, _)| object.import.is_some())
-            .collect();
-        let life = RealLife {
-            objects: &kept.iter().map(|(object, _)| **object).collect::<Vec<_>>(),
-            ..*self
         };
-        let contents: Vec<_> = kept.iter().map(|(_, content)| **content).collect();
-        life.write(&other, &contents, &blocks);
-        life.expect_actions(&other, &again, &["update"]);
-        let applied = other.apply().success();
-        let expected = format!(
-            "{imported} imported, 0 added, {} changed, 0 destroyed",
-            again.len()
-        );
-        assert!(
-            applied.text().contains(&expected),
-            "expected {expected}:\n{}",
-            applied.text()
-        );
-        other.expect_empty_plan();
+        expect_gone(false);
+        workspace.destroy().success();
+        expect_gone(true);
     }
 
-    fn tell(&self, method: &str, path: &str, body: &str) {
-        let (status, answer) = self.server.call(method, path, self.headers, body);
-        assert!(
-            (200..300).contains(&status),
-            "{method} {path}: {status} {answer}"
-        );
-    }
-
-    /// `text` with the attributes of the state in the place of their names in braces.
-    fn place(&self, workspace: &Workspace, object: &Object, text: &str) -> String {
-        let mut filled = text.to_owned();
-        if !text.contains("{") {
-            return filled;
-        }
-        let state = workspace.attributes(object.address).expect(object.address);
-        for (name, value) in state.as_object().expect("attributes") {
-            let value = value
-                .as_str()
-                .map_or_else(|| value.to_string(), str::to_owned);
-            filled = filled.replace(&format!("{{{name}}}"), &value);
-        }
-        filled
+    fn tell(&self, workspace: &Workspace, object: &Object, call: (&str, &str, &str)) {
+        let (method, path, body) = call;
+        let path = if path.is_empty() { object.read } else { path };
+        let [path, body] = [path, body].map(|text| filled(workspace, object, text));
+        self.server.tell(method, &path, self.headers, &body);
     }
 }
 
-/// Not found, an empty list, also in an object that has nothing else, or a state that says so.
-fn is_gone(status: u16, body: &str) -> bool {
-    let is_empty_list = |json: &Json| json.as_array().is_some_and(Vec::is_empty);
-    let json = serde_json::from_str::<Json>(body).unwrap_or_default();
-    let holds_none = |json: &Json| {
-        let members = json.as_object().filter(|members| members.len() == 1);
-        members.is_some_and(|members| members.values().all(is_empty_list))
-    };
-    status == 404
-        || is_empty_list(&json)
-        || holds_none(&json)
-        || body.contains("\"state\":\"expired\"")
-        || body.contains("\"enabled\":false")
+/// Plans `actions` for each of `addresses` and nothing for the others, applies that without a warning,
+/// and finds the next plan empty. Returns what was planned.
+fn step(workspace: &Workspace, addresses: &BTreeSet<&str>, actions: &[&str]) -> Vec<Json> {
+    println!("{actions:?} of {} objects", addresses.len());
+    let plan = workspace.plan_json();
+    let changes = plan["resource_changes"].as_array().expect("changes");
+    let mut wrong = String::new();
+    for change in changes {
+        let address = change["address"].as_str().expect("an address");
+        let expected = if addresses.contains(address) {
+            actions
+        } else {
+            &["no-op"]
+        };
+        let planned = &change["change"]["actions"];
+        if *planned != serde_json::json!(expected) {
+            let names: Vec<_> = coverage::changed(change).collect();
+            wrong += &format!("{address}: {planned} for {names:?}, not {expected:?}\n");
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong}");
+    let applied = workspace
+        .run(&["apply", "-no-color", "plan"])
+        .success()
+        .text();
+    let warns =
+        |line: &str| line.starts_with("Warning:") && !line.contains("development overrides");
+    assert!(!applied.lines().any(warns), "{applied}");
+    workspace.expect_empty_plan();
+    changes.clone()
+}
+
+/// `text` with the attributes of the state in the place of their names in braces. The file is read
+/// because `terraform show` would start the provider each time.
+fn filled(workspace: &Workspace, object: &Object, text: &str) -> String {
+    let state = std::fs::read(workspace.path().join("terraform.tfstate")).expect("a state");
+    let state: Json = serde_json::from_slice(&state).expect("JSON");
+    let (kind, label) = object.address.split_once('.').expect("TYPE.NAME");
+    let mut resources = state["resources"].as_array().into_iter().flatten();
+    let resource = resources.find(|one| one["type"] == kind && one["name"] == label);
+    let attributes = &resource.expect(object.address)["instances"][0]["attributes"];
+    let mut filled = text.to_owned();
+    for (name, value) in attributes.as_object().expect("attributes") {
+        let value = value
+            .as_str()
+            .map_or_else(|| value.to_string(), str::to_owned);
+        filled = filled.replace(&format!("{{{name}}}"), &value);
+    }
+    filled
 }
 
 /// The time in so many days, to the second.

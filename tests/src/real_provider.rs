@@ -12,6 +12,8 @@ pub struct RealProvider {
     pub name: String,
     /// The program.
     pub binary: PathBuf,
+    /// Its `model.yaml`.
+    pub model: serde_json::Value,
     _folder: TempDir,
 }
 
@@ -29,7 +31,8 @@ pub fn document(name: &str, file: &str) -> Option<PathBuf> {
 }
 
 impl RealProvider {
-    /// Generates provider `name` from `document` with `mapping`, and builds it.
+    /// Generates provider `name` from `document` with the file `mapping` of `tests/it/real_servers`,
+    /// and builds it. No two tests may use one name: the programs share a folder.
     ///
     /// # Panics
     /// When it cannot be generated or does not build, with the words of the generator or compiler.
@@ -37,8 +40,7 @@ impl RealProvider {
         let folder = tempfile::tempdir().expect("a folder");
         let program = format!("terraform-provider-{name}");
         let output = folder.path().join(&program);
-        let file = folder.path().join("mapping.yaml");
-        std::fs::write(&file, mapping).expect("the mapping");
+        let file = build::root().join("tests/it/real_servers").join(mapping);
         let run = Command::new(build::program("generator", "gen"))
             .arg("provider")
             .arg("--spec")
@@ -57,7 +59,9 @@ impl RealProvider {
             String::from_utf8_lossy(&run.stdout),
             String::from_utf8_lossy(&run.stderr)
         );
+        let model = std::fs::read(output.join("model.yaml")).expect("the model");
         Self {
+            model: serde_yaml::from_slice(&model).expect("YAML"),
             name: name.to_owned(),
             binary: build::standalone(&output, &program),
             _folder: folder,

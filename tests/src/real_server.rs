@@ -1,9 +1,8 @@
 //! Real API servers: scripts beside the checkout install and start them on a loopback port.
 
 use crate::build;
-use std::collections::BTreeMap;
 use std::net::TcpListener;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
@@ -16,7 +15,7 @@ pub struct RealServer {
     script: PathBuf,
     data: tempfile::TempDir,
     port: u16,
-    _turn: MutexGuard<'static, ()>,
+    _turn: Option<MutexGuard<'static, ()>>,
 }
 
 impl RealServer {
@@ -31,6 +30,22 @@ impl RealServer {
             return None;
         }
         let turn = TURN.lock().unwrap_or_else(PoisonError::into_inner);
+        Some(Self::launch(script, environment, Some(turn)))
+    }
+
+    /// Starts `name` while this one runs.
+    ///
+    /// # Panics
+    /// When it does not start.
+    pub fn beside(&self, name: &str, environment: &[(&str, &str)]) -> Self {
+        Self::launch(self.script.with_file_name(name), environment, None)
+    }
+
+    fn launch(
+        script: PathBuf,
+        environment: &[(&str, &str)],
+        turn: Option<MutexGuard<'static, ()>>,
+    ) -> Self {
         let cache = build::target().join("servers");
         std::fs::create_dir_all(&cache).expect("a folder for servers");
         let data = tempfile::tempdir().expect("a temporary folder");
@@ -51,10 +66,45 @@ impl RealServer {
         };
         assert!(
             output.status.success(),
-            "{name} does not start:\n{}",
+            "{} does not start:\n{}",
+            server.script.display(),
             String::from_utf8_lossy(&output.stderr)
         );
-        Some(server)
+        server
+    }
+
+    /// Where it has its data and its log.
+    pub fn folder(&self) -> &Path {
+        self.data.path()
+    }
+
+    /// What its script says under `name`, such as another address or the file of a key.
+    ///
+    /// # Panics
+    /// When it says nothing of that.
+    pub fn setting(&self, name: &str) -> String {
+        let all = std::fs::read_to_string(self.folder().join("env.sh")).expect("env.sh");
+        let found = all
+            .lines()
+            .find_map(|line| line.strip_prefix(name)?.strip_prefix('='));
+        found.expect(name).trim_matches('\'').to_owned()
+    }
+
+    /// Makes a call that must succeed, and waits for the `operation` that LXD may answer.
+    ///
+    /// # Panics
+    /// When it is refused or fails.
+    pub fn tell(&self, method: &str, path: &str, headers: &[&str], body: &str) {
+        let (status, answer) = self.call(method, path, headers, body);
+        assert!(
+            (200..300).contains(&status),
+            "{method} {path}: {status} {answer}"
+        );
+        let answer: serde_json::Value = serde_json::from_str(&answer).unwrap_or_default();
+        if let Some(operation) = answer["operation"].as_str().filter(|_| status == 202) {
+            let (_, end) = self.call("GET", &format!("{operation}/wait"), headers, "");
+            assert!(!end.contains("\"Failure\""), "{method} {path}: {end}");
+        }
     }
 
     /// `http://127.0.0.1:PORT`
@@ -72,7 +122,7 @@ impl RealServer {
             .args([
                 "-sS",
                 "--max-time",
-                "20",
+                "120",
                 "-w",
                 "\n%{http_code}",
                 "-X",
@@ -101,7 +151,6 @@ impl Drop for RealServer {
         let _ = Command::new("bash")
             .arg(self.script.join("stop.sh"))
             .arg(self.data.path())
-            .envs(BTreeMap::<String, String>::new())
             .output();
     }
 }

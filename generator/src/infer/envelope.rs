@@ -157,6 +157,10 @@ fn envelope(
     {
         return Some((marked.name.clone(), marked.schema.clone()));
     }
+    if let Some(payload) = beside_status_code(api, properties).filter(|_| beside == Beside::Reports)
+    {
+        return Some((payload.name.clone(), payload.schema.clone()));
+    }
     let reports = |name: &str| beside == Beside::Reports && REPORTED.contains(&name);
     let mut main = properties.iter().filter(|property| {
         let name = property.name.as_str();
@@ -178,6 +182,22 @@ fn envelope(
     };
     let found = (named || known) && is_object;
     found.then(|| (only.name.clone(), only.schema.clone()))
+}
+
+/// The object in an answer that has the status code of the call and only reports beside it. It may be
+/// called `metadata` there, which elsewhere stands beside the object.
+fn beside_status_code<'a>(api: &Api, properties: &'a [Property]) -> Option<&'a Property> {
+    let is_code = |property: &Property| fold(&property.name) == "statuscode";
+    let mut others = properties.iter().filter(|property| {
+        let name = property.name.as_str();
+        !is_code(property) && name != "type" && !REPORTED.contains(&name)
+    });
+    let (only, None) = (others.next()?, others.next()) else {
+        return None;
+    };
+    let is_named = only.name == "metadata" || GENERIC.contains(&only.name.as_str());
+    let is_object = || !api.schema(&only.schema).properties().is_empty();
+    (is_named && properties.iter().any(is_code) && is_object()).then_some(only)
 }
 
 /// The property that may hold the object, by its name and type alone: the only one of its kind, or the

@@ -8,6 +8,7 @@ use crate::infer;
 use crate::mapping::OperationMapping;
 use crate::openapi::{Api, Envelope, Operation, Schema, Shape};
 use crate::source::Position;
+use std::collections::BTreeSet;
 
 /// The property around the object in a request, and the object's schema.
 pub fn request(
@@ -29,12 +30,21 @@ pub fn request(
             (name.to_owned(), schema.clone())
         }
         Some(name) => {
-            let inner = property(api, schema, name);
+            let inner = wrapped(api, schema, name);
             (name.to_owned(), inner.unwrap_or_else(|| schema.clone()))
         }
         None => infer::wrap(api, schema, object),
     };
     (wrap, Some(inner))
+}
+
+/// The schema at a `wrap`: a property, or a JSON pointer in which `0` is the only element of a list.
+fn wrapped(api: &Api, schema: &Position, wrap: &str) -> Option<Position> {
+    if !wrap.starts_with('/') {
+        return property(api, schema, wrap);
+    }
+    let is_later = |step: &str| step != "0" && step.parse::<usize>().is_ok();
+    inside(api, schema, wrap).filter(|_| !wrap.split('/').any(is_later))
 }
 
 /// The same of an update. An object that is a field of what a create takes is no envelope.
@@ -98,6 +108,17 @@ pub fn undocumented(api: &Api, operation: &Operation, own: Option<&OperationMapp
     }
 }
 
+/// Whether `answer` is the envelope in which `read` has the object at `pointer`, without the object.
+/// Its `status` or `type` is then that of the call, whatever attributes are called so.
+pub fn is_empty(api: &Api, answer: &Position, read: &Operation, pointer: &str) -> bool {
+    let Some(envelope) = read.success().filter(|_| !pointer.is_empty()) else {
+        return false;
+    };
+    let sorted = |schema| BTreeSet::from_iter(names(api, schema, "/"));
+    let mut beside = sorted(envelope);
+    beside.remove(pointer) && !beside.is_empty() && beside == sorted(answer)
+}
+
 /// Tells of what the mapping takes off that the document does not have.
 pub fn report(api: &Api, operation: &Operation, own: Option<&OperationMapping>, sink: &mut Sink) {
     let Some(own) = own.filter(|own| !own.undocumented) else {
@@ -113,8 +134,8 @@ pub fn report(api: &Api, operation: &Operation, own: Option<&OperationMapping>, 
     };
     if let Some(name) = own.wrap.as_deref().filter(|name| !name.is_empty()) {
         let schema = operation.body().and_then(|body| body.schema.as_ref());
-        if schema.is_none_or(|schema| property(api, schema, name).is_none()) {
-            let known = schema.map(|schema| names(api, schema, ""));
+        if schema.is_none_or(|schema| wrapped(api, schema, name).is_none()) {
+            let known = schema.map(|schema| beside(api, schema, name));
             lacks("wrap", "request", name, known.unwrap_or_default());
         }
     }

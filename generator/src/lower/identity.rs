@@ -165,21 +165,21 @@ pub fn tell_again(operations: &mut Operations, attributes: &AttributeMap) {
 }
 
 /// What is known of a resource when it is decided how one object is told from the others.
-#[derive(Clone, Copy, Debug)]
+#[derive(Debug)]
 pub struct Known<'a> {
     pub create: &'a openapi::Operation,
     pub reading: &'a Reading<'a>,
     /// The object in the answer to a create.
     pub created: Option<&'a Schema>,
     pub bound: &'a BTreeMap<String, String>,
-    pub attributes: &'a Attributes,
+    pub attributes: &'a mut Attributes,
 }
 
 impl Known<'_> {
     /// Decides where a create tells the id, in which list an object is found, and what becomes of one
     /// that exists already.
     pub fn settle(
-        &self,
+        mut self,
         context: Context<'_>,
         proposal: &Proposal,
         own: Option<&ResourceMapping>,
@@ -204,13 +204,21 @@ impl Known<'_> {
             false => Need::No,
         };
         let find = finding.decide(need, reasons, sink);
-        if need == Need::Yes && find.is_none() {
+        if need == Need::Yes && find.is_none() && !self.require_id(api, own) {
             let calls = (self.create, self.reading.named);
             untold::report(api, calls, &proposal.name, own, sink);
         }
         let is_known = || !self.is_open() && operations.read.is_some();
         let on_conflict = on_conflict(own, find.is_some(), is_known, sink);
         (find, on_conflict)
+    }
+
+    /// Requires the id of the configuration, if only that can tell it. Whether it did.
+    fn require_id(&mut self, api: &Api, own: Option<&ResourceMapping>) -> bool {
+        let parameters = infer::parameters(&self.reading.named.path);
+        let name = parameters.last().and_then(|last| self.bound.get(last));
+        let id = name.and_then(|name| self.attributes.get_mut(name));
+        !untold::may_be_told(api, self.create, own) && id.is_some_and(untold::require)
     }
 
     /// The attribute of the path's last parameter.

@@ -3,6 +3,7 @@
 mod action;
 mod alone;
 mod apart;
+mod assembled;
 mod association;
 mod attributes;
 mod authentication;
@@ -32,6 +33,7 @@ mod glob;
 mod hooks;
 mod identity;
 mod ignored;
+mod import_id;
 mod json_text;
 mod kind;
 mod listing;

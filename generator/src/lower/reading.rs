@@ -6,7 +6,7 @@ use super::select::unmatched;
 use crate::diagnostic::Sink;
 use crate::infer::{self, Form, Proposal};
 use crate::mapping::{OperationMapping, ResourceMapping};
-use crate::model::{self, Attribute, AttributeMap, Kind, Reason};
+use crate::model::{self, Attribute, AttributeMap, Kind, Presence, Reason};
 use crate::naming;
 use crate::openapi::{Api, Operation, Schema, Shape};
 use crate::source::Position;
@@ -106,6 +106,25 @@ pub fn among(
             "no operation reads one, and the elements of `{}` do not have its `{{{last}}}`",
             reading.call.call()
         )),
+    }
+}
+
+/// Where no path names the object, what finds it in the list is all that identifies it: written with
+/// another value, it would be a second object beside the first.
+pub fn keys(reading: &Reading, among: &BTreeMap<String, String>, attributes: &mut AttributeMap) {
+    let parameters = |call: &Operation| infer::parameters(&call.path).len();
+    if parameters(reading.named) > parameters(reading.call) {
+        return;
+    }
+    for name in among.values() {
+        let key = attributes.get_mut(name);
+        if let Some(key) = key.filter(|key| key.presence != Presence::Computed) {
+            key.replaces = true;
+            key.reasons.push(Reason {
+                rule: "identity.where".to_owned(),
+                because: "it tells the object from the others of its list".to_owned(),
+            });
+        }
     }
 }
 

@@ -5,9 +5,9 @@ use super::kind::{Surroundings, Updatable};
 use super::required::Parameters;
 use super::{
     Context, association, budget, collision, contradiction, description, destroy, element,
-    envelope, examples, form, hooks, identity, missing, operation, overrides, owned, path, reading,
-    renaming, required, rest, safety, secrets, sendable, stated, then, unrolled, update as updates,
-    version_field, versions, waiting,
+    envelope, examples, form, hooks, identity, import_id, missing, operation, overrides, owned,
+    path, reading, renaming, required, rest, safety, secrets, sendable, stated, then, unrolled,
+    update as updates, version_field, versions, waiting,
 };
 use crate::diagnostic::Sink;
 use crate::infer::{self, Proposal};
@@ -210,6 +210,7 @@ pub fn lower(
                 Shape::Array(Some(element)) => {
                     format!("{outer}/0{}", infer::unwrap_part(api, element, &object).0)
                 }
+                _ if envelope::is_empty(api, answer, read, &read_pointer) => read_pointer.clone(),
                 _ => infer::unwrap(api, answer, &object).0,
             };
         }
@@ -236,6 +237,7 @@ pub fn lower(
             reading::pages(api, read, own, call);
             let said = (own_read, &mut *sink);
             call.among = reading::among(&reading, element, &attributes, &bound, said)?;
+            reading::keys(&reading, &call.among, &mut attributes);
             reasons.extend(reading::reason(&reading));
         }
     }
@@ -293,15 +295,6 @@ pub fn lower(
     };
     followed.lower(&mut operations, &mut attributes, sink);
     operation::describe_bytes(&operations, &mut attributes);
-    // What reading needs, an import has to say.
-    for name in operations.read.iter().flat_map(required::attributes) {
-        let needed = attributes
-            .get(name)
-            .is_some_and(|attribute| attribute.presence == Presence::Required);
-        if needed && !import.contains(name) {
-            import.push(name.clone());
-        }
-    }
     path::unbound(&operations)?;
     let soft_delete = destroy::soft_delete(&attributes, own, (api, &sides), sink);
     let known = identity::Known {
@@ -309,7 +302,7 @@ pub fn lower(
         reading: &reading,
         created: sides.created.as_deref(),
         bound: &bound,
-        attributes: &attributes,
+        attributes: &mut attributes,
     };
     let (mut find, on_conflict) =
         known.settle(context, proposal, own, &mut operations, &mut reasons, sink);
@@ -317,6 +310,7 @@ pub fn lower(
         overrides::apply(&mut attributes, &proposal.name, own, sink);
         renaming::follow(&mut operations, find.as_mut(), &mut import, own);
     }
+    import_id::complete(&mut import, &operations, &attributes);
     version_field::settle(
         own,
         &sides,

@@ -1,6 +1,6 @@
 //! Which proposals become part of the provider, and under which names: the mapping decides.
 
-use super::{element, envelope, glob, identity, methods};
+use super::{assembled, element, envelope, glob, identity, methods};
 use crate::diagnostic::{Code, Diagnostic, Sink, nearest};
 use crate::infer::{self, Proposal};
 use crate::mapping::{Mapping, OperationMapping, Step};
@@ -59,6 +59,9 @@ pub fn select(
             element::select(api, &mut proposals, (name, own), sink);
             continue;
         }
+        if proposals.iter().all(|proposal| proposal.name != *name) {
+            proposals.extend(assembled::propose(name, resource));
+        }
         let wanted = match &resource.at {
             Some(at) => proposals
                 .iter()
@@ -89,7 +92,9 @@ pub fn select(
             proposals[other].name = format!("{name}_{noun}");
         }
         let path = infer::path(api, &proposals[index]).to_owned();
-        if let Some(other) = described.insert(path, name) {
+        if !path.is_empty()
+            && let Some(other) = described.insert(path, name)
+        {
             sink.push(
                 Diagnostic::error(
                     Code::MappingContradiction,

@@ -5,7 +5,7 @@ use super::tracked;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer;
 use crate::mapping::{Id, ResourceMapping};
-use crate::model::Told;
+use crate::model::{Attribute, PlanRule, Presence, Reason, Sent, Told};
 use crate::openapi::{Api, Operation, Shape};
 use crate::source::Position;
 
@@ -26,7 +26,7 @@ pub fn report(
     if sink.has_errors() {
         return;
     }
-    if own.is_some_and(looks_it_up) || has_location(create) || may_tell(api, create.success()) {
+    if may_be_told(api, create, own) {
         return;
     }
     let said = own.and_then(|own| own.identity.id.as_ref());
@@ -55,6 +55,25 @@ pub fn report(
          PROPERTY}}}}` if a property has another name; or `find: {{list: GET /…, where: {{PROPERTY: \
          ATTRIBUTE}}}}` if only a list has it"
     )));
+}
+
+/// Whether a run may learn the id in a way that no schema shows.
+pub fn may_be_told(api: &Api, create: &Operation, own: Option<&ResourceMapping>) -> bool {
+    own.is_some_and(looks_it_up) || has_location(create) || may_tell(api, create.success())
+}
+
+/// Requires an id that a create may take and that nothing else tells. Whether it is such a one.
+pub fn require(id: &mut Attribute) -> bool {
+    let is_taken = id.presence == Presence::OptionalComputed
+        && matches!(id.sent, Sent::Always | Sent::OnCreate);
+    if is_taken {
+        (id.presence, id.plan, id.default) = (Presence::Required, PlanRule::AsConfigured, None);
+        id.reasons.push(Reason {
+            rule: "identity.only_configured".to_owned(),
+            because: "nothing would tell which object was made without it".to_owned(),
+        });
+    }
+    is_taken
 }
 
 /// Tells of a place of the id that the answer to the create does not have.

@@ -3,6 +3,7 @@
 use super::collision;
 use super::lock;
 use super::select::unmatched;
+use super::then;
 use super::tracked::{self, Begun};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::mapping::{Mapping, Placed, ResourceMapping};
@@ -49,7 +50,9 @@ pub fn decide(
                     LifeStep::Delete => facts.delete,
                     LifeStep::Read => None,
                 };
-                let calls: Vec<_> = wait.value.after.iter().filter_map(begins).collect();
+                let mut calls: Vec<_> = wait.value.after.iter().filter_map(begins).collect();
+                let following = then::used(facts.api, whole).into_iter();
+                calls.extend(following.map(|index| &facts.api.operations[index]));
                 let begun = Begun {
                     api: facts.api,
                     calls: &calls,

@@ -1,6 +1,7 @@
 //! Places in JSON documents: properties by name, or JSON pointers (RFC 6901).
 
 use crate::declaration::Attribute;
+use tfsdk::value::json::Json;
 
 /// The pointer that `wire` stands for: itself, or the property of that name; empty for the whole.
 pub(crate) fn of(wire: &str) -> String {
@@ -22,10 +23,37 @@ pub(crate) fn of_attribute(attribute: &Attribute) -> String {
     })
 }
 
+/// A document that has nothing but `json`, at `wire`. In a pointer, `0` is the only element of a list.
+pub(crate) fn wrap(wire: &str, json: Json) -> Json {
+    let pointer = of(wire);
+    let steps: Vec<_> = pointer.split('/').skip(1).collect();
+    steps.into_iter().rfold(json, |inner, step| {
+        if step == "0" && wire.starts_with('/') {
+            return Json::Array(vec![inner]);
+        }
+        let mut outer = Json::object();
+        outer.insert(&format!("/{step}"), inner);
+        outer
+    })
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::declaration::string;
+
+    #[test]
+    fn objects_and_lists_of_one_are_put_around_a_body() {
+        for (wire, wrapped) in [
+            ("", "true"),
+            ("a/b", r#"{"a/b":true}"#),
+            ("0", r#"{"0":true}"#),
+            ("/0", "[true]"),
+            ("/sets/0/set", r#"{"sets":[{"set":true}]}"#),
+        ] {
+            assert_eq!(wrap(wire, Json::Bool(true)).to_string(), wrapped);
+        }
+    }
 
     #[test]
     fn names_become_pointers() {

@@ -56,6 +56,13 @@ impl Tag {
         };
     }
 
+    /// Forgets what was learned since `version` was known, if one was.
+    pub(crate) fn return_to(&self, version: Option<String>) {
+        if let Some(version) = version {
+            *self.known() = Known::Version(version);
+        }
+    }
+
     /// Takes what private data has from the last run.
     pub(crate) fn recall(&self, binding: &Binding, private: &PrivateState) {
         let text = private.get_key(KEY).ok().flatten();

@@ -10,7 +10,8 @@ use serde_json::{Value, json};
 use std::sync::{Arc, Mutex};
 use tfsdk_rest::RestProvider;
 use tfsdk_rest::declaration::{
-    Attribute, Binding, Endpoint, IfMatch, Provider, Resource, delete, get, patch, post, string,
+    Attribute, Binding, Endpoint, IfMatch, Kind, Provider, Resource, delete, get, map, patch, post,
+    string,
 };
 use tfsdk_testing::Core;
 
@@ -31,7 +32,20 @@ static PROVIDER: Provider = Provider::new(
         environment: "TFSDK_REST_TEST_ENDPOINT",
     },
 )
-.resources(&[&Resource::new("kiosk_drink", DRINK, &BINDING)]);
+.resources(&[
+    &Resource::new("kiosk_drink", DRINK, &BINDING),
+    &Resource::new("kiosk_shared", SHARED, &SHARED_BINDING),
+]);
+static SHARED: &[Attribute] = &[
+    string("id").computed().keeps_prior_value(),
+    string("name").required(),
+    map("labels", &Kind::String).optional(),
+];
+static SHARED_BINDING: Binding = Binding::new()
+    .create(post("/drinks"))
+    .read(get("/drinks/{id}"))
+    .update(patch("/drinks/{id}").if_match(IfMatch::Known))
+    .owns_listed(&["labels"]);
 
 const TEA: &str = "kiosk_drink.tea";
 
@@ -204,6 +218,17 @@ async fn who_was_first_is_not_overwritten() {
     assert_eq!(kiosk.lock().unwrap().name, json!("Green tea"));
     let plan = core.plan(TEA, named("Green tea")).await.unwrap();
     plan.expect_empty();
+}
+
+#[tokio::test]
+async fn the_read_for_elements_of_others_hides_no_conflict() {
+    let (kiosk, mut core) = start(true).await;
+    core.apply("kiosk_shared.a", named("Tea")).await.unwrap();
+    let config = json!({"name": "Green tea", "labels": {"a": "b"}});
+    let plan = core.plan("kiosk_shared.a", config.clone()).await.unwrap();
+    kiosk.lock().unwrap().version = 9;
+    let failure = core.apply_plan(&plan, config).await.unwrap_err();
+    assert!(failure.to_string().contains("412"), "{failure}");
 }
 
 #[tokio::test]

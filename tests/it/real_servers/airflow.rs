@@ -34,16 +34,15 @@ const POOL: Object = Object {
   slots = 1
 "#,
     ),
-    import: Some("{name}"),
-    unseen: &[],
+    import: "{name}",
     drift: Some((
         "PATCH",
         "/api/v2/pools/{name}?update_mask=slots",
         r#"{"pool":"imports","slots":99,"include_deferred":false}"#,
     )),
-    remove: &[("DELETE", "/api/v2/pools/{name}")],
     read: "/api/v2/pools/{name}",
     unset: UNSET,
+    ..Object::USUAL
 };
 
 const VARIABLE: Object = Object {
@@ -70,16 +69,15 @@ const VARIABLE: Object = Object {
   value = "a"
 "#,
     ),
-    import: Some("{key}"),
-    unseen: &[],
+    import: "{key}",
     drift: Some((
         "PATCH",
         "/api/v2/variables/{key}",
         r#"{"key":"region","value":"drifted"}"#,
     )),
-    remove: &[("DELETE", "/api/v2/variables/{key}")],
     read: "/api/v2/variables/{key}",
     unset: UNSET,
+    ..Object::USUAL
 };
 
 /// Its name makes the server answer a mask instead of the value.
@@ -93,13 +91,11 @@ const MASKED: Object = Object {
   key   = "db_password"
   value = "hush hush"
 "#],
-    replaced: None,
-    import: Some("{key}"),
+    import: "{key}",
     unseen: &["value"],
-    drift: None,
-    remove: &[("DELETE", "/api/v2/variables/{key}")],
     read: "/api/v2/variables/{key}",
     unset: UNSET,
+    ..Object::USUAL
 };
 
 const CONNECTION: Object = Object {
@@ -139,16 +135,16 @@ const CONNECTION: Object = Object {
   conn_type     = "mysql"
 "#,
     ),
-    import: Some("{connection_id}"),
+    import: "{connection_id}",
     unseen: &["password"],
     drift: Some((
         "PATCH",
         "/api/v2/connections/{connection_id}?update_mask=host",
         r#"{"connection_id":"database","conn_type":"mysql","host":"drifted"}"#,
     )),
-    remove: &[("DELETE", "/api/v2/connections/{connection_id}")],
     read: "/api/v2/connections/{connection_id}",
     unset: UNSET,
+    ..Object::USUAL
 };
 
 #[test]
@@ -159,8 +155,7 @@ fn pools_variables_and_connections_live_through_all_steps() {
     let Some(document) = document("airflow", "openapi.json") else {
         return;
     };
-    let mapping = include_str!("airflow.mapping.yaml");
-    let provider = RealProvider::generate("airflow", &document, mapping);
+    let provider = RealProvider::generate("airflow", &document, "airflow.mapping.yaml");
     let Some(server) = RealServer::start("airflow", &[]) else {
         return;
     };

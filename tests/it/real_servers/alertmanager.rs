@@ -1,6 +1,6 @@
 //! Silences of Alertmanager: an update may make a successor, and what was deleted is still read.
 
-use tests::real_life::{Object, RealLife};
+use tests::real_life::{Gone, Object, RealLife};
 use tests::real_provider::{RealProvider, document};
 use tests::real_server::RealServer;
 use tfsdk_testing::terraform::terraform_available;
@@ -38,17 +38,14 @@ const SILENCE: Object = Object {
   matchers   = [{ name = "alertname", value = "Net", is_regex = false }]
 "#,
     ],
-    replaced: None,
-    import: Some("{id}"),
-    unseen: &[],
     drift: Some((
         "POST",
         "/api/v2/silences",
         r#"{"id":"{id}","comment":"drifted","createdBy":"x","startsAt":"2050-01-01T12:00:00Z","endsAt":"2050-01-03T00:00:00Z","matchers":[{"name":"alertname","value":"Net","isRegex":false,"isEqual":true}]}"#,
     )),
-    remove: &[("DELETE", "/api/v2/silence/{id}")],
     read: "/api/v2/silence/{id}",
-    unset: &[],
+    gone: Gone::With(r#""state":"expired""#),
+    ..Object::USUAL
 };
 
 #[test]
@@ -59,8 +56,7 @@ fn silences_live_through_successors_and_soft_deletes() {
     let Some(document) = document("alertmanager", "openapi.yaml") else {
         return;
     };
-    let mapping = include_str!("alertmanager.mapping.yaml");
-    let provider = RealProvider::generate("alertmanager", &document, mapping);
+    let provider = RealProvider::generate("alertmanager", &document, "alertmanager.mapping.yaml");
     let Some(server) = RealServer::start("alertmanager", &[]) else {
         return;
     };

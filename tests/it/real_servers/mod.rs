@@ -2,7 +2,10 @@
 
 mod airflow;
 mod alertmanager;
+mod lxd;
 mod powerdns;
+mod powerdns_own_document;
 mod prefect;
 mod prefect_own_document;
+mod prefect_without_mapping;
 mod unleash;

@@ -1,93 +1,38 @@
-//! A provider from Prefect's own document, without a mapping file, built outside the workspace.
+//! Everything that can be made on a fresh Prefect, by a provider from Prefect's own document, with each
+//! request held against that document.
 
-use std::process::Command;
-use tests::build;
+mod blocks;
+mod flows;
+mod settings;
+mod work;
+
+use tests::real_life::RealLife;
+use tests::real_provider::{RealProvider, document};
 use tests::real_server::RealServer;
-use tfsdk_testing::terraform::{Workspace, terraform_available};
-
-fn configuration(limit: u32, value: &str) -> String {
-    format!(
-        r#"
-terraform {{
-  required_providers {{
-    prefect = {{ source = "example.com/test/prefect" }}
-  }}
-}}
-
-resource "prefect_work_pool" "main" {{
-  name              = "own"
-  type              = "process"
-  concurrency_limit = {limit}
-}}
-
-resource "prefect_variable" "answer" {{
-  name  = "answer"
-  value = jsonencode({value})
-}}
-
-resource "prefect_v2_concurrency_limit" "database" {{
-  name  = "database"
-  limit = {limit}
-}}
-"#
-    )
-}
+use tests::validating_proxy::ValidatingProxy;
+use tfsdk_testing::terraform::terraform_available;
 
 #[test]
-fn prefect_works_from_its_own_document_without_a_mapping() {
-    let document = build::root().join("../shared/specs/prefect/schema.json");
-    if !document.exists() {
-        println!("prefect_own_document: skipped, ../shared/specs/prefect is not there");
-        return;
-    }
+fn everything_on_a_fresh_prefect_lives_through_all_steps() {
     if !terraform_available("real_servers::prefect_own_document") {
         return;
     }
-    let folder = tempfile::tempdir().expect("a folder");
-    let output = folder.path().join("terraform-provider-prefect");
-    let generator = build::program("generator", "gen");
-    let run = Command::new(generator)
-        .arg("provider")
-        .arg("--spec")
-        .arg(&document)
-        .args(["--name", "prefect"])
-        .arg("--out")
-        .arg(&output)
-        .arg("--sdk")
-        .arg(build::root().join("sdk"))
-        .output()
-        .expect("gen runs");
-    assert!(
-        run.status.success(),
-        "{}{}",
-        String::from_utf8_lossy(&run.stdout),
-        String::from_utf8_lossy(&run.stderr)
-    );
-    let binary = build::standalone(&output, "terraform-provider-prefect");
+    let Some(document) = document("prefect", "openapi.json") else {
+        return;
+    };
+    let provider = RealProvider::generate("pf", &document, "prefect.mapping.yaml");
     let Some(server) = RealServer::start("prefect", &[]) else {
         return;
     };
-    let mut workspace = Workspace::with_override("prefect", &binary);
-    workspace.env("PREFECT_ENDPOINT", &format!("{}/api", server.url()));
-
-    workspace.write("main.tf", &configuration(3, "[1, 2]"));
-    workspace.validate().success();
-    workspace.apply().success();
-    workspace.expect_empty_plan();
-
-    workspace.write("main.tf", &configuration(5, "\"text\""));
-    let plan = workspace.plan();
-    assert!(
-        plan.text().contains("0 to add, 3 to change, 0 to destroy"),
-        "{}",
-        plan.text()
-    );
-    workspace.apply().success();
-    workspace.expect_empty_plan();
-    let (_, body) = server.call("GET", "/api/work_pools/own", &[], "");
-    let pool: serde_json::Value = serde_json::from_str(&body).expect("JSON");
-    assert_eq!(pool["concurrency_limit"], 5);
-
-    workspace.destroy().success();
-    assert_eq!(server.call("GET", "/api/work_pools/own", &[], "").0, 404);
+    let proxy = ValidatingProxy::start(&server, "/api", &document);
+    RealLife {
+        server: &server,
+        provider: &provider,
+        environment: &[("PF_ENDPOINT", &proxy.url())],
+        headers: &[],
+        objects: &[blocks::ALL, work::ALL, flows::ALL, settings::ALL].concat(),
+        words: &[],
+    }
+    .run();
+    assert_eq!(proxy.violations(), [""; 0]);
 }

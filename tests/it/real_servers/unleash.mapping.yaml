@@ -4,7 +4,9 @@ provider:
   auth: {token: {scheme: apiKey, env: UNLEASH_TOKEN}}
 generate: {resources: listed, data_sources: none}
 resources:
-  feature: /api/admin/projects/{projectId}/features
+  feature:
+    at: /api/admin/projects/{projectId}/features
+    then: [{when: delete, call: "DELETE /api/admin/archive/{featureName}"}]
   feature_strategy:
     at: /api/admin/projects/{projectId}/features/{featureName}/environments/{environment}/strategies
     attributes: {disabled: {default: false}}
@@ -15,7 +17,7 @@ resources:
   project_context_field: /api/admin/projects/{projectId}/context
   tag_type:
     at: /api/admin/tag-types
-    read: {list: GET /api/admin/tag-types, where: {name: name}}
+    read: {unwrap: tagType, undocumented: true}
   strategy_type: /api/admin/strategies
   addon:
     at: /api/admin/addons

@@ -1,6 +1,6 @@
 //! Everything that can be made on a fresh Unleash, by a provider from Unleash's own document.
 
-use tests::real_life::{Object, RealLife, in_days};
+use tests::real_life::{Gone, Object, RealLife, in_days};
 use tests::real_provider::{RealProvider, document};
 use tests::real_server::RealServer;
 use tfsdk_testing::terraform::terraform_available;
@@ -26,17 +26,13 @@ const SEGMENT: Object = Object {
   constraints = []
 "#,
     ],
-    replaced: None,
-    import: Some("{id}"),
-    unseen: &[],
     drift: Some((
         "PUT",
         "/api/admin/segments/{id}",
         r#"{"name":"drifted","constraints":[]}"#,
     )),
-    remove: &[("DELETE", "/api/admin/segments/{id}")],
     read: "/api/admin/segments/{id}",
-    unset: &[],
+    ..Object::USUAL
 };
 
 const FEATURE: Object = Object {
@@ -68,20 +64,20 @@ const FEATURE: Object = Object {
   name       = "checkout-two"
 "#,
     ),
-    import: Some("default/{name}"),
-    unseen: &[],
+    import: "default/{name}",
     drift: Some((
         "PATCH",
         "/api/admin/projects/default/features/{name}",
         r#"[{"op":"replace","path":"/type","value":"experiment"}]"#,
     )),
     remove: &[
-        ("DELETE", "/api/admin/projects/default/features/{name}"),
-        ("DELETE", "/api/admin/archive/{name}"),
+        ("DELETE", "/api/admin/projects/default/features/{name}", ""),
+        ("DELETE", "/api/admin/archive/{name}", ""),
     ],
     read: "/api/admin/projects/default/features/{name}",
     // Tags are objects of their own; a flag with one that is not there is answered by 500.
     unset: &["tags"],
+    ..Object::USUAL
 };
 
 const STRATEGY: Object = Object {
@@ -128,20 +124,16 @@ const STRATEGY: Object = Object {
   name         = "default"
 "#,
     ),
-    import: Some("default/{feature_name}/{environment}/{id}"),
-    unseen: &[],
+    import: "default/{feature_name}/{environment}/{id}",
     drift: Some((
         "PUT",
         "/api/admin/projects/default/features/{feature_name}/environments/{environment}/strategies/{id}",
         r#"{"name":"default","title":"drifted","parameters":{}}"#,
     )),
-    remove: &[(
-        "DELETE",
-        "/api/admin/projects/default/features/{feature_name}/environments/{environment}/strategies/{id}",
-    )],
     read: "/api/admin/projects/default/features/{feature_name}/environments/{environment}/strategies/{id}",
     // The server orders strategies by a call of its own, and ignores this.
     unset: &["sort_order"],
+    ..Object::USUAL
 };
 
 const CONTEXT_FIELD: Object = Object {
@@ -162,17 +154,16 @@ const CONTEXT_FIELD: Object = Object {
   name = "class"
 "#,
     ),
-    import: Some("{name}"),
-    unseen: &[],
+    import: "{name}",
     drift: Some((
         "PUT",
         "/api/admin/context/{name}",
         r#"{"description":"drifted"}"#,
     )),
-    remove: &[("DELETE", "/api/admin/context/{name}")],
     read: "/api/admin/context/{name}",
     // The server takes `sortOrder` and ignores it; `project` makes it a field of that project.
     unset: &["sort_order", "project"],
+    ..Object::USUAL
 };
 
 const PROJECT_CONTEXT_FIELD: Object = Object {
@@ -195,16 +186,15 @@ const PROJECT_CONTEXT_FIELD: Object = Object {
   name       = "branch"
 "#,
     ),
-    import: Some("default/{name}"),
-    unseen: &[],
+    import: "default/{name}",
     drift: Some((
         "PUT",
         "/api/admin/projects/default/context/{name}",
         r#"{"description":"drifted"}"#,
     )),
-    remove: &[("DELETE", "/api/admin/projects/default/context/{name}")],
     read: "/api/admin/projects/default/context/{name}",
     unset: &["sort_order", "project"],
+    ..Object::USUAL
 };
 
 const TAG_TYPE: Object = Object {
@@ -225,16 +215,14 @@ const TAG_TYPE: Object = Object {
   name = "squad"
 "#,
     ),
-    import: Some("{name}"),
-    unseen: &[],
+    import: "{name}",
     drift: Some((
         "PUT",
         "/api/admin/tag-types/{name}",
         r#"{"description":"drifted"}"#,
     )),
-    remove: &[("DELETE", "/api/admin/tag-types/{name}")],
     read: "/api/admin/tag-types/{name}",
-    unset: &[],
+    ..Object::USUAL
 };
 
 const STRATEGY_TYPE: Object = Object {
@@ -257,27 +245,26 @@ const STRATEGY_TYPE: Object = Object {
   parameters = []
 "#,
     ),
-    import: Some("{name}"),
-    unseen: &[],
+    import: "{name}",
     drift: Some((
         "PUT",
         "/api/admin/strategies/{name}",
         r#"{"name":"by-country","description":"drifted","parameters":[]}"#,
     )),
-    remove: &[("DELETE", "/api/admin/strategies/{name}")],
     read: "/api/admin/strategies/{name}",
     // Both are the server's to say.
     unset: &["deprecated", "editable"],
+    ..Object::USUAL
 };
 
 const ADDON: Object = Object {
     address: "unleash_addon.main",
     made: r#"
-  addon_provider = "webhook"
+  addon_provider = "teams"
   enabled        = true
   description    = "first"
   events         = ["feature-created"]
-  parameters     = jsonencode({ url = "http://127.0.0.1:9/", authorization = "hush" })
+  parameters     = jsonencode({ url = "http://127.0.0.1:9/" })
 "#,
     changes: &[r#"
   addon_provider = "webhook"
@@ -288,17 +275,14 @@ const ADDON: Object = Object {
   environments   = ["development"]
   parameters     = jsonencode({ url = "http://127.0.0.1:9/x", authorization = "hush hush" })
 "#],
-    replaced: None,
-    import: Some("{id}"),
     unseen: &["parameters"],
     drift: Some((
         "PUT",
         "/api/admin/addons/{id}",
         r#"{"provider":"webhook","enabled":true,"events":["feature-created"],"parameters":{"url":"*****","authorization":"*****"}}"#,
     )),
-    remove: &[("DELETE", "/api/admin/addons/{id}")],
     read: "/api/admin/addons/{id}",
-    unset: &[],
+    ..Object::USUAL
 };
 
 const USER: Object = Object {
@@ -326,16 +310,15 @@ const USER: Object = Object {
   password  = "Str0ng.pw.12345"
 "#,
     ),
-    import: Some("{id}"),
-    unseen: &[],
     drift: Some((
         "PUT",
         "/api/admin/user-admin/{id}",
         r#"{"name":"drifted","email":"bobby@example.org","rootRole":2}"#,
     )),
-    remove: &[("DELETE", "/api/admin/user-admin/{id}")],
     read: "/api/admin/user-admin/{id}",
-    unset: &[],
+    // Write-only, and only a create takes it.
+    unchanged: &["password"],
+    ..Object::USUAL
 };
 
 const API_TOKEN: Object = Object {
@@ -362,17 +345,18 @@ const API_TOKEN: Object = Object {
   projects    = ["default"]
 "#,
     ),
-    import: Some("{secret}"),
-    unseen: &[],
+    import: "{secret}",
     drift: Some((
         "PUT",
         "/api/admin/api-tokens/{secret}",
         r#"{"expiresAt":"2040-01-01T00:00:00.000Z"}"#,
     )),
-    remove: &[("DELETE", "/api/admin/api-tokens/{secret}")],
+    remove: &[("DELETE", "/api/admin/api-tokens/{secret}", "")],
     read: "/api/admin/api-tokens/{token_name}",
+    gone: Gone::With(r#""tokens":[]"#),
     // Either `project` or `projects`.
     unset: &["project"],
+    ..Object::USUAL
 };
 
 const INVITE_LINK: Object = Object {
@@ -392,8 +376,7 @@ const INVITE_LINK: Object = Object {
   expires_at = "LATER"
 "#,
     ),
-    import: Some("{secret}"),
-    unseen: &[],
+    import: "{secret}",
     drift: Some((
         "PUT",
         "/api/admin/invite-link/tokens/{secret}",
@@ -402,7 +385,8 @@ const INVITE_LINK: Object = Object {
     // Nothing deletes it; destroying it turns it off.
     remove: &[],
     read: "/api/admin/invite-link/tokens/{secret}",
-    unset: &[],
+    gone: Gone::With(r#""enabled":false"#),
+    ..Object::USUAL
 };
 
 #[test]
@@ -413,13 +397,12 @@ fn everything_on_a_fresh_unleash_lives_through_all_steps() {
     let Some(document) = document("unleash", "openapi.json") else {
         return;
     };
-    let mapping = include_str!("unleash.mapping.yaml");
-    let provider = RealProvider::generate("unleash", &document, mapping);
+    let provider = RealProvider::generate("unleash", &document, "unleash.mapping.yaml");
     let Some(server) = RealServer::start("unleash", &[]) else {
         return;
     };
     let endpoint = server.url();
-    RealLife {
+    let life = RealLife {
         server: &server,
         provider: &provider,
         environment: &[("UNLEASH_ENDPOINT", &endpoint), ("UNLEASH_TOKEN", TOKEN)],
@@ -439,6 +422,9 @@ fn everything_on_a_fresh_unleash_lives_through_all_steps() {
         ],
         // Links of more than a month are cut short by the server.
         words: &[("SOON", in_days(5)), ("LATER", in_days(9))],
-    }
-    .run();
+    };
+    life.run();
+    // An archived flag would keep its name.
+    let flags = "/api/admin/projects/default/features";
+    server.tell("POST", flags, life.headers, r#"{"name":"checkout-two"}"#);
 }

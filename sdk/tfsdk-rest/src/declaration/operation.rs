@@ -170,7 +170,8 @@ impl Operation {
         self
     }
 
-    /// The property around the object in the request body.
+    /// The property around the object in the request body, or a JSON pointer, in which `0` is the only
+    /// element of a list.
     pub const fn wraps(mut self, property: &'static str) -> Self {
         self.wraps = property;
         self

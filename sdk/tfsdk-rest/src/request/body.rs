@@ -145,8 +145,7 @@ pub(super) fn build(
         }
     };
     version::put(&mut json, operation, attributes, content, "")?;
-    let mut body = Json::Null;
-    body.insert(&pointer::of(operation.wraps), json);
+    let mut body = pointer::wrap(operation.wraps, json);
     mask::put(&mut body, operation, attributes, step);
     form::flatten(&mut body, operation.parts);
     let stated = match operation.media_type {

@@ -115,7 +115,11 @@ impl RestResource {
             return Err(unidentified(&missing, &useless, &accepted, object.err()));
         }
         if let Some(decoded) = answered {
-            let other = self.other_identity(request.plan, &decoded.value);
+            let mut other = self.other_identity(request.plan, &decoded.value);
+            // The `type` of an operation is not the `{type}` of a parent.
+            if underway.has_operations() {
+                other.retain(|(name, ..)| self.identity().last() == Some(name));
+            }
             self.settle_identity(&exchange, &other, &mut first, response)
                 .await?;
         }

@@ -139,7 +139,8 @@ impl RestResource {
             main = Main::Called;
         }
         let mut state = prior.clone();
-        let followed = self.then_after_update(exchange, content, prior, main, &mut state);
+        let unstored = (&mut state, &mut tfsdk::PrivateState::default());
+        let followed = self.then_after_update(exchange, content, prior, main, unstored);
         followed.await.map(|_| ())
     }
 }

@@ -21,7 +21,11 @@ impl RestResource {
         content: Content<'_>,
     ) -> Result<Reply, Failure> {
         self.know_version(exchange, update, arguments).await?;
-        let completed = self.completed(exchange, update, arguments, content).await?;
+        // The body is the plan, which has not seen a later version that this read may find.
+        let planned = self.tag.version();
+        let completed = self.completed(exchange, update, arguments, content).await;
+        self.tag.return_to(planned);
+        let completed = completed?;
         let content = match &completed {
             Some(completed) => Content {
                 plan: &completed.plan,

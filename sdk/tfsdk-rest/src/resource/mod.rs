@@ -171,7 +171,7 @@ impl Resource for RestResource {
             attributes.any(|attribute| attribute.name == name && !attribute.returned)
         };
         response.requires_replace.retain(|path| {
-            let [tfsdk::Step::Attribute(name)] = path.steps() else {
+            let [tfsdk::Step::Attribute(name), ..] = path.steps() else {
                 return true;
             };
             let prior = request.prior.attribute(name).unwrap_or(&Value::Null);

@@ -4,11 +4,12 @@
 use super::RestResource;
 use super::identity::put;
 use super::update::{is_silent, settled};
-use crate::declaration::{Attribute, Then, When};
+use super::waiting::Trouble;
+use crate::declaration::{Attribute, Step, Then, When};
 use crate::exchange::{Exchange, Reply};
 use crate::failure::Failure;
 use crate::request::{Content, Phase, carries, changed, configured};
-use tfsdk::Value;
+use tfsdk::{PrivateState, Value};
 
 /// Whether the main call was made.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -35,6 +36,19 @@ impl RestResource {
     pub(super) fn follows(&self, when: When, attribute: &Attribute) -> bool {
         let mut calls = self.after(when);
         calls.any(|then| carries(&then.operation, attribute, Phase::Update))
+    }
+
+    /// Waits for the operations that a call has begun, as for those of the main call of `step`.
+    async fn finished(
+        &self,
+        step: Step,
+        exchange: &Exchange<'_>,
+        reply: Reply,
+        known: &Value,
+    ) -> Result<(), Failure> {
+        let underway = self.underway(step, exchange, &reply.accepted()?, known);
+        let waited = self.wait_for_operations(exchange, &underway).await;
+        waited.map(|_| ()).map_err(Trouble::failure)
     }
 
     /// What follows a create. Whether anything did.
@@ -67,7 +81,8 @@ impl RestResource {
             let reply = exchange
                 .call(&then.operation, created, Some(content))
                 .await?;
-            reply.accepted().map_err(|failure| {
+            let done = self.finished(Step::Create, exchange, reply, created).await;
+            done.map_err(|failure| {
                 failure.and(&match given.as_slice() {
                     [] => "The object exists, but this step is still to be done.".to_owned(),
                     names => format!("The object exists, but {} not set yet.", are(names)),
@@ -78,7 +93,7 @@ impl RestResource {
         Ok(followed)
     }
 
-    /// What follows an update. `state` says the truth after each call: what is still to be told is as
+    /// What follows an update. The state says the truth after each call: what is still to be told is as
     /// it was. Whether anything followed.
     pub(super) async fn then_after_update(
         &self,
@@ -86,7 +101,7 @@ impl RestResource {
         content: Content<'_>,
         arguments: &Value,
         main: Main,
-        state: &mut Value,
+        (state, private): (&mut Value, &mut PrivateState),
     ) -> Result<bool, Failure> {
         let due: Vec<_> = self
             .after(When::Update)
@@ -113,14 +128,26 @@ impl RestResource {
             let reply = self
                 .send_update(exchange, &then.operation, arguments, content)
                 .await?;
-            reply.accepted().map_err(|failure| match names.as_slice() {
+            let undone = |failure: Failure| match names.as_slice() {
                 [] => failure,
                 names => failure.and(&format!(
                     "What was changed before that call is changed; {} not.",
                     are(names)
                 )),
-            })?;
-            *state = truth(done + 1);
+            };
+            let accepted = reply.accepted().map_err(undone)?;
+            let underway = self.underway(Step::Update, exchange, &accepted, arguments);
+            match self.wait_for_operations(exchange, &underway).await {
+                Ok(_) => *state = truth(done + 1),
+                Err(Trouble::Failed(failure, _)) => return Err(undone(failure)),
+                // The API goes on with it: an object that it renames would be lost under its old name.
+                Err(trouble) => {
+                    *state = truth(done + 1);
+                    underway.remember(private);
+                    let failure = trouble.failure();
+                    return Err(failure.and("The change was accepted and may still happen."));
+                }
+            }
         }
         Ok(!due.is_empty())
     }
@@ -137,7 +164,8 @@ impl RestResource {
             match call.await? {
                 Reply::Gone(_) => {}
                 reply => {
-                    reply.accepted().map_err(|failure| {
+                    let done = self.finished(Step::Delete, exchange, reply, known).await;
+                    done.map_err(|failure| {
                         failure.and("It goes before the deletion, so the object is still there.")
                     })?;
                 }
@@ -158,7 +186,7 @@ impl RestResource {
             let call = exchange.call(&then.operation, known, Some(content)).await;
             let done = match call {
                 Ok(Reply::Gone(_)) => Ok(()),
-                Ok(reply) => reply.accepted().map(|_| ()),
+                Ok(reply) => self.finished(Step::Delete, exchange, reply, known).await,
                 Err(failure) => Err(failure),
             };
             failed = failed.or(done.err());

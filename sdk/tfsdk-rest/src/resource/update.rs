@@ -100,8 +100,8 @@ impl RestResource {
             }
             answered = waited.object.or(answered);
         }
-        let state = &mut response.state;
-        let followed = self.then_after_update(&exchange, content, &arguments, main, state);
+        let stored = (&mut response.state, &mut response.private);
+        let followed = self.then_after_update(&exchange, content, &arguments, main, stored);
         if followed.await? {
             answered = None;
         }

@@ -1,0 +1,164 @@
+name: garden
+registry: acme/garden
+version: 0.1.0
+title: Garden
+endpoint:
+  default: ''
+  environment: GARDEN_ENDPOINT
+resources:
+  garden_shed:
+    attributes:
+      kit:
+        wire: kit
+        kind:
+          object:
+            maker:
+              wire: maker
+              kind: string
+              presence: optional
+              plan: as_configured
+              replaces: true
+              sent: on_create
+              returned: never
+              equality: exact
+              reasons:
+              - rule: presence.request_only
+                because: requests may have it and answers never do
+              - rule: replace.create_only
+                because: the request that makes the object takes it, and the one that changes it does not
+        presence: optional
+        plan: as_configured
+        replaces: true
+        sent: on_create
+        returned: never
+        equality: exact
+        reasons:
+        - rule: presence.request_only
+          because: requests may have it and answers never do
+        - rule: replace.create_only
+          because: the request that makes the object takes it, and the one that changes it does not
+      name:
+        wire: name
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: on_create
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.required
+          because: the request that makes the object requires it
+        - rule: replace.create_only
+          because: the request that makes the object takes it, and the one that changes it does not
+        - rule: identity.path_parameter
+          because: '`{name}` of the path is filled from it'
+      plot:
+        wire: plot
+        kind: string
+        presence: required
+        plan: as_configured
+        replaces: true
+        sent: never
+        returned: never
+        equality: exact
+        reasons:
+        - rule: parameter.mapping
+          because: the mapping wants this parameter
+        - rule: mapping.attribute
+          because: the mapping says so
+      type:
+        wire: type
+        kind: string
+        presence: optional_computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.optional_in_answer
+          because: requests may have it, and answers show what the server chose otherwise
+    operations:
+      create:
+        method: POST
+        path: /sheds
+        query:
+          plot:
+            attribute: plot
+        body: by_method
+        unwraps: /metadata
+      read:
+        method: GET
+        path: /sheds/{name}
+        path_parameters:
+          name: name
+        query:
+          plot:
+            attribute: plot
+        body: by_method
+        unwraps: /metadata
+      update:
+        method: PUT
+        path: /sheds/{name}
+        path_parameters:
+          name: name
+        query:
+          plot:
+            attribute: plot
+        body: by_method
+        unwraps: /metadata
+      delete:
+        method: DELETE
+        path: /sheds/{name}
+        path_parameters:
+          name: name
+        query:
+          plot:
+            attribute: plot
+        body: by_method
+      then:
+      - when: update
+        call:
+          method: POST
+          path: /sheds/{name}
+          path_parameters:
+            name: name
+          query:
+            plot:
+              attribute: plot
+          body:
+            only:
+            - name
+    import:
+    - name
+    - plot
+    on_destroy: delete
+    waiting:
+      waits:
+      - after:
+        - create
+        - update
+        - delete
+        sign:
+          answer: operation
+        field: status
+        done:
+        - done
+        fail:
+        - failed
+        message: why
+        every: 1
+      timeouts:
+        create: 1200
+        read: 1200
+        update: 1200
+        delete: 1200
+    schema_version: 0
+    reasons:
+    - rule: create.post_collection
+      because: a POST on the collection makes one
+    - rule: update.covers_create
+      because: '`PUT /sheds/{name}` takes 1 of the 3 fields that a create takes'
+skipped:
+- subject: garden_shed
+  reason: the mapping's `generate` leaves this data source out
+  deliberate: true

@@ -1,0 +1,123 @@
+//! Everything that can be made on a fresh LXD, by a provider from LXD's own document, over HTTPS with a
+//! client certificate.
+
+mod access;
+mod instances;
+mod networks;
+mod storage;
+
+use std::process::Command;
+use tests::real_life::{Object, RealLife};
+use tests::real_provider::{RealProvider, document};
+use tests::real_server::RealServer;
+use tfsdk_testing::terraform::terraform_available;
+
+/// Most objects go by their names and have a description.
+const NAMED: Object = Object {
+    import: "{name}",
+    drift: Some((
+        "PATCH",
+        "",
+        r#"{"description":"drifted","config":{"user.a":"9"}}"#,
+    )),
+    ..Object::USUAL
+};
+
+#[test]
+fn everything_on_a_fresh_lxd_lives_through_all_steps() {
+    if !terraform_available("real_servers::lxd") {
+        return;
+    }
+    let Some(document) = document("lxd", "openapi.yaml") else {
+        return;
+    };
+    let provider = RealProvider::generate("lxd", &document, "lxd.mapping.yaml");
+    let Some(server) = RealServer::start("lxd", &[]) else {
+        return;
+    };
+    instances::make_originals(&server);
+    let pem = |name| std::fs::read_to_string(server.setting(name)).expect("a PEM file");
+    let life = RealLife {
+        server: &server,
+        provider: &provider,
+        environment: &[
+            ("LXD_ENDPOINT", &server.setting("HTTPS_URL")),
+            ("LXD_CA_CERTIFICATE", &pem("CA_CERT")),
+            ("LXD_CLIENT_CERTIFICATE", &pem("CLIENT_CERT")),
+            ("LXD_CLIENT_KEY", &pem("CLIENT_KEY")),
+            // It answers 404 for an object while one that might use it is renamed or deleted.
+            ("TF_CLI_ARGS_apply", "-parallelism=1"),
+            ("TF_CLI_ARGS_destroy", "-parallelism=1"),
+        ],
+        headers: &[],
+        objects: &[access::ALL, networks::ALL, storage::ALL, instances::ALL].concat(),
+        words: &[("FIRST_DER", certificate()), ("SECOND_DER", certificate())],
+    };
+    life.run();
+    a_failed_operation_fails_the_apply(&life);
+    let project = RealLife {
+        objects: &[access::PROJECT],
+        ..life
+    };
+    a_client_without_a_certificate_is_refused(&project);
+    a_change_since_the_plan_is_not_overwritten(&project);
+}
+
+fn a_failed_operation_fails_the_apply(life: &RealLife) {
+    let life = RealLife {
+        objects: &[instances::INSTANCE],
+        ..*life
+    };
+    let workspace = life.workspace();
+    life.write(&workspace, &["devices = {}"], "");
+    let applied = workspace.apply();
+    let text = applied.text().replace('\n', " ");
+    assert!(
+        applied.code == 1 && text.contains("No root device"),
+        "{text}"
+    );
+}
+
+fn a_client_without_a_certificate_is_refused(life: &RealLife) {
+    let life = RealLife {
+        environment: &life.environment[..2],
+        ..*life
+    };
+    let workspace = life.workspace();
+    life.write(&workspace, &[""], "");
+    let applied = workspace.apply();
+    assert!(
+        applied.code == 1 && applied.stderr.contains("403"),
+        "{}",
+        applied.text()
+    );
+}
+
+fn a_change_since_the_plan_is_not_overwritten(life: &RealLife) {
+    let (workspace, path) = (life.workspace(), "/1.0/projects/shop");
+    life.write(&workspace, &[""], "");
+    workspace.apply().success();
+    life.write(&workspace, &[r#"description = "ours""#], "");
+    workspace.plan();
+    life.server
+        .tell("PATCH", path, &[], r#"{"description":"theirs"}"#);
+    let applied = workspace.run(&["apply", "-no-color", "plan"]);
+    assert!(
+        applied.code == 1 && applied.stderr.contains("412"),
+        "{}",
+        applied.text()
+    );
+    let read = || life.server.call("GET", path, &[], "").1;
+    assert!(read().contains("theirs"));
+    workspace.apply().success();
+    // A key that the server has put into `config` survives the `PUT`.
+    assert!(read().contains("ours") && read().contains("features.profiles"));
+}
+
+/// A new certificate as LXD takes it: DER in base 64.
+fn certificate() -> String {
+    let arguments = "req -x509 -newkey rsa:2048 -nodes -keyout /dev/null -subj /CN=guest";
+    let output = Command::new("openssl").args(arguments.split(' ')).output();
+    let pem = String::from_utf8(output.expect("openssl runs").stdout).expect("PEM");
+    pem.lines().filter(|line| !line.starts_with('-')).collect()
+}
