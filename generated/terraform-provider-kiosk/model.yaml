@@ -5312,6 +5312,8 @@ data_sources:
       - status: 404
       - status: 400
         body: '{"code":"NO_SUCH_KETTLE"}'
+    soft_delete:
+      field: /scrappedAt
     reasons:
     - rule: data_source.resource
       because: it reads what the resource reads
@@ -6483,6 +6485,10 @@ data_sources:
       path_parameters:
         tapId: id
       body: by_method
+    soft_delete:
+      field: /state
+      values:
+      - removed
     reasons:
     - rule: data_source.resource
       because: it reads what the resource reads

@@ -17,6 +17,7 @@ pub use envelope::{
     wrap,
 };
 pub use names::noun;
+pub use operations::is_single;
 pub use paging::{is_page_parameter, paging};
 pub use patch::commands;
 pub use variants::flat;

@@ -150,7 +150,9 @@ pub fn collection_only(api: &Api, group: &Group, has_items: bool) -> Option<Prop
         return None;
     }
     // What has pages is a list, whatever stands around it.
-    let is_list = lists_objects(api, read) && super::paging(api, &api.operations[read]).is_some();
+    let lists_values = lists_values(api, read);
+    let is_list = (lists_values || lists_objects(api, read))
+        && super::paging(api, &api.operations[read]).is_some();
     let (read, list, form, reason) = if answers_object(api, read) && !is_list {
         let reason = reason("data_source.get", "the path can only be read");
         (Some(read), None, Form::Singleton, reason)
@@ -159,6 +161,9 @@ pub fn collection_only(api: &Api, group: &Group, has_items: bool) -> Option<Prop
             super::LISTS_ONLY,
             "the path lists objects, and none reads one",
         );
+        (None, Some(read), Form::Item, reason)
+    } else if lists_values {
+        let reason = reason(super::LISTS_ONLY, "the path lists single values");
         (None, Some(read), Form::Item, reason)
     } else {
         return None;
@@ -250,6 +255,20 @@ fn lists_objects(api: &Api, index: usize) -> bool {
     let answer = api.operations[index].success();
     let element = answer.and_then(|answer| super::elements(api, answer));
     element.is_some_and(|(_, element)| matches!(super::flat(api, &element).shape, Shape::Object(_)))
+}
+
+fn lists_values(api: &Api, index: usize) -> bool {
+    let answer = api.operations[index].success();
+    let element = answer.and_then(|answer| super::elements(api, answer));
+    element.is_some_and(|(_, element)| is_single(&super::flat(api, &element).shape))
+}
+
+/// Whether it is a text, a number or a boolean.
+pub fn is_single(shape: &Shape) -> bool {
+    matches!(
+        shape,
+        Shape::String | Shape::Integer | Shape::Number | Shape::Boolean
+    )
 }
 
 fn reason(rule: &str, because: &str) -> Reason {

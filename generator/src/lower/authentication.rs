@@ -4,6 +4,7 @@ mod combined;
 mod keys;
 mod login;
 mod scheme;
+mod scopes;
 mod stated;
 mod unmet;
 
@@ -26,6 +27,8 @@ struct Way {
     label: String,
     schemes: Vec<String>,
     authentication: Authentication,
+    /// Whether the mapping says which scopes are asked for.
+    scoped: bool,
 }
 
 /// All ways: what the mapping says of a scheme stands for what is derived of it.
@@ -40,7 +43,7 @@ pub fn lower(api: &Api, mapping: &Mapping, provider: &str, sink: &mut Sink) -> A
     let mut ways = Vec::new();
     for (name, scheme) in &api.security_schemes {
         if !decided.contains(&name) {
-            ways.extend(scheme::ways(&names, name, scheme));
+            ways.extend(scheme::ways(&names.of(api, name), name, scheme));
         }
     }
     for (key, entry) in stated {
@@ -49,6 +52,10 @@ pub fn lower(api: &Api, mapping: &Mapping, provider: &str, sink: &mut Sink) -> A
             attributes.take(2).map(str::to_owned)
         });
         let taken = taken.collect();
+        let names = match &entry.scheme {
+            Some(scheme) => names.of(api, &scheme.value),
+            None => names.clone(),
+        };
         ways.extend(stated::ways(api, &names, key, entry, &taken, sink));
     }
     ways.sort_by(|a, b| (a.rank, &a.label).cmp(&(b.rank, &b.label)));

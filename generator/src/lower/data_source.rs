@@ -4,8 +4,8 @@ use super::attributes::Sides;
 use super::kind::Surroundings;
 use super::whole::{self, Asked};
 use super::{
-    Context, budget, collision, contradiction, description, filters, hooks, identity, listing,
-    operation, overrides, paging, reading, renaming, required, search, secrets,
+    Context, budget, collision, contradiction, description, filters, hooks, identity, kind,
+    listing, operation, overrides, paging, reading, renaming, required, search, secrets,
 };
 use crate::diagnostic::Sink;
 use crate::infer::{self, Form, Proposal};
@@ -28,6 +28,20 @@ pub fn of_resource(
     own: Option<&ResourceMapping>,
     sink: &mut Sink,
 ) {
+    of_one(context, provider, proposal, type_name, resource, own, sink);
+    many(context, provider, proposal, Some(resource), own, sink);
+}
+
+/// The data source of one object of a resource, with its lookups.
+pub fn of_one(
+    context: Context<'_>,
+    provider: &mut Provider,
+    proposal: &Proposal,
+    type_name: &str,
+    resource: &Resource,
+    own: Option<&ResourceMapping>,
+    sink: &mut Sink,
+) {
     let wants = own.map(|own| &own.data_sources.one);
     if !matches!(wants, Some(Lookups::None)) {
         one(provider, type_name, resource);
@@ -35,11 +49,10 @@ pub fn of_resource(
             search::add(context, proposal, resource, own, source, sink);
         }
     }
-    many(context, provider, proposal, Some(resource), own, sink);
 }
 
 /// The data source of one object.
-pub fn one(provider: &mut Provider, type_name: &str, resource: &Resource) {
+fn one(provider: &mut Provider, type_name: &str, resource: &Resource) {
     // What is one of a list is looked up by the data source of all of them.
     let read = resource.operations.read.as_ref();
     let Some(read) = read.filter(|read| read.among.is_empty()) else {
@@ -72,6 +85,7 @@ pub fn one(provider: &mut Provider, type_name: &str, resource: &Resource) {
         from_provider: BTreeMap::new(),
         search: None,
         hooks_of: hooks::of_data_source(type_name, Some(resource)),
+        soft_delete: resource.soft_delete.clone(),
         reasons: vec![reason(
             "data_source.resource",
             "it reads what the resource reads",
@@ -181,10 +195,12 @@ fn all(
     };
     let type_name = format!("{}_{name}", provider.name);
     let own_list = own.and_then(|own| own.list.as_ref());
-    let Some((pointer, element)) = reading::elements(api, list, own_list) else {
+    let listed =
+        reading::elements(api, list, own_list).or_else(|| reading::values(api, list, own_list));
+    let Some((pointer, element)) = listed else {
         let answer = list.success();
         if answer.is_some_and(|answer| infer::elements(api, answer).is_some()) {
-            return Err("it lists something else than objects".to_owned());
+            return Err("it lists neither objects nor single values".to_owned());
         }
         if provider.data_sources.contains_key(&type_name) {
             return Err(format!("there is another data source `{name}`"));
@@ -215,7 +231,14 @@ fn all(
         read: Some(schema.clone()),
         ..Sides::default()
     };
-    let mut attributes = budget::lower(api, &sides, &mut around, &proposal.name, sink);
+    let mut attributes = match infer::is_single(&schema.shape) {
+        true => value(
+            kind::lower(api, &sides, &Surroundings::default(), "value").0,
+            &proposal.noun,
+            &schema,
+        ),
+        false => budget::lower(api, &sides, &mut around, &proposal.name, sink),
+    };
     if let Some(own) = own {
         overrides::answered(&mut attributes, own);
     }
@@ -269,6 +292,7 @@ fn all(
         from_provider: BTreeMap::new(),
         search: None,
         hooks_of: hooks::of_data_source(&owner, resource),
+        soft_delete: None,
         reasons,
     };
     provider
@@ -276,6 +300,24 @@ fn all(
         .entry(type_name)
         .or_insert(data_source);
     Ok(())
+}
+
+/// The one attribute of an element that is a single value.
+fn value(kind: Kind, noun: &str, schema: &openapi::Schema) -> AttributeMap {
+    let is_secret = |name: &str| secrets::is_likely(name, schema, &kind);
+    let value = Attribute {
+        sensitive: schema.format == "password"
+            || is_secret(noun)
+            || is_secret(&naming::plural(noun)),
+        kind,
+        presence: Presence::Computed,
+        plan: PlanRule::KeepsPriorValue,
+        returned: Returned::Always,
+        inline: true,
+        whole: true,
+        ..text("value", &schema.description)
+    };
+    [("value".to_owned(), value)].into_iter().collect()
 }
 
 /// Why a call has no data source.

@@ -59,7 +59,7 @@ pub fn add(context: Context<'_>, provider: &mut Provider, used: &mut [bool], sin
     }
 }
 
-fn lower(
+pub fn lower(
     context: Context<'_>,
     name: &str,
     own: &EphemeralMapping,

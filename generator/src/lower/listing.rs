@@ -155,4 +155,7 @@ pub fn is_plain(attribute: &Attribute) -> bool {
 /// Whether the elements of a list have an attribute.
 pub fn has(api: &Api, element: &Position, attribute: &Attribute) -> bool {
     envelope::inside(api, element, &envelope::pointer(&attribute.wire)).is_some()
+        || infer::flat(api, element)
+            .property(&attribute.wire)
+            .is_some()
 }

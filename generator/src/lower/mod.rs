@@ -66,6 +66,7 @@ mod secrets;
 mod select;
 mod sendable;
 mod server;
+mod sessions;
 mod shared_envelope;
 mod split;
 mod stated;
@@ -274,9 +275,11 @@ pub fn lower(api: &Api, mapping: &Mapping, fallback: &str, sink: &mut Sink) -> (
     };
     let is_open = |index: usize| !is_ignored(index) && decided[index].is_none();
     ephemeral::add(context, &mut provider, &mut used, sink);
+    sessions::add(context, &mut provider, &mut used, is_open, sink);
     action::add(context, &mut provider, &mut used, is_open, sink);
     let called = uncalled::calls(&provider);
     extent::apply(&mut provider, mapping, &of_forms);
+    access.add_scopes(api, &mut provider);
     let before = uncalled::Before {
         chosen: &used,
         decided: &decided,
@@ -370,7 +373,8 @@ fn unused(api: &Api, operation: &openapi::Operation) -> String {
     match (operation.method, operation.unsupported()) {
         (openapi::Method::Get, Some(name)) => format!("its answer is `{name}`, which is no JSON"),
         (openapi::Method::Get, None) => {
-            "its answer is neither one JSON object nor a list of JSON objects".to_owned()
+            "its answer is neither one JSON object nor a list of objects or single values"
+                .to_owned()
         }
         (openapi::Method::Post, _) if !at_item => {
             format!("`{last}` is an action: nothing below its path is one object that it makes")

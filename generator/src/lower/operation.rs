@@ -60,7 +60,7 @@ pub fn lower(
         among: BTreeMap::new(),
         told: None,
         server: servers.of(operation),
-        anonymous: operation.anonymous,
+        anonymous: servers.is_anonymous(operation),
         signing: servers.signing(operation),
         mask: None,
         always: Vec::new(),

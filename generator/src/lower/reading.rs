@@ -57,6 +57,24 @@ pub fn elements(
     list: &Operation,
     own: Option<&OperationMapping>,
 ) -> Option<(String, Position)> {
+    array(api, list, own)
+        .filter(|(_, element)| matches!(infer::flat(api, element).shape, Shape::Object(_)))
+}
+
+/// The same when they are texts, numbers or booleans.
+pub fn values(
+    api: &Api,
+    list: &Operation,
+    own: Option<&OperationMapping>,
+) -> Option<(String, Position)> {
+    array(api, list, own).filter(|(_, element)| infer::is_single(&infer::flat(api, element).shape))
+}
+
+fn array(
+    api: &Api,
+    list: &Operation,
+    own: Option<&OperationMapping>,
+) -> Option<(String, Position)> {
     let answer = list.success()?;
     let (pointer, element) = match own.and_then(|own| own.unwrap.as_ref()) {
         Some(_) => {
@@ -66,8 +84,7 @@ pub fn elements(
         }
         None => infer::elements(api, answer)?,
     };
-    let is_object = matches!(infer::flat(api, &element).shape, Shape::Object(_));
-    is_object.then_some((pointer, element))
+    Some((pointer, element))
 }
 
 /// How the list goes on in which an object is looked for. What the mapping says wrongly of that is told

@@ -85,6 +85,11 @@ impl<'a> Servers<'a> {
         self.access.of(operation)
     }
 
+    /// Whether a call is sent without credentials.
+    pub fn is_anonymous(&self, operation: &openapi::Operation) -> bool {
+        self.access.is_anonymous(operation)
+    }
+
     /// The attribute that says where a call goes; empty for `endpoint`.
     pub fn of(&self, operation: &openapi::Operation) -> String {
         let absolute = operation.servers.iter().find(|server| server.is_absolute());
@@ -205,7 +210,7 @@ fn host(address: &str) -> Option<(&str, &str)> {
 }
 
 /// A name for an address: its path, or what its host begins with.
-fn called(address: &str) -> String {
+pub fn label(address: &str) -> String {
     const PLAIN: [&str; 3] = ["api", "rest", "www"];
     let words: Vec<&str> = match host(address) {
         Some((host, _)) => {
@@ -216,8 +221,11 @@ fn called(address: &str) -> String {
         }
         None => address.split('/').collect(),
     };
-    let name = naming::attribute(&words.join("_")).unwrap_or_else(|_| "root".to_owned());
-    format!("{name}_endpoint")
+    naming::attribute(&words.join("_")).unwrap_or_else(|_| "root".to_owned())
+}
+
+fn called(address: &str) -> String {
+    format!("{}_endpoint", label(address))
 }
 
 #[cfg(test)]

@@ -1,11 +1,11 @@
 //! One resource for each form of an object, where the mapping wants it so.
 
 use super::select::unmatched;
-use super::{Context, data_source, missing, provided, resource};
+use super::{Context, data_source, listing, missing, provided, resource};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::Proposal;
 use crate::mapping::{ResourceMapping, Variants};
-use crate::model::{Provider, Resource};
+use crate::model::{Presence, Provider, Resource};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Adds the resources and data sources, and tells their names. `None` when the mapping does not ask
@@ -98,9 +98,28 @@ fn add(
         );
         return;
     }
-    let mut known = context.objects.known.borrow_mut();
-    known.unite(&mut resource.attributes);
-    data_source::one(provider, &type_name, &resource);
+    context
+        .objects
+        .known
+        .borrow_mut()
+        .unite(&mut resource.attributes);
+    // Only what tells the forms apart keeps the others out of its list.
+    if resource
+        .attributes
+        .values()
+        .any(|one| one.presence == Presence::Constant)
+    {
+        listing::add(context, proposal, Some(own), &mut resource);
+    }
+    data_source::of_one(
+        context,
+        provider,
+        proposal,
+        &type_name,
+        &resource,
+        Some(own),
+        sink,
+    );
     provider.resources.insert(type_name, resource);
 }
 

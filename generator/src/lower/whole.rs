@@ -131,6 +131,7 @@ pub fn add(
         from_provider: BTreeMap::new(),
         search: None,
         hooks_of: String::new(),
+        soft_delete: None,
         reasons: asked.reasons.to_vec(),
     };
     provider

@@ -22,7 +22,7 @@ pub struct AuthMapping {
     pub scheme: Option<Placed<String>>,
     pub flow: Option<Flow>,
     pub environment: Variables,
-    pub scopes: Vec<String>,
+    pub scopes: Option<Vec<String>>,
     /// Where tokens are asked for.
     pub token_url: Option<String>,
     /// Further members of the request for a token.
@@ -112,7 +112,7 @@ impl Reader<'_> {
                 "env" => entry.environment = self.variables(value, &place),
                 "scopes" => {
                     let scopes = self.places(value, &place, "a scope");
-                    entry.scopes = scopes.into_iter().map(|scope| scope.value).collect();
+                    entry.scopes = Some(scopes.into_iter().map(|scope| scope.value).collect());
                 }
                 "token_url" => entry.token_url = self.address_of_tokens(value, &place),
                 "fields" => entry.fields = self.texts(value, &place),

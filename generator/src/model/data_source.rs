@@ -22,11 +22,24 @@ pub struct DataSource {
     /// Finds the object where what addresses it is not given.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub search: Option<Search>,
+    /// What shows that an object was deleted, so that it is not found.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub soft_delete: Option<super::SoftDelete>,
     /// The resource whose hooks step in here, too; empty for none.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub hooks_of: String,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub reasons: Vec<Reason>,
+}
+
+impl DataSource {
+    /// What each element is, in a list of single values.
+    pub fn single_value(&self) -> Option<&super::Attribute> {
+        self.attributes
+            .values()
+            .next()
+            .filter(|only| only.whole && self.attributes.len() == 1)
+    }
 }
 
 /// What a data source yields.

@@ -57,6 +57,8 @@ pub struct Api {
     pub security_schemes: BTreeMap<String, SecurityScheme>,
     /// Where they stand.
     pub scheme_places: BTreeMap<String, Position>,
+    /// The origins of those that belong to a document with another host than the first.
+    pub scheme_origins: BTreeMap<String, String>,
     /// What calls need that say nothing else; `None` when the document says nothing.
     pub security: Option<Vec<Vec<String>>>,
     /// Sorted by path and method.
@@ -116,6 +118,7 @@ impl Api {
             servers: Vec::new(),
             security_schemes: BTreeMap::new(),
             scheme_places: BTreeMap::new(),
+            scheme_origins: BTreeMap::new(),
             security: super::security::requirements(&source.tree),
             operations: Vec::new(),
             bodiless: Vec::new(),
@@ -301,6 +304,8 @@ pub struct Operation {
     pub servers: Vec<Server>,
     /// Whether it says that nobody needs to sign in.
     pub anonymous: bool,
+    /// The OAuth 2 scopes that it needs: scheme and scope.
+    pub scopes: Vec<(String, String)>,
     /// What it needs, when it says so.
     pub security: Option<Vec<Vec<String>>>,
 }

@@ -358,6 +358,7 @@ fn operation(
         },
         anonymous: security::says_nobody(node),
         security: security::requirements(node),
+        scopes: security::scopes(node),
     })
 }
 

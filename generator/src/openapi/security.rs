@@ -103,12 +103,18 @@ pub fn read(api: &Api, sink: &mut Sink) -> Schemes {
 
 /// Adds the schemes of one document to [`Api::security_schemes`]. The names that it knows by others, which
 /// earlier documents have given away.
-pub(super) fn add(api: &mut Api, schemes: &Schemes, sink: &mut Sink) -> BTreeMap<String, String> {
+pub(super) fn add(
+    api: &mut Api,
+    schemes: &Schemes,
+    origin: Option<&String>,
+    sink: &mut Sink,
+) -> BTreeMap<String, String> {
     let mut renamed = BTreeMap::new();
     for (name, (scheme, place)) in schemes {
         let mut own = name.clone();
         let mut number = 1;
-        while (api.security_schemes.get(&own)).is_some_and(|known| known != scheme)
+        while (api.security_schemes.get(&own))
+            .is_some_and(|known| known != scheme || api.scheme_origins.get(&own) != origin)
             || (own != *name && schemes.contains_key(&own))
         {
             number += 1;
@@ -126,6 +132,9 @@ pub(super) fn add(api: &mut Api, schemes: &Schemes, sink: &mut Sink) -> BTreeMap
             renamed.insert(name.clone(), own.clone());
         }
         api.security_schemes.insert(own.clone(), scheme.clone());
+        if let Some(origin) = origin {
+            api.scheme_origins.insert(own.clone(), origin.clone());
+        }
         api.scheme_places
             .entry(own)
             .or_insert_with(|| place.clone());
@@ -173,4 +182,53 @@ fn flows(node: &Tree) -> Vec<Flow> {
     flows.extend(named("password", Way::Password));
     flows.extend(named("clientCredentials", Way::ClientCredentials));
     flows
+}
+
+/// The scopes that a document or an operation needs: for each scheme, those of the first alternative with it.
+pub(super) fn scopes(node: &Tree) -> Vec<(String, String)> {
+    let alternatives = node.get("security").map(Tree::elements).unwrap_or_default();
+    let mut first = BTreeMap::new();
+    for (scheme, scopes) in alternatives.iter().flat_map(Tree::members) {
+        first.entry(scheme.to_string()).or_insert(scopes);
+    }
+    let pairs = first.iter().flat_map(|(scheme, scopes)| {
+        let scopes = scopes.elements().iter().filter_map(Tree::as_str);
+        scopes.map(|scope| (scheme.clone(), scope.to_owned()))
+    });
+    pairs.collect()
+}
+
+impl Api {
+    /// Whether other flows of `scheme` list `scope` and that of `way` does not.
+    pub fn withholds_scope(&self, scheme: &str, way: Way, scope: &str) -> bool {
+        let own = match way {
+            Way::Password => "password",
+            Way::ClientCredentials => "clientCredentials",
+        };
+        let lists = |flow: &Tree| flow.get("scopes").and_then(|all| all.get(scope)).is_some();
+        let withheld = self.in_scheme(scheme, |node| {
+            let flows = node.get("flows")?;
+            Some(!lists(flows.get(own)?) && flows.members().iter().any(|(_, flow)| lists(flow)))
+        });
+        withheld.unwrap_or_default()
+    }
+
+    /// Where `scheme` takes refresh tokens, which its flows for users give.
+    pub fn refresh_url(&self, scheme: &str) -> Option<String> {
+        let url = |flow: &Tree| {
+            let url = flow.get("refreshUrl").or(flow.get("tokenUrl"))?;
+            url.as_str().map(str::to_owned)
+        };
+        self.in_scheme(scheme, |node| match node.get("flows") {
+            Some(flows) => ["authorizationCode", "password"]
+                .into_iter()
+                .find_map(|name| url(flows.get(name)?)),
+            None => url(node),
+        })
+    }
+
+    fn in_scheme<T>(&self, scheme: &str, read: impl Fn(&Tree) -> Option<T>) -> Option<T> {
+        let place = super::reference::resolve(self, self.scheme_places.get(scheme)?).ok()?;
+        read(self.sources.file(place.file).at(&place.pointer)?)
+    }
 }

@@ -94,6 +94,9 @@ fn declaration(
         let found = call("search", [operation::operation(&search.list), slice(by)]);
         words = words.method("found_by", [reference(found)]);
     }
+    if let Some(sign) = &data_source.soft_delete {
+        words = words.method("soft_delete", [super::destroy::soft_delete(sign)]);
+    }
     if let Some(module) = hooked {
         let hooks = atom(format!("crate::resources::{module}::HOOKS"));
         words = words.method("hooks", [reference(hooks)]);

@@ -22,14 +22,7 @@ pub fn binding(words: Expression, resource: &Resource) -> Expression {
         words = words.method("protected_by", [string(&resource.protected_by)]);
     }
     if let Some(sign) = &resource.soft_delete {
-        let sign = match sign.values.as_slice() {
-            [] => call("deleted_once_set", [string(&sign.field)]),
-            values => {
-                let values = values.iter().map(|value| string(value)).collect();
-                call("deleted_at", [string(&sign.field), slice(values)])
-            }
-        };
-        words = words.method("soft_delete", [reference(sign)]);
+        words = words.method("soft_delete", [soft_delete(sign)]);
     }
     words
 }
@@ -73,4 +66,15 @@ pub fn note(resource: &Resource) -> String {
         ));
     }
     note
+}
+
+/// What shows that an object was deleted.
+pub fn soft_delete(sign: &crate::model::SoftDelete) -> Expression {
+    reference(match sign.values.as_slice() {
+        [] => call("deleted_once_set", [string(&sign.field)]),
+        values => {
+            let values = values.iter().map(|value| string(value)).collect();
+            call("deleted_at", [string(&sign.field), slice(values)])
+        }
+    })
 }

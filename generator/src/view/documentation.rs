@@ -50,7 +50,12 @@ pub fn data_source(
     source: &model::DataSource,
 ) -> PageView {
     let mut all = schema::shelf(&source.arguments, Shown::Configured);
-    let list = found(source);
+    let mut list = found(source);
+    if let Some(value) = source.single_value() {
+        list.kind = model::Kind::List(Box::new(value.kind.clone()));
+        list.sensitive = value.sensitive;
+        list.description.clone_from(&value.description);
+    }
     match &source.lookup {
         model::Lookup::One => {
             for (name, attribute) in schema::shelf(&source.attributes, Shown::Answered) {

@@ -360,6 +360,7 @@ pub fn provider(text: &str) -> Provider {
             by: vec!["filter".to_owned()],
         }),
         hooks_of: "sink_pet".to_owned(),
+        soft_delete: None,
         reasons: Vec::new(),
     };
     let many = || Lookup::Many("pets".to_owned());

@@ -8,7 +8,7 @@ use crate::failure::Failure;
 use crate::hooks::{Known, Owner};
 use crate::parameters;
 use crate::request::{Content, Phase};
-use crate::response::{Weight, decode_value, unwrap};
+use crate::response::{Weight, decode_value, is_excluded, unwrap};
 use crate::schema::{self, Sets};
 use crate::{pointer, reconcile};
 use async_trait::async_trait;
@@ -46,9 +46,16 @@ impl DataSourceType<Client> for RestDataSourceType {
         let mut attributes = match declaration.lookup {
             Lookup::One => found,
             Lookup::Many(name) => {
-                let list = AttributeKind::Nested(NestingMode::List, found);
+                let single = declaration.single_value();
+                let list = match single {
+                    Some(value) => AttributeKind::Type(schema::plain_type(
+                        &declaration::Kind::List(&value.kind),
+                    )),
+                    None => AttributeKind::Nested(NestingMode::List, found),
+                };
                 let computed = tfsdk::schema::Presence::Computed;
-                let list = tfsdk::schema::Attribute::new(list, computed);
+                let mut list = tfsdk::schema::Attribute::new(list, computed);
+                list.sensitive = single.is_some_and(|value| value.sensitive);
                 BTreeMap::from([(Cow::Borrowed(name), list)])
             }
         };
@@ -199,6 +206,14 @@ impl RestDataSource {
         };
         let json = exchange.json(read, &accepted, declaration.attributes)?;
         match json.as_ref().and_then(|json| unwrap(json, read.unwraps)) {
+            Some(object)
+                if is_excluded(declaration.attributes, declaration.soft_delete, object) =>
+            {
+                Err(Failure::new(format!(
+                    "{} shows an object that is deleted, or of another kind. Check the arguments.",
+                    accepted.call
+                )))
+            }
             Some(object @ Json::Object(_)) => {
                 let base = pointer::of(read.unwraps);
                 let decoded = exchange.decoded(declaration.attributes, object, &base)?;
@@ -232,14 +247,18 @@ impl RestDataSource {
             };
             let mut misfits = Vec::new();
             let path = AttributePath::root().index(values.len() as i64);
-            let kind = declaration::Kind::Object(attributes);
+            let single = self.declaration.single_value();
+            let kind = single.map_or(declaration::Kind::Object(attributes), |value| value.kind);
             let value = decode_value(&kind, &element.json, &path, &element.at, &mut misfits);
             misfits.retain(|misfit| misfit.weight == Weight::Wrong);
             if let Some(misfit) = misfits.first() {
                 return Err(exchange.misfit(misfit));
             }
             if !value.is_null() {
-                values.push(Value::Object(shown(attributes, &value)));
+                values.push(match single {
+                    Some(_) => value,
+                    None => Value::Object(shown(attributes, &value)),
+                });
             }
         }
     }

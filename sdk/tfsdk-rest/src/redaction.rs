@@ -36,6 +36,14 @@ pub(crate) fn body(bytes: &[u8], secrets: &Secrets) -> String {
     let Ok(mut json) = Json::parse_bytes(bytes) else {
         return format!("({} bytes that are not JSON)", bytes.len());
     };
+    // Single values have no names to mask them by.
+    if secrets
+        .attributes()
+        .iter()
+        .any(|all| matches!(all, [only] if only.whole && only.sensitive))
+    {
+        return MASK.to_owned();
+    }
     let mut names = BTreeSet::new();
     for attributes in secrets.attributes() {
         hidden(attributes, &mut names);

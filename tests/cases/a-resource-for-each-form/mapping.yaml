@@ -2,6 +2,7 @@ version: 1
 resources:
   plant:
     variants: {split: {herb: kitchen_herb}}
+    data_sources: {one: {by: [id, title]}}
     attributes:
       height: {replace: true}
       name: {rename: title}

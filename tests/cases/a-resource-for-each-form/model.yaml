@@ -83,6 +83,10 @@ resources:
         path_parameters:
           plantId: id
         body: by_method
+      list:
+        method: GET
+        path: /plants
+        body: by_method
     import:
     - id
     on_destroy: delete
@@ -92,6 +96,8 @@ resources:
       because: a POST on the collection makes one
     - rule: update.covers_create
       because: '`PUT /plants/{plantId}` takes 3 of the 3 fields that a create takes'
+    - rule: list.resource
+      because: the elements of `GET /plants` tell which objects they are
   garden_plant_tree:
     attributes:
       height:
@@ -172,6 +178,10 @@ resources:
         path_parameters:
           plantId: id
         body: by_method
+      list:
+        method: GET
+        path: /plants
+        body: by_method
     import:
     - id
     on_destroy: delete
@@ -181,6 +191,8 @@ resources:
       because: a POST on the collection makes one
     - rule: update.covers_create
       because: '`PUT /plants/{plantId}` takes 3 of the 3 fields that a create takes'
+    - rule: list.resource
+      because: the elements of `GET /plants` tell which objects they are
 data_sources:
   garden_kitchen_herb:
     lookup: one
@@ -188,7 +200,18 @@ data_sources:
       id:
         wire: id
         kind: string
-        presence: required
+        presence: optional
+        plan: as_configured
+        sent: never
+        returned: always
+        equality: exact
+        validators:
+        - exactly_one_of:
+          - title
+      title:
+        wire: name
+        kind: string
+        presence: optional
         plan: as_configured
         sent: never
         returned: always
@@ -200,16 +223,36 @@ data_sources:
       path_parameters:
         plantId: id
       body: by_method
+    search:
+      list:
+        method: GET
+        path: /plants
+        body: by_method
+      by:
+      - title
     reasons:
     - rule: data_source.resource
       because: it reads what the resource reads
+    - rule: data_source.search.mapping
+      because: '`GET /plants` shows the `title` of all objects'
   garden_plant_tree:
     lookup: one
     arguments:
       id:
         wire: id
         kind: string
-        presence: required
+        presence: optional
+        plan: as_configured
+        sent: never
+        returned: always
+        equality: exact
+        validators:
+        - exactly_one_of:
+          - title
+      title:
+        wire: name
+        kind: string
+        presence: optional
         plan: as_configured
         sent: never
         returned: always
@@ -221,6 +264,133 @@ data_sources:
       path_parameters:
         plantId: id
       body: by_method
+    search:
+      list:
+        method: GET
+        path: /plants
+        body: by_method
+      by:
+      - title
     reasons:
     - rule: data_source.resource
       because: it reads what the resource reads
+    - rule: data_source.search.mapping
+      because: '`GET /plants` shows the `title` of all objects'
+  garden_plants:
+    lookup:
+      many: plants
+    arguments: {}
+    attributes:
+      herb:
+        wire: herb
+        kind:
+          object:
+            kind:
+              wire: kind
+              kind: string
+              presence: constant
+              plan: as_configured
+              sent: always
+              returned: always
+              equality: exact
+              default:
+                string: herb
+              reasons:
+              - rule: presence.tells_apart
+                because: its value says which form the object has
+            taste:
+              wire: taste
+              kind: string
+              presence: computed
+              plan: keeps_prior_value
+              sent: always
+              returned: always
+              equality: exact
+              reasons:
+              - rule: presence.answer_only
+                because: no request takes it
+              - rule: plan.never_updated
+                because: nothing changes the object once it is there
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        inline: true
+        equality: exact
+        reasons:
+        - rule: kind.variant
+          because: it is one of several forms that the object may have
+      id:
+        wire: id
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request takes it
+        - rule: plan.never_updated
+          because: nothing changes the object once it is there
+      title:
+        wire: name
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request takes it
+        - rule: plan.never_updated
+          because: nothing changes the object once it is there
+        - rule: mapping.attribute
+          because: the mapping says so
+      tree:
+        wire: tree
+        kind:
+          object:
+            height:
+              wire: height
+              kind: integer
+              presence: computed
+              plan: keeps_prior_value
+              sent: always
+              returned: always
+              equality: exact
+              reasons:
+              - rule: presence.answer_only
+                because: no request takes it
+              - rule: plan.never_updated
+                because: nothing changes the object once it is there
+            kind:
+              wire: kind
+              kind: string
+              presence: constant
+              plan: as_configured
+              sent: always
+              returned: always
+              equality: exact
+              default:
+                string: tree
+              reasons:
+              - rule: presence.tells_apart
+                because: its value says which form the object has
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        inline: true
+        equality: exact
+        reasons:
+        - rule: kind.variant
+          because: it is one of several forms that the object may have
+    read:
+      method: GET
+      path: /plants
+      body: by_method
+    reasons:
+    - rule: data_source.list
+      because: the collection can be listed

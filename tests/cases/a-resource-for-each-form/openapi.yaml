@@ -2,6 +2,8 @@ openapi: 3.1.0
 info: {title: Garden, version: "1.0"}
 paths:
   /plants:
+    get:
+      responses: {"200": {description: Done., content: {application/json: {schema: {type: array, items: {$ref: "#/components/schemas/Plant"}}}}}}
     post:
       requestBody: {content: {application/json: {schema: {$ref: "#/components/schemas/Plant"}}}}
       responses: {"201": {description: Done., content: {application/json: {schema: {$ref: "#/components/schemas/Plant"}}}}}

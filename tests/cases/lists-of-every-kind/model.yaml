@@ -242,6 +242,28 @@ data_sources:
       path_parameters:
         id: id
       body: by_method
+  zoo_colours:
+    lookup:
+      many: colours
+    arguments: {}
+    attributes:
+      value:
+        wire: value
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: never
+        returned: always
+        inline: true
+        whole: true
+        equality: exact
+    read:
+      method: GET
+      path: /colours
+      body: by_method
+    reasons:
+    - rule: data_source.list
+      because: the collection can be listed
   zoo_keeper:
     lookup: one
     arguments:
@@ -480,5 +502,3 @@ skipped:
 - subject: /volumes/{name}
   reason: 'only a data source: no operation makes it'
   deliberate: true
-- subject: GET /colours
-  reason: it lists something else than objects

@@ -18,8 +18,8 @@ servers:
     environment: LAMPSHOP_PARKS_ENDPOINT
 authentication:
 - scheme: bearer
-  attribute: token
-  environment: LAMPSHOP_TOKEN
+  attribute: parks_token
+  environment: LAMPSHOP_PARKS_TOKEN
 - scheme: api_key
   attribute: key
   environment: LAMPSHOP_KEY
@@ -68,7 +68,7 @@ resources:
         body: by_method
         server: parks_endpoint
         signing:
-        - - token
+        - - parks_token
           - key_2
       read:
         method: GET
@@ -86,7 +86,7 @@ resources:
         body: by_method
         server: parks_endpoint
         signing:
-        - - token
+        - - parks_token
           - key_2
       delete:
         method: DELETE
@@ -96,7 +96,7 @@ resources:
         body: by_method
         server: parks_endpoint
         signing:
-        - - token
+        - - parks_token
           - key_2
     import:
     - id

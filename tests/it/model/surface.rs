@@ -54,6 +54,25 @@ pub fn surface(model: &Provider) -> Vec<String> {
         }
         attributes(&format!("data {name}"), &source.attributes, &mut lines);
     }
+    for way in &model.authentication {
+        if let generator::model::Authentication::Granted(grant) = way {
+            lines.push(format!(
+                "token by {}: {} [{}]",
+                way.name(),
+                grant.default_address,
+                grant.scopes.join(" ")
+            ));
+        }
+    }
+    for (name, source) in &model.data_sources {
+        let signing = match &source.read {
+            read if read.anonymous => &vec![vec!["nothing".to_owned()]],
+            read if read.signing.is_empty() => &model.signing,
+            read => &read.signing,
+        };
+        let ways: Vec<_> = signing.iter().map(|all| all.join(" and ")).collect();
+        lines.push(format!("signing of data {name}: [{}]", ways.join(", ")));
+    }
     for (name, action) in &model.actions {
         lines.push(format!("action {name}: {}", spelled(&action.call)));
         attributes(&format!("action {name}"), &action.arguments, &mut lines);

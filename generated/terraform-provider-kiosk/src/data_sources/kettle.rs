@@ -10,7 +10,8 @@ pub static DATA_SOURCE: DataSource = DataSource::one(
     ARGUMENTS,
     get("/kettles/{kettleId}").gone(&[gone(404), gone_with(400, "{\"code\":\"NO_SUCH_KETTLE\"}")]),
 )
-.path_parameters(&[("kettleId", "id")]);
+.path_parameters(&[("kettleId", "id")])
+.soft_delete(&deleted_once_set("/scrappedAt"));
 
 /// What a practitioner gives.
 static ARGUMENTS: &[Attribute] = &[string("id").required().not_sent()];

@@ -10,7 +10,8 @@ pub static DATA_SOURCE: DataSource = DataSource::one(
     ARGUMENTS,
     get("/taps/{tapId}"),
 )
-.path_parameters(&[("tapId", "id")]);
+.path_parameters(&[("tapId", "id")])
+.soft_delete(&deleted_at("/state", &["removed"]));
 
 /// What a practitioner gives.
 static ARGUMENTS: &[Attribute] = &[string("id").required().not_sent()];

@@ -11,7 +11,9 @@ type Signing = Vec<Vec<String>>;
 /// Who may do what.
 #[derive(Debug)]
 pub struct Access {
-    ways: Vec<Way>,
+    pub(super) ways: Vec<Way>,
+    /// The schemes of documents with another host.
+    elsewhere: BTreeSet<String>,
     /// What no request can carry, and is not missed in one: certificates.
     certificates: BTreeSet<String>,
     usual: Option<Vec<Vec<String>>>,
@@ -26,6 +28,7 @@ impl Access {
         Self {
             ways,
             certificates: certificates.collect(),
+            elsewhere: api.scheme_origins.keys().cloned().collect(),
             usual: api.security.clone().or_else(|| most(api)),
         }
     }
@@ -59,6 +62,16 @@ impl Access {
             true => Vec::new(),
             false => own,
         }
+    }
+
+    /// Whether `operation` wants no credentials, or only such of another host as nothing can give.
+    pub fn is_anonymous(&self, operation: &Operation) -> bool {
+        let own = operation.security.as_deref().unwrap_or_default();
+        let elsewhere = own
+            .iter()
+            .flatten()
+            .any(|scheme| self.elsewhere.contains(scheme));
+        operation.anonymous || elsewhere && self.spelled(own).is_empty()
     }
 
     fn usual_in_full(&self) -> Signing {
@@ -113,6 +126,11 @@ fn most(api: &Api) -> Option<Vec<Vec<String>>> {
             *counts.entry(own).or_default() += 1;
         }
     }
+    counts.retain(|own, _| {
+        !own.iter()
+            .flatten()
+            .any(|scheme| api.scheme_origins.contains_key(scheme))
+    });
     let most = counts.into_iter().rev().max_by_key(|(_, count)| *count);
     most.map(|(security, _)| security.clone())
 }

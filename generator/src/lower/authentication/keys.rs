@@ -17,7 +17,9 @@ pub fn attributes(api: &Api, mapping: &Mapping, provider: &str) -> BTreeMap<Stri
     let taken = taken(api, mapping, provider);
     let all = api.security_schemes.iter();
     let keys = all.filter_map(|(name, scheme)| match scheme {
-        SecurityScheme::ApiKey { location, name: to } => Some((name, (location, to))),
+        SecurityScheme::ApiKey { location, name: to } => {
+            Some((name, (location, to, api.scheme_origins.get(name))))
+        }
         _ => None,
     });
     let keys: Vec<_> = keys.collect();

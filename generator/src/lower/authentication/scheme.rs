@@ -1,10 +1,11 @@
 //! What a scheme of the document becomes without a word of the mapping.
 
 use super::{Way, keys};
+use crate::lower::server;
 use crate::mapping::Mapping;
 use crate::model::{self, Authentication, Client, Grant, KeyLocation, Source};
 use crate::openapi::{self, Api, SecurityScheme};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Names of attributes and environment variables.
 #[derive(Clone, Debug)]
@@ -14,6 +15,10 @@ pub struct Names {
     keys: BTreeMap<String, String>,
     /// Whether a user's name and password sign in by themselves.
     basic: bool,
+    /// The origin that the credentials are for, where that is not the one of `endpoint`.
+    origin: Option<String>,
+    /// What stands before the attributes of that origin: `parks_`.
+    host: String,
 }
 
 impl Names {
@@ -21,8 +26,47 @@ impl Names {
         let mut schemes = api.security_schemes.values();
         Self {
             prefix: provider.to_ascii_uppercase(),
+            origin: None,
+            host: String::new(),
             keys: keys::attributes(api, mapping, provider),
             basic: schemes.any(|scheme| *scheme == SecurityScheme::Basic),
+        }
+    }
+
+    /// The names for `scheme`: credentials for another host have attributes of their own.
+    pub fn of(&self, api: &Api, scheme: &str) -> Self {
+        let Some(origin) = api.scheme_origins.get(scheme) else {
+            return self.clone();
+        };
+        let label = server::label(origin);
+        let all = api.scheme_origins.values();
+        let alike: BTreeSet<_> = all
+            .filter(|other| *other < origin && server::label(other) == label)
+            .collect();
+        Self {
+            origin: Some(origin.clone()),
+            host: format!("{}{label}_", "other_".repeat(alike.len())),
+            ..self.clone()
+        }
+    }
+
+    /// The attribute for a role such as `token`.
+    pub fn attribute(&self, role: &str) -> String {
+        format!("{}{role}", self.host)
+    }
+
+    fn role(&self, role: &str) -> Source {
+        self.source(&self.attribute(role))
+    }
+
+    /// Where tokens are asked for: a path is one of the scheme's own host.
+    pub fn address(&self, text: &str) -> String {
+        let address = address(text);
+        match self.origin.as_ref().filter(|_| address.starts_with('/')) {
+            // Its variables may have no attributes, so the address has to be configured.
+            Some(origin) if origin.contains('{') => String::new(),
+            Some(origin) => format!("{origin}{address}"),
+            None => address,
         }
     }
 
@@ -44,12 +88,13 @@ pub fn ways(names: &Names, name: &str, scheme: &SecurityScheme) -> Vec<Way> {
         rank,
         label: label.to_owned(),
         schemes: vec![name.to_owned()],
+        scoped: false,
         authentication,
     };
     match scheme {
-        SecurityScheme::Bearer => vec![way(0, "", bearer(names.source("token")))],
+        SecurityScheme::Bearer => vec![way(0, "", bearer(names.role("token")))],
         SecurityScheme::OAuth(flows) => {
-            let mut ways = vec![way(0, "", bearer(names.source("token")))];
+            let mut ways = vec![way(0, "", bearer(names.role("token")))];
             for flow in flows {
                 let grant = grant(names, flow);
                 let rank = match flow.way {
@@ -65,7 +110,7 @@ pub fn ways(names: &Names, name: &str, scheme: &SecurityScheme) -> Vec<Way> {
             vec![way(1, name, key(names.source(attribute), location, to))]
         }
         SecurityScheme::Basic => {
-            let (username, password) = (names.source("username"), names.source("password"));
+            let (username, password) = (names.role("username"), names.role("password"));
             vec![way(4, "", basic(username, password))]
         }
         SecurityScheme::Certificate | SecurityScheme::Other(_) => Vec::new(),
@@ -107,7 +152,7 @@ pub fn location(text: &str) -> KeyLocation {
 }
 
 fn grant(names: &Names, flow: &openapi::Flow) -> Grant {
-    let source = |attribute| names.source(attribute);
+    let source = |role| names.role(role);
     let client = Client {
         id: source("client_id"),
         secret: source("client_secret"),
@@ -131,12 +176,12 @@ fn grant(names: &Names, flow: &openapi::Flow) -> Grant {
         }
     };
     grant.address = Some(source("token_url"));
-    grant.default_address = address(&flow.token_url);
+    grant.default_address = names.address(&flow.token_url);
     grant
 }
 
 /// An address, or a path on the host of the API, which is what a relative one is taken for.
-pub fn address(text: &str) -> String {
+fn address(text: &str) -> String {
     let text = text.trim();
     match text.is_empty() || text.starts_with('/') || text.contains("://") {
         true => text.to_owned(),

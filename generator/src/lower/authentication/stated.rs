@@ -1,6 +1,6 @@
 //! What an entry of the mapping's `auth` becomes.
 
-use super::scheme::{self, Names, address};
+use super::scheme::{self, Names};
 use super::{Way, login};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::lower::place::{self, Wanted};
@@ -56,6 +56,10 @@ pub fn ways(
         return Vec::new();
     };
     let mut ways = vec![(rank, authentication)];
+    if entry.has_both_flows(scheme) {
+        let grant = entry.oauth(model::Flow::ClientCredentials, scheme, sink);
+        ways.extend(grant.map(|grant| (3, granted(grant))));
+    }
     for flow in &stated.from {
         let attribute = match flow {
             model::Flow::Command => format!("{key}_command"),
@@ -71,6 +75,7 @@ pub fn ways(
         rank,
         label: format!("{key} {index}"),
         schemes: schemes.clone(),
+        scoped: stated.scopes.is_some(),
         authentication,
     })
     .collect()
@@ -83,6 +88,7 @@ impl Entry<'_> {
             return vec![scheme.value.clone()];
         }
         let all = self.api.security_schemes.iter();
+        let all = all.filter(|(name, _)| !self.api.scheme_origins.contains_key(*name));
         all.filter(|(_, scheme)| {
             matches!(scheme, SecurityScheme::Bearer | SecurityScheme::OAuth(_))
         })
@@ -166,6 +172,16 @@ impl Entry<'_> {
         })
     }
 
+    /// Whether the scheme has a flow for clients beside that for users, and the entry chooses neither.
+    fn has_both_flows(&self, scheme: Option<&SecurityScheme>) -> bool {
+        let names_user = matches!(&self.stated.environment, Variables::Several(names) if names.contains_key("username"));
+        matches!(scheme, Some(SecurityScheme::OAuth(flows)) if flows.len() > 1)
+            && self.stated.flow.is_none()
+            && self.stated.call.is_none()
+            && !names_user
+            && self.flow(scheme) == Some(model::Flow::Password)
+    }
+
     fn oauth(
         &self,
         flow: model::Flow,
@@ -174,8 +190,8 @@ impl Entry<'_> {
     ) -> Option<Grant> {
         // The client may be the same for several ways.
         let client = Client {
-            id: self.source("client_id"),
-            secret: self.source("client_secret"),
+            id: self.role("client_id"),
+            secret: self.role("client_secret"),
         };
         let mut grant = match flow {
             model::Flow::ClientCredentials => {
@@ -208,9 +224,15 @@ impl Entry<'_> {
         };
         let documented = known.iter().find(|flow| flow.way == wanted);
         let documented = documented.or(known.first());
+        let refreshed = self
+            .stated
+            .scheme
+            .as_ref()
+            .filter(|_| flow == model::Flow::RefreshToken);
         let url = self.stated.token_url.clone();
+        let url = url.or_else(|| self.api.refresh_url(&refreshed?.value));
         grant.default_address = match url.or(documented.map(|flow| flow.token_url.clone())) {
-            Some(url) => address(&url),
+            Some(url) => self.names.address(&url),
             None => {
                 sink.push(
                     Diagnostic::error(
@@ -223,8 +245,8 @@ impl Entry<'_> {
                 return None;
             }
         };
-        grant.address = Some(self.source("token_url"));
-        grant.scopes.clone_from(&self.stated.scopes);
+        grant.address = Some(self.role("token_url"));
+        grant.scopes = self.stated.scopes.clone().unwrap_or_default();
         grant.fields.clone_from(&self.stated.fields);
         grant.client_in_body = self.stated.client_in_body;
         grant.placement = self.placement(scheme);
@@ -325,11 +347,15 @@ impl Entry<'_> {
     /// Attributes for what the way needs, called after the entry where another way has the first.
     fn roles<const N: usize>(&self, roles: [&str; N]) -> [Source; N] {
         let first = roles.first().copied().unwrap_or_default();
-        let taken = self.taken.contains(first);
+        let taken = self.taken.contains(&self.names.attribute(first));
         roles.map(|role| match taken {
             true => self.called(&format!("{}_{role}", self.key), role),
-            false => self.source(role),
+            false => self.role(role),
         })
+    }
+
+    fn role(&self, role: &str) -> Source {
+        self.called(&self.names.attribute(role), role)
     }
 
     fn source(&self, attribute: &str) -> Source {
@@ -355,7 +381,9 @@ impl Entry<'_> {
         };
         let attributes = ways.iter().flat_map(|(_, way)| way.attributes());
         let prefix = format!("{}_", self.key);
+        let host = self.names.attribute("");
         let known: Vec<String> = attributes
+            .map(|name| name.strip_prefix(&host).unwrap_or(name))
             .map(|name| name.strip_prefix(&prefix).unwrap_or(name).to_owned())
             .chain([self.key.to_owned()])
             .collect();

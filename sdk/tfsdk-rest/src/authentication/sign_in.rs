@@ -121,6 +121,18 @@ impl SignIn {
         }
     }
 
+    /// The same for a call to another host, which never gets the usual credentials in the place of its own.
+    pub(crate) fn choose_elsewhere(&self, own: Signing) -> Result<Choice, Failure> {
+        let choice = self.choose(own)?;
+        Ok(match choice.lacking.is_empty() {
+            true => choice,
+            false => Choice {
+                lacking: choice.lacking,
+                ..Choice::default()
+            },
+        })
+    }
+
     /// What is wrong for most calls, as far as that is known before any.
     pub(crate) fn fault(&self) -> Option<Failure> {
         match self.choose(&[]) {

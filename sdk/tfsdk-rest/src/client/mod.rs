@@ -12,7 +12,7 @@ pub(crate) use answer::Answer;
 pub(crate) use limit::Limit;
 pub(crate) use retry::Repeating;
 
-use crate::authentication::{Choice, Credentials, SignIn};
+use crate::authentication::{Credentials, SignIn};
 use crate::connection::Connections;
 use crate::declaration::Method;
 use crate::endpoint::Endpoint;
@@ -122,10 +122,7 @@ impl Client {
     ) -> Result<Answer, Failure> {
         let limits = &self.settings.limits;
         let mut pause = limits.pause;
-        let choice = match request.anonymous {
-            true => Choice::default(),
-            false => self.settings.sign_in.choose(request.signing)?,
-        };
+        let choice = self.choice(request)?;
         let mut renewed = false;
         let mut doubtful = false;
         for repetition in 0.. {

@@ -2,6 +2,7 @@
 
 use super::{Answer, Client, SendError, why};
 use crate::authentication::{Choice, Credentials, Token, TokenSource};
+use crate::endpoint::Endpoint;
 use crate::failure::Failure;
 use crate::request::Request;
 use crate::secrets::Secrets;
@@ -28,6 +29,21 @@ impl Signed {
 }
 
 impl Client {
+    /// What `request` signs in with.
+    pub(super) fn choice(&self, request: &Request) -> Result<Choice, Failure> {
+        let settings = &self.settings;
+        let origin = |endpoint: &Result<Endpoint, Failure>| {
+            endpoint.as_ref().ok().map(|known| known.join("/").origin())
+        };
+        match settings.servers.get(request.server) {
+            _ if request.anonymous => Ok(Choice::default()),
+            Some(server) if origin(server) != origin(&settings.endpoint) => {
+                settings.sign_in.choose_elsewhere(request.signing)
+            }
+            _ => settings.sign_in.choose(request.signing),
+        }
+    }
+
     pub(super) async fn signed(
         &self,
         context: &Context,

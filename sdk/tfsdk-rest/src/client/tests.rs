@@ -88,3 +88,33 @@ async fn a_small_answer_may_not_become_a_large_one() {
     assert!(text.contains("was answered with more than 8 MiB"), "{text}");
     assert_eq!(mock.lines().len(), 1, "it is not asked for again");
 }
+
+#[tokio::test]
+async fn another_host_never_gets_the_usual_credentials_in_the_place_of_its_own() {
+    static SCHEMES: &[Authentication] = &[
+        api_key("key", "-", Placement::Query("key")),
+        api_key("parks_key", "-", Placement::Query("key")),
+    ];
+    let home = Mock::start(|_| answer(200, "")).await;
+    let parks = Mock::start(|_| answer(200, "")).await;
+    let mut settings = client(&home).settings;
+    settings.sign_in = signing_in(SCHEMES, &Value::object([("key", "k".into())]), &|_| None);
+    settings.servers.insert(
+        "parks",
+        Endpoint::parse("parks", &parks.address, "The test"),
+    );
+    let client = Client::new(settings);
+    for server in ["", "parks"] {
+        let request = Request {
+            server,
+            signing: &[&["parks_key"]],
+            ..look("/x")
+        };
+        client
+            .send(&Context::default(), &request, &Secrets::default())
+            .await
+            .unwrap();
+    }
+    assert_eq!(home.lines(), ["GET /x?key=k"]);
+    assert_eq!(parks.lines(), ["GET /x"]);
+}

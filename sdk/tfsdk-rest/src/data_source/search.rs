@@ -46,6 +46,10 @@ impl RestDataSource {
                 Found::Gone(failure) => return Err(failure.and(NO_SUCH)),
                 Found::End => break,
             };
+            if crate::response::is_excluded(attributes, self.declaration.soft_delete, &element.json)
+            {
+                continue;
+            }
             let decoded = decode(attributes, &element.json, &element.at);
             let is_like = sought.iter().all(|(name, wanted)| {
                 let mut known = attributes.iter();

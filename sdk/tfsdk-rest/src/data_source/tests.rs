@@ -261,3 +261,59 @@ async fn a_name_must_be_of_one_object() {
         assert!(diagnostics.has_errors() && found.contains(words), "{found}");
     }
 }
+
+#[tokio::test]
+async fn single_values_are_a_plain_list_over_all_pages() {
+    static PORTS: declaration::DataSource = declaration::DataSource::many(
+        "kiosk_ports",
+        "ports",
+        &[integer("value").computed().sensitive().whole()],
+        &[],
+        get("/ports")
+            .unwraps("/items")
+            .pages(&cursor("after", "/next")),
+    );
+    let mock = Mock::start(|call| match call.line.as_str() {
+        "GET /ports" => answer(200, r#"{"items": [80, 443], "next": "a"}"#),
+        _ => answer(200, r#"{"items": [22]}"#),
+    })
+    .await;
+    let (state, diagnostics) = read(&PORTS, &mock, &[]).await;
+    assert_eq!(messages(&diagnostics), "");
+    assert_eq!(
+        state.attribute("ports"),
+        Some(&Value::list([80, 443, 22].map(Value::from)))
+    );
+    let schema = RestDataSourceType::new(&PORTS).schema();
+    let ports = &schema.block.attributes["ports"];
+    assert!(ports.sensitive && !matches!(ports.kind, AttributeKind::Nested(..)));
+}
+
+#[tokio::test]
+async fn a_lookup_passes_over_other_forms_and_what_is_deleted() {
+    static HOT: &[Attribute] = &[
+        integer("id").computed(),
+        string("name").required(),
+        string("kind").constant(&text("hot")),
+    ];
+    static SOURCE: declaration::DataSource =
+        declaration::DataSource::one("kiosk_hot", HOT, BY_ID_OR_NAME, get("/drinks/{id}"))
+            .found_by(&search(get("/drinks"), &["name"]))
+            .soft_delete(&declaration::deleted_once_set("deleted"));
+    let all = [
+        r#"{"id": 0, "name": "Tea", "kind": "cold"}"#,
+        r#"{"id": 1, "name": "Tea", "kind": "hot", "deleted": true}"#,
+        r#"{"id": 2, "name": "Tea", "kind": "hot"}"#,
+    ];
+    let mock = Mock::start(move |call| match call.line.strip_prefix("GET /drinks/") {
+        Some(id) => answer(200, all[id.parse::<usize>().unwrap()]),
+        None => answer(200, format!("[{}]", all.join(","))),
+    })
+    .await;
+    let (state, _) = read(&SOURCE, &mock, &[("name", "Tea".into())]).await;
+    assert_eq!(state.attribute("id"), Some(&2.into()));
+    for id in [0, 1] {
+        let (_, diagnostics) = read(&SOURCE, &mock, &[("id", id.into())]).await;
+        assert!(messages(&diagnostics).contains("deleted, or of another kind"));
+    }
+}

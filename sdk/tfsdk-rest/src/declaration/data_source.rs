@@ -34,6 +34,8 @@ pub struct DataSource {
     pub from_provider: &'static [(&'static str, &'static str)],
     /// Finds the object where what addresses it is not given.
     pub search: Option<&'static Search>,
+    /// What shows that an object was deleted, so that a lookup of one does not find it.
+    pub soft_delete: Option<&'static super::SoftDelete>,
     /// Code of the author's own: that of the resource for the same objects.
     pub hooks: Option<&'static Hooks>,
     /// Markdown for documentation.
@@ -57,12 +59,14 @@ impl DataSource {
             path_parameters: &[],
             from_provider: &[],
             search: None,
+            soft_delete: None,
             hooks: None,
             doc: "",
         }
     }
 
-    /// A data source that yields all objects of a collection under the attribute `name`.
+    /// A data source that yields all objects of a collection under the attribute `name`. Where the only one
+    /// of `attributes` is `whole`, the list has its values instead of objects.
     pub const fn many(
         type_name: &'static str,
         name: &'static str,
@@ -79,6 +83,7 @@ impl DataSource {
             path_parameters: &[],
             from_provider: &[],
             search: None,
+            soft_delete: None,
             hooks: None,
             doc: "",
         }
@@ -106,6 +111,20 @@ impl DataSource {
     pub const fn found_by(mut self, search: &'static Search) -> Self {
         self.search = Some(search);
         self
+    }
+
+    /// What shows that an object was deleted, so that a lookup of one does not find it.
+    pub const fn soft_delete(mut self, sign: &'static super::SoftDelete) -> Self {
+        self.soft_delete = Some(sign);
+        self
+    }
+
+    /// What each element is, in a list of single values.
+    pub(crate) fn single_value(&self) -> Option<&'static Attribute> {
+        match self.attributes {
+            [only] if only.whole => Some(only),
+            _ => None,
+        }
     }
 
     /// Code of the author's own.

@@ -161,6 +161,10 @@ impl RestListResource {
     ) -> Result<Option<ListItem>, Failure> {
         let declaration = self.resource.declaration;
         let attributes = declaration.attributes;
+        if crate::response::is_excluded(attributes, declaration.binding.soft_delete, &element.json)
+        {
+            return Ok(None);
+        }
         let names = identity(declaration);
         let mut decoded = decode(attributes, &element.json, &element.at);
         fitting(exchange, &decoded)?;

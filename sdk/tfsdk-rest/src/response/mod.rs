@@ -97,6 +97,24 @@ pub(crate) fn unwrap<'a>(json: &'a Json, unwraps: &str) -> Option<&'a Json> {
         .filter(|json| !json.is_null())
 }
 
+/// Whether an object is not one that a lookup or a list is about: deleted, or of another form.
+pub(crate) fn is_excluded(
+    attributes: &[Attribute],
+    deleted: Option<&crate::declaration::SoftDelete>,
+    json: &Json,
+) -> bool {
+    let mut constants = attributes
+        .iter()
+        .filter(|one| !one.is_shown() && one.returned);
+    deleted.is_some_and(|sign| is_deleted(sign, json))
+        || constants.any(|constant| differs(constant, json))
+}
+
+fn differs(constant: &Attribute, json: &Json) -> bool {
+    let found = json.pointer(&pointer::of_attribute(constant));
+    found.is_some_and(|found| !found.is_null()) && !variant::has_value(constant, json)
+}
+
 /// The values of all `attributes` in `json`, which stands at the pointer `base` of the body.
 pub(crate) fn decode(attributes: &'static [Attribute], json: &Json, base: &str) -> Decoded {
     let mut misfits = Vec::new();
@@ -110,8 +128,7 @@ pub(crate) fn decode(attributes: &'static [Attribute], json: &Json, base: &str) 
         .filter(|one| !one.is_shown() && one.returned)
     {
         let pointer = pointer::of_attribute(constant);
-        let found = json.pointer(&pointer).filter(|found| !found.is_null());
-        if found.is_some() && !variant::has_value(constant, json) {
+        if differs(constant, json) {
             misfits.push(Misfit {
                 path: root.clone(),
                 pointer: format!("{base}{pointer}"),

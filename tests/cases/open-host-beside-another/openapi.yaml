@@ -1,0 +1,13 @@
+openapi: 3.1.0
+info: {title: Town, version: "1.0"}
+servers: [{url: "https://lamps.example/v1"}]
+security: [{oauth: [light]}, {key: []}, {basic: []}]
+paths:
+  /lamp:
+    get:
+      responses: {"200": {description: Done., content: {application/json: {schema: {type: object, properties: {name: {type: string}}}}}}}
+components:
+  securitySchemes:
+    oauth: {type: oauth2, flows: {clientCredentials: {tokenUrl: /token, scopes: {}}}}
+    key: {type: apiKey, in: header, name: X-Key}
+    basic: {type: http, scheme: basic}
