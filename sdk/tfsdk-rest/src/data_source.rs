@@ -8,7 +8,7 @@ use crate::failure::Failure;
 use crate::hooks::{Known, Owner};
 use crate::parameters;
 use crate::request::{Content, Phase};
-use crate::response::{Weight, decode_value, is_excluded, unwrap};
+use crate::response::{Weight, decode_value, is_disguised, is_excluded, unwrap};
 use crate::schema::{self, Sets};
 use crate::{pointer, reconcile};
 use async_trait::async_trait;
@@ -217,6 +217,9 @@ impl RestDataSource {
             Some(object @ Json::Object(_)) => {
                 let base = pointer::of(read.unwraps);
                 let decoded = exchange.decoded(declaration.attributes, object, &base)?;
+                if is_disguised(declaration.attributes, &decoded, &accepted.answer.body) {
+                    return Err(exchange.disguised(&accepted, "the object"));
+                }
                 fitting(exchange, &decoded)?;
                 Ok(shown(declaration.attributes, &decoded.value))
             }

@@ -5,7 +5,7 @@ use crate::exchange::{Accepted, Exchange, Reply};
 use crate::failure::Failure;
 use crate::pointer;
 use crate::request::{Content, Phase, Request};
-use crate::response::{Next, Walk, sign_of_more, unwrap};
+use crate::response::{Next, Walk, reports_error, sign_of_more, unwrap};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
@@ -22,6 +22,8 @@ pub(crate) struct Elements<'a> {
     index: u64,
     given: u64,
     unread: Option<String>,
+    /// What the last page says of more, for when the next one is not there.
+    promised: Option<String>,
 }
 
 /// What a list has next.
@@ -58,6 +60,8 @@ impl<'a> Elements<'a> {
         };
         let content = content.unwrap_or(asked);
         let mut first = exchange.request(operation, arguments, Some(content))?;
+        // Whatever its method, it changes nothing.
+        first.repeatable = true;
         let walk = Walk::new(operation.pages);
         for (name, value) in walk.first() {
             first.turn(name, &value);
@@ -72,6 +76,7 @@ impl<'a> Elements<'a> {
             index: 0,
             given: 0,
             unread: None,
+            promised: None,
         })
     }
 
@@ -113,6 +118,11 @@ impl<'a> Elements<'a> {
         self.exchange.describe(&self.first)
     }
 
+    /// Whether an element may have been missed or seen twice because others came or went between two pages.
+    pub(crate) fn may_have_shifted(&self) -> bool {
+        self.walk.may_have_shifted()
+    }
+
     /// Why the list is not complete although it has ended, in a sentence.
     pub(crate) fn unread(&self) -> Option<&str> {
         self.unread.as_deref()
@@ -130,7 +140,10 @@ impl<'a> Elements<'a> {
         };
         let reply = self.exchange.send(request).await.map_err(located)?;
         let accepted = match reply {
-            Reply::Gone(_) if self.walk.may_overrun() => return Ok(None),
+            Reply::Gone(_) if self.walk.may_overrun() => {
+                self.unread = self.promised.take();
+                return Ok(None);
+            }
             Reply::Gone(failure) if page == 1 => return Ok(Some(failure)),
             reply => reply.accepted().map_err(located)?,
         };
@@ -143,6 +156,9 @@ impl<'a> Elements<'a> {
             ))));
         };
         let elements = array(&json, self.operation, &accepted).map_err(located)?;
+        if elements.is_empty() && reports_error(&json) {
+            return Err(located(self.exchange.disguised(&accepted, "a list")));
+        }
         let next = self.walk.after(&accepted.answer, &json, elements);
         let next = next.map_err(|stuck| {
             Failure::new(format!(
@@ -155,6 +171,8 @@ impl<'a> Elements<'a> {
         let goes_on = self.goes_on(request, next)?;
         if goes_on.is_none() {
             self.unread = self.sign(&accepted, &json);
+        } else if self.walk.may_overrun() {
+            self.promised = self.sign(&accepted, &json);
         }
         self.next = goes_on;
         self.index = 0;

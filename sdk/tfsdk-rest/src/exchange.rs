@@ -1,5 +1,9 @@
 //! One call of an operation and the object in its answer.
 
+mod reply;
+
+pub(crate) use reply::{Accepted, Refusal, Reply};
+
 use crate::client::{Answer, Client};
 use crate::declaration::{Attribute, Binding, IfMatch, Operation, Whole};
 use crate::failure::Failure;
@@ -29,61 +33,6 @@ pub(crate) struct Exchange<'a> {
     asked: Arc<AtomicU64>,
     /// The object's version, where calls may name it.
     object: Option<(&'static Binding, Tag)>,
-}
-
-/// An answer that is not a refusal.
-#[derive(Debug)]
-pub(crate) struct Accepted {
-    pub answer: Answer,
-    /// `GET /pets/3`, for messages.
-    pub call: String,
-}
-
-/// The answer to a call.
-#[derive(Debug)]
-pub(crate) enum Reply {
-    Accepted(Box<Accepted>),
-    /// The object does not exist; holds what to say if that is unexpected.
-    Gone(Failure),
-    Refused(Failure, Refusal),
-}
-
-/// What kind of refusal an answer is.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Refusal {
-    /// Something is in the way.
-    Conflict,
-    /// The object is no longer what it was when it was read.
-    Stale,
-    /// The server failed, perhaps after it had done what it was asked.
-    Fault,
-    Other,
-}
-
-impl Reply {
-    /// Whatever was accepted.
-    ///
-    /// # Errors
-    /// The refusal.
-    pub(crate) fn accepted(self) -> Result<Accepted, Failure> {
-        match self {
-            Self::Accepted(accepted) => Ok(*accepted),
-            Self::Gone(failure) | Self::Refused(failure, _) => Err(failure),
-        }
-    }
-
-    /// Whatever was accepted of a change to a known object.
-    ///
-    /// # Errors
-    /// The refusal; where the change may have happened all the same, it says so.
-    pub(crate) fn carried_out(self) -> Result<Accepted, Failure> {
-        match self {
-            Self::Refused(failure, Refusal::Fault) => Err(failure.and(
-                "The API may have carried it out all the same; the next plan shows what it has.",
-            )),
-            reply => reply.accepted(),
-        }
-    }
 }
 
 impl<'a> Exchange<'a> {
@@ -163,12 +112,26 @@ impl<'a> Exchange<'a> {
         Ok(Some(object))
     }
 
-    /// The pause that the last answer asked for.
+    /// The pause that the last answer asked for, unless a wait would sleep through all its time.
     pub(crate) fn asked_pause(&self) -> Option<Duration> {
-        match self.asked.load(Ordering::Relaxed) {
-            0 => None,
-            milliseconds => Some(Duration::from_millis(milliseconds)),
-        }
+        let asked = Duration::from_millis(self.asked.load(Ordering::Relaxed));
+        let left = self
+            .context
+            .time_left()
+            .unwrap_or(crate::resource::waiting::LIMIT);
+        (!asked.is_zero() && asked < left).then_some(asked)
+    }
+
+    /// That a success has an error in the place of what was `wanted`.
+    pub(crate) fn disguised(&self, accepted: &Accepted, wanted: &str) -> Failure {
+        let said = self
+            .message(&accepted.answer)
+            .map_or_else(|| ".".to_owned(), |said| format!(": {said}"));
+        Failure::new(format!(
+            "{} was answered {}, but not with {wanted}{said}",
+            accepted.call,
+            accepted.answer.status_text()
+        ))
     }
 
     /// What the server itself says in an answer.
@@ -326,6 +289,11 @@ impl<'a> Exchange<'a> {
                 429 | 500..=599 if answer.late.is_none() => failure.passing(),
                 _ => failure,
             };
+            let failure =
+                match answer.doubtful && answer.status != 412 && !answer.may_have_happened() {
+                    true => failure.and(crate::client::EARLIER),
+                    false => failure,
+                };
             match gone {
                 true => Reply::Gone(failure),
                 false if answer.status == 409 => Reply::Refused(failure, Refusal::Conflict),

@@ -24,7 +24,10 @@ pub(crate) fn of_server(
         }
         Err(_) => {
             let text = String::from_utf8_lossy(body);
-            in_text(content_type, &secrets.mask_all(&text, ending))
+            in_text(
+                content_type,
+                &secrets.mask_start(&text, ending, crate::secrets::SPACE),
+            )
         }
     };
     let said = secrets.shown(&said, LIMIT);

@@ -49,7 +49,7 @@ pub(crate) fn body(bytes: &[u8], secrets: &Secrets) -> String {
         hidden(attributes, &mut names);
     }
     mask(&mut json, &names);
-    let text = secrets.mask(&json.to_string());
+    let text = secrets.mask_start(&json.to_string(), crate::secrets::Ending::Whole, 5 * LIMIT);
     match text.char_indices().nth(LIMIT) {
         Some((end, _)) => format!("{}… ({} bytes)", &text[..end], bytes.len()),
         None => text,

@@ -23,6 +23,9 @@ use tfsdk::value::json::Json;
 /// What stands in for a secret.
 pub(crate) const MASK: &str = "(sensitive)";
 
+/// How much more of a text is searched than is shown: markup and white space are left out.
+pub(crate) const SPACE: usize = 64 << 10;
+
 /// What RFC 3986 leaves as it is.
 const UNRESERVED: &AsciiSet = &NON_ALPHANUMERIC
     .remove(b'-')
@@ -144,9 +147,16 @@ impl Secrets {
 
     /// The same for text that may have lost its end.
     pub(crate) fn shown_until(&self, text: &str, ending: Ending, limit: usize) -> Shown {
-        let masked = self.mask_all(text, ending);
+        let masked = self.mask_start(text, ending, limit.saturating_add(SPACE));
         let line = one_line(&masked, usize::MAX);
-        Shown(one_line(&self.mask_all(&line, Ending::Whole), limit))
+        Shown(one_line(
+            &self.mask_start(
+                &line,
+                Ending::Whole,
+                limit.saturating_add(2).saturating_mul(4),
+            ),
+            limit,
+        ))
     }
 
     /// A value as it may be shown.
@@ -170,13 +180,18 @@ impl Secrets {
     }
 
     pub(crate) fn mask_all(&self, text: &str, ending: Ending) -> String {
+        self.mask_start(text, ending, usize::MAX)
+    }
+
+    /// The first `most` bytes or so of the masked text. It never ends inside a secret.
+    pub(crate) fn mask_start(&self, text: &str, ending: Ending, most: usize) -> String {
         let learned: Vec<String> = self.learned.iter().flat_map(Learned::texts).collect();
         let texts = self.texts.iter().chain(&learned);
         let sought: Vec<_> = texts.map(|text| Sought::new(text)).collect();
-        let mut masked = String::with_capacity(text.len());
+        let mut masked = String::with_capacity(text.len().min(most));
         let mut rest = text;
         let mut before = None;
-        while let Some(first) = rest.chars().next() {
+        while let Some(first) = rest.chars().next().filter(|_| masked.len() < most) {
             let found = sought
                 .iter()
                 .filter_map(|sought| sought.length_at(rest, before, ending))

@@ -128,7 +128,7 @@ impl RestAction {
             Reply::Gone(failure) => {
                 return Err(failure.and("There is no such object; check the action's arguments."));
             }
-            reply => reply.accepted()?,
+            reply => reply.done()?,
         };
         self.wait(&exchange, &accepted, &arguments, request.progress)
             .await

@@ -36,14 +36,21 @@ impl TokenSource {
         let mut pause = settings.limits.pause;
         for repetition in 0.. {
             let outcome = self.asked(address, asking, settings).await;
+            let asked = match &outcome {
+                Outcome::Answered(_, headers, _) => asked_pause(headers),
+                _ => None,
+            };
+            let patience = context.time_left().unwrap_or(settings.limits.longest_asked);
             let outcome = match outcome {
                 Outcome::Answered(status @ (429 | 502..=504), ..)
-                    if repetition < MOST_REPETITIONS =>
+                    if repetition < MOST_REPETITIONS
+                        && asked.is_none_or(|asked| asked < patience) =>
                 {
                     Outcome::Passing(format!("was answered {status}"))
                 }
                 other => other,
             };
+            let passing = matches!(outcome, Outcome::Passing(_));
             match outcome {
                 Outcome::Answered(status, headers, body) => {
                     context
@@ -54,11 +61,14 @@ impl TokenSource {
                     return self.understood(&place, status, &headers, &body);
                 }
                 Outcome::Passing(_) if repetition < MOST_REPETITIONS => {
-                    tokio::time::sleep(pause).await;
+                    tokio::time::sleep(asked.unwrap_or(pause)).await;
                     pause = (pause * 2).min(Duration::from_secs(10));
                 }
                 Outcome::Passing(what) | Outcome::Lasting(what) => {
-                    return Err(denied(format!("The request for a token, {place}, {what}.")));
+                    return Err(Denied {
+                        passing,
+                        ..denied(format!("The request for a token, {place}, {what}."))
+                    });
                 }
             }
         }
@@ -81,6 +91,7 @@ impl TokenSource {
         };
         let mut request = http
             .post(address.clone())
+            .headers(usual_headers(address, settings))
             .header(ACCEPT, "application/json")
             .header(CONTENT_TYPE, asking.media_type)
             .body(asking.body.clone());
@@ -138,15 +149,43 @@ impl TokenSource {
         let content_type = content_type.unwrap_or_default();
         let said = asking::refusal(content_type, body, self.secrets());
         let said = said.map_or_else(String::new, |said| format!(": {said}"));
-        let error = asking::error(body);
+        // A server in trouble says nothing of the credentials, and a refresh token is kept.
+        let passing = status == 429 || status >= 500;
+        let error = asking::error(body).filter(|_| !passing);
         let refused = (400..500).contains(&status) && !matches!(status, 404 | 405 | 429);
         Err(Denied {
             text: format!("The request for a token, {place}, was answered {status}{said}"),
+            passing,
             error: error.or_else(|| refused.then(|| "refused".to_owned())),
         })
     }
 }
 
 fn denied(text: String) -> Denied {
-    Denied { text, error: None }
+    Denied {
+        text,
+        error: None,
+        passing: false,
+    }
+}
+
+fn asked_pause(headers: &HeaderMap) -> Option<Duration> {
+    let text = headers.get(http::header::RETRY_AFTER)?.to_str().ok()?;
+    crate::client::retry::retry_after(text, std::time::SystemTime::now())
+}
+
+/// The headers of each request, which a gateway in front of the API wants of this one too. No other host gets them.
+fn usual_headers(address: &Url, settings: &Settings) -> HeaderMap {
+    let endpoint = settings.endpoint.as_ref();
+    if !endpoint.is_ok_and(|own| own.join("/").origin() == address.origin()) {
+        return HeaderMap::new();
+    }
+    let mut headers = settings.headers.clone();
+    if let Ok(connections) = &settings.connections {
+        headers.extend(connections.headers.clone());
+    }
+    for own in [ACCEPT, AUTHORIZATION, CONTENT_TYPE] {
+        headers.remove(own);
+    }
+    headers
 }

@@ -11,10 +11,11 @@ pub(super) const LIMIT: u64 = 64 << 10;
 /// Why there is none, without anything of what the file holds.
 pub(super) fn read(path: &str) -> Result<String, String> {
     let wrong = |error: std::io::Error| format!("the file {path:?} cannot be read: {error}");
-    let file = std::fs::File::open(path).map_err(wrong)?;
-    if !file.metadata().map_err(wrong)?.is_file() {
+    // Opening a pipe waits for a writer.
+    if !std::fs::metadata(path).map_err(wrong)?.is_file() {
         return Err(format!("{path:?} is no file"));
     }
+    let file = std::fs::File::open(path).map_err(wrong)?;
     let mut text = String::new();
     file.take(LIMIT + 1)
         .read_to_string(&mut text)

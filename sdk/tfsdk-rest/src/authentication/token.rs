@@ -9,7 +9,7 @@ use crate::failure::Failure;
 use crate::secrets::{Learned, Secrets};
 use reqwest::Url;
 use std::fmt;
-use std::sync::Mutex as Lock;
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant, SystemTime};
 use tfsdk::Context;
 use tokio::sync::{Mutex, OnceCell};
@@ -25,19 +25,22 @@ pub(crate) struct TokenSource {
     learned: Learned,
     pub(super) http: OnceCell<reqwest::Client>,
     state: Mutex<State>,
-    /// A token that the API has refused.
-    refused: Lock<Option<String>>,
+    /// The number of the latest token that the API has refused. The next one may have the same text.
+    refused: AtomicU64,
 }
 
 #[derive(Default)]
 struct State {
     token: Option<Kept>,
+    /// How many tokens were got.
+    count: u64,
     /// What OAuth gave to renew the token with.
     refresh: Option<String>,
     failed: Option<(Instant, Failure)>,
 }
 
 struct Kept {
+    number: u64,
     text: String,
     renewed_at: Option<Instant>,
 }
@@ -45,7 +48,15 @@ struct Kept {
 /// A token for one request.
 pub(crate) struct Token {
     pub credentials: Credentials,
-    text: String,
+    number: u64,
+    /// When it is renewed, if that was still to come when it was taken.
+    renewed_at: Option<Instant>,
+}
+
+impl Token {
+    pub(crate) fn has_aged(&self) -> bool {
+        self.renewed_at.is_some_and(|end| Instant::now() >= end)
+    }
 }
 
 impl fmt::Debug for TokenSource {
@@ -59,6 +70,8 @@ pub(super) struct Denied {
     pub text: String,
     /// What the answer names as the reason, as RFC 6749 spells it.
     pub error: Option<String>,
+    /// Whether asking later may help.
+    pub passing: bool,
 }
 
 impl TokenSource {
@@ -99,7 +112,7 @@ impl TokenSource {
             learned,
             http: OnceCell::new(),
             state: Mutex::default(),
-            refused: Lock::default(),
+            refused: AtomicU64::new(0),
         }
     }
 
@@ -147,6 +160,8 @@ impl TokenSource {
             },
         };
         let text = kept.text.clone();
+        let number = kept.number;
+        let renewed_at = kept.renewed_at.filter(|end| Instant::now() < *end);
         state.token = Some(kept);
         let first = self.grant.first.0;
         let credentials = fixed::placed(first, self.grant.placement, &text).map_err(|_| {
@@ -155,19 +170,20 @@ impl TokenSource {
                 self.origins
             ))
         })?;
-        Ok(Token { credentials, text })
+        Ok(Token {
+            credentials,
+            number,
+            renewed_at,
+        })
     }
 
     /// The API has not taken `token`: the next one will be another.
     pub(crate) fn refuse(&self, token: &Token) {
-        if let Ok(mut refused) = self.refused.lock() {
-            *refused = Some(token.text.clone());
-        }
+        self.refused.fetch_max(token.number, Ordering::Relaxed);
     }
 
     fn is_good(&self, kept: &Kept) -> bool {
-        let refused = self.refused.lock();
-        let refused = refused.is_ok_and(|refused| refused.as_ref() == Some(&kept.text));
+        let refused = self.refused.load(Ordering::Relaxed) >= kept.number;
         let ends = kept.renewed_at.is_some_and(|end| Instant::now() >= end);
         !refused && !ends
     }
@@ -194,9 +210,12 @@ impl TokenSource {
             state.refresh = refresh;
         }
         let lasts = lasts.or_else(|| jwt::lasts(&token, SystemTime::now()));
+        state.count += 1;
         Ok(Kept {
+            number: state.count,
             text: token,
-            renewed_at: lasts.map(|lasts| Instant::now() + asking::renewed_after(lasts)),
+            renewed_at: lasts
+                .and_then(|lasts| Instant::now().checked_add(asking::renewed_after(lasts))),
         })
     }
 
@@ -232,7 +251,7 @@ impl TokenSource {
                     answered.refresh = answered.refresh.or(Some(refresh));
                     return Ok(answered);
                 }
-                Err(denied) if denied.error.is_none() => return Err(self.failure(&denied.text)),
+                Err(denied) if denied.error.is_none() => return Err(self.denied(&denied)),
                 // Perhaps the configured one still counts.
                 Err(_) => state.refresh = None,
             }
@@ -271,6 +290,7 @@ impl TokenSource {
     fn denied(&self, denied: &Denied) -> Failure {
         let failure = self.failure(&denied.text);
         match denied.error.as_deref() {
+            None if denied.passing => failure.passing(),
             None => failure,
             Some("invalid_scope") => failure.and(&format!(
                 "The provider asked for the scopes {:?}.",

@@ -1,5 +1,7 @@
 //! Tests of tokens, against a server that gives them.
 
+mod hostile;
+
 use super::tests::signing_in;
 use crate::client::{Client, Limits, Settings};
 use crate::declaration::{

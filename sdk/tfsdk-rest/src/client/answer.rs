@@ -9,6 +9,9 @@ use http::HeaderMap;
 use http::header::{self, AsHeaderName};
 use std::time::{Duration, SystemTime};
 
+/// All of a refusal is searched for secrets, and one line of it is shown.
+const REFUSAL_BYTES: usize = 1 << 20;
+
 /// An answer of whatever status.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Answer {
@@ -78,8 +81,12 @@ impl Answer {
             let Some(chunk) = chunk else {
                 return Ok(answer);
             };
-            if answer.body.len() + chunk.len() > settings.limits.answer_bytes {
-                let most = settings.limits.answer_bytes >> 20;
+            let most = match answer.is_success() {
+                true => settings.limits.answer_bytes,
+                false => settings.limits.answer_bytes.min(REFUSAL_BYTES),
+            };
+            if answer.body.len() + chunk.len() > most {
+                let most = most >> 20;
                 if answer.is_success() && request.method == Method::Get {
                     return Err(SendError::lasting(Failure::new(format!(
                         "{} was answered with more than {most} MiB, which is too much.",
@@ -94,6 +101,16 @@ impl Answer {
                 return Ok(answer);
             }
             answer.body.extend_from_slice(&chunk);
+        }
+    }
+
+    /// A `303 See Other` that names a new object, as the `201 Created` that it means.
+    pub(super) fn made_at(response: &reqwest::Response) -> Self {
+        Self {
+            status: 201,
+            location: text(response.headers(), header::LOCATION),
+            headers: response.headers().clone(),
+            ..Self::default()
         }
     }
 

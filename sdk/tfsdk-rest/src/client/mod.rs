@@ -4,7 +4,8 @@ mod answer;
 mod limit;
 mod log;
 mod next;
-mod retry;
+mod redirect;
+pub(crate) mod retry;
 mod signing;
 pub(crate) mod transport;
 
@@ -12,7 +13,7 @@ pub(crate) use answer::Answer;
 pub(crate) use limit::Limit;
 pub(crate) use retry::Repeating;
 
-use crate::authentication::{Credentials, SignIn};
+use crate::authentication::{Choice, Credentials, SignIn};
 use crate::connection::Connections;
 use crate::declaration::Method;
 use crate::endpoint::Endpoint;
@@ -22,6 +23,7 @@ use crate::request::{From, Request};
 use crate::secrets::Secrets;
 use http::header::{self, HeaderMap, HeaderValue};
 use log::Log;
+use redirect::{follow, names_item, redirection, sign_again};
 use reqwest::Url;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -90,6 +92,9 @@ pub struct Client {
 
 const MOST_REDIRECTS: usize = 5;
 
+/// What is added where the last attempt of a change alone would say that nothing has happened.
+pub(crate) const EARLIER: &str = "An earlier attempt may have been carried out: look in the API.";
+
 impl Client {
     pub(crate) fn new(settings: Settings) -> Self {
         let servers = settings.servers.keys().copied().chain([""]);
@@ -123,40 +128,65 @@ impl Client {
         let limits = &self.settings.limits;
         let mut pause = limits.pause;
         let choice = self.choice(request)?;
-        let mut renewed = false;
         let mut doubtful = false;
-        for repetition in 0.. {
-            let signed = self.signed(context, request, secrets, &choice).await?;
-            let credentials = &signed.credentials;
-            let mut result = self.send_once(context, request, secrets, credentials).await;
-            if !renewed && signed.is_refused(&result) {
-                renewed = true;
-                let signed = self.signed(context, request, secrets, &choice).await?;
-                let credentials = &signed.credentials;
-                result = self.send_once(context, request, secrets, credentials).await;
-            }
-            let repeatable = request.repeatable;
-            let next = retry::next(limits.repeating, repeatable, &result, repetition, pause);
+        let mut repetition = 0;
+        let (result, late) = loop {
+            let result = self.send_signed(context, request, secrets, &choice).await;
+            let next = retry::next(
+                limits.repeating,
+                request.repeatable,
+                &result,
+                repetition,
+                pause,
+            );
             let wait = match next.map(|next| next.within(context.time_left(), limits)) {
                 Some(Ok(wait)) => wait,
-                beyond => {
-                    let beyond = beyond.and_then(Result::err).flatten();
-                    return result
-                        .map(|answer| answer.after(doubtful).last(beyond))
-                        .map_err(SendError::into_failure);
-                }
+                beyond => break (result, beyond.and_then(Result::err).flatten()),
             };
-            doubtful |= result
-                .as_ref()
-                .map_or_else(|error| !error.unsent, Answer::may_have_happened);
-            log(context, request, secrets).repeating(repetition + 1, wait);
-            tokio::select! {
-                () = context.cancelled() => return result.map_err(SendError::into_failure),
-                () = tokio::time::sleep(wait) => {}
+            repetition += 1;
+            log(context, request, secrets).repeating(repetition, wait);
+            self.pause_for(context, wait).await;
+            if context.is_cancelled() {
+                break (result, None);
             }
-            pause *= 2;
+            doubtful |= request.method != Method::Get
+                && result
+                    .as_ref()
+                    .map_or_else(|error| !error.unsent, Answer::may_have_happened);
+            pause = pause.saturating_mul(2);
+        };
+        match result {
+            Ok(answer) => Ok(answer.after(doubtful).last(late)),
+            Err(error) if doubtful && error.unsent => Err(error.into_failure().and(EARLIER)),
+            Err(error) => Err(error.into_failure()),
         }
-        Err(Failure::new("The request was never sent."))
+    }
+
+    /// One attempt, and another with a new token when the API refuses the first.
+    async fn send_signed(
+        &self,
+        context: &Context,
+        request: &Request,
+        secrets: &Secrets,
+        choice: &Choice,
+    ) -> Result<Answer, SendError> {
+        let mut renewed = false;
+        loop {
+            let signed = self.signed(context, request, secrets, choice).await;
+            let mut signed = signed.map_err(SendError::unsent)?;
+            let _slot = self.slot(context, request, secrets).await?;
+            if signed.has_aged() {
+                let again = self.signed(context, request, secrets, choice).await;
+                signed = again.map_err(SendError::unsent)?;
+            }
+            let result = self
+                .send_once(context, request, secrets, &signed.credentials)
+                .await;
+            if renewed || !signed.is_refused(&result) {
+                return result;
+            }
+            renewed = true;
+        }
     }
 
     /// The pause before the first repetition.
@@ -172,13 +202,13 @@ impl Client {
         }
     }
 
-    async fn send_once(
+    /// Waits until the provider's limits allow another call.
+    async fn slot(
         &self,
         context: &Context,
         request: &Request,
         secrets: &Secrets,
-        credentials: &Credentials,
-    ) -> Result<Answer, SendError> {
+    ) -> Result<limit::Slot<'_>, SendError> {
         let unsent = || {
             Failure::new(format!(
                 "{} was not sent because {}.",
@@ -187,14 +217,23 @@ impl Client {
             ))
         };
         if context.is_cancelled() {
-            return Err(SendError::lasting(unsent()));
+            return Err(SendError::unsent(unsent()));
         }
         let limit = &self.settings.limit;
-        let _slot = limit.slot(context).await.ok_or_else(|| {
-            SendError::lasting(unsent().and(&format!(
+        limit.slot(context).await.ok_or_else(|| {
+            SendError::unsent(unsent().and(&format!(
                 "It was waiting for its turn: the provider makes at most {limit}."
             )))
-        })?;
+        })
+    }
+
+    async fn send_once(
+        &self,
+        context: &Context,
+        request: &Request,
+        secrets: &Secrets,
+        credentials: &Credentials,
+    ) -> Result<Answer, SendError> {
         let started = Instant::now();
         let log = log(context, request, secrets);
         let exchange = self.exchange(request, secrets, credentials, log);
@@ -254,6 +293,9 @@ impl Client {
                 .map_err(|error| transport::explain(&error, request, secrets, &endpoint))?;
             match redirection(&url, &response) {
                 None => return Answer::read(response, request, secrets, &self.settings).await,
+                Some(Ok(target)) if names_item(request, &url, response.status(), &target) => {
+                    return Ok(Answer::made_at(&response));
+                }
                 Some(target) => {
                     url = follow(request, &url, response.status(), &target, secrets)?;
                     sign_again(&mut url, credentials);
@@ -354,67 +396,6 @@ fn append_query(url: &mut Url, request: &Request, credentials: &Credentials) {
     }
 }
 
-/// What a redirection inside the same origin leaves out of the query, as the headers are sent again.
-fn sign_again(url: &mut Url, credentials: &Credentials) {
-    for (name, value) in &credentials.query {
-        let is_there = url.query_pairs().any(|(found, _)| found == name.as_str());
-        if !is_there {
-            url.query_pairs_mut().append_pair(name, value);
-        }
-    }
-}
-
-fn redirection(url: &Url, response: &reqwest::Response) -> Option<Result<Url, ()>> {
-    if !matches!(response.status().as_u16(), 301 | 302 | 303 | 307 | 308) {
-        return None;
-    }
-    let location = response.headers().get(header::LOCATION)?;
-    Some(
-        location
-            .to_str()
-            .ok()
-            .and_then(|location| url.join(location).ok())
-            .ok_or(()),
-    )
-}
-
-/// The next address, unless going there would hand credentials to another host or turn a change
-/// into a mere look.
-fn follow(
-    request: &Request,
-    from: &Url,
-    status: http::StatusCode,
-    target: &Result<Url, ()>,
-    secrets: &Secrets,
-) -> Result<Url, SendError> {
-    let refuse = |place: &str, why: &str| {
-        SendError::lasting(Failure::new(format!(
-            "{} was redirected to {place}, which was not followed because {why}. Check the \
-             provider's `{}`.",
-            request.describe(secrets),
-            request.address()
-        )))
-    };
-    let Ok(target) = target else {
-        return Err(refuse(
-            "an address that makes no sense",
-            "there is nothing to follow",
-        ));
-    };
-    let origin = secrets.shown(&target.origin().ascii_serialization(), 200);
-    let origin = origin.as_str();
-    if target.origin() != from.origin() {
-        return Err(refuse(origin, "that is another host"));
-    }
-    if request.method != Method::Get && !matches!(status.as_u16(), 307 | 308) {
-        return Err(refuse(
-            origin,
-            "the answer does not say to repeat the change there",
-        ));
-    }
-    Ok(target.clone())
-}
-
 /// A request without an answer.
 #[derive(Debug)]
 pub(crate) struct SendError {
@@ -439,6 +420,13 @@ impl SendError {
             failure,
             passing: true,
             unsent: false,
+        }
+    }
+
+    fn unsent(failure: Failure) -> Self {
+        Self {
+            unsent: true,
+            ..Self::lasting(failure)
         }
     }
 

@@ -2,11 +2,29 @@
 //! its credentials.
 
 use super::Client;
+use crate::declaration::Signing;
 use crate::failure::Failure;
 use crate::request::Request;
 use crate::secrets::Secrets;
+use percent_encoding::percent_decode_str;
 
 impl Client {
+    /// `address` without what signs in by the query, which the API may repeat, whole or masked.
+    pub(crate) fn unsigned(&self, signing: Signing, address: &str) -> String {
+        let Some((path, query)) = address.split_once('?') else {
+            return address.to_owned();
+        };
+        let choice = self.settings.sign_in.choose(signing);
+        let own = choice.map_or_else(|_| Vec::new(), |choice| choice.parameters());
+        let signs = |pair: &&str| {
+            let name = pair.split('=').next().unwrap_or_default();
+            own.iter()
+                .any(|own| *own == percent_decode_str(name).decode_utf8_lossy())
+        };
+        let kept: Vec<_> = query.split('&').filter(|pair| !signs(pair)).collect();
+        format!("{path}?{}", kept.join("&"))
+    }
+
     /// `request` at `address`, which its answer gave.
     pub(crate) fn next(
         &self,
@@ -15,6 +33,7 @@ impl Client {
         secrets: &Secrets,
     ) -> Result<Request, Failure> {
         let endpoint = self.endpoint(request)?;
+        let address = &self.unsigned(request.signing, address);
         let found = endpoint.resolve(&request.path, address).map_err(|host| {
             let (place, why) = match host.as_str() {
                 "" | "null" => ("what is no address", "there is nothing to follow"),
@@ -35,13 +54,10 @@ impl Client {
         }
         next.path = found.path;
         next.fixed_query = None;
-        let choice = self.settings.sign_in.choose(request.signing);
-        let own = choice.map_or_else(|_| Vec::new(), |choice| choice.parameters());
+
         let pairs = found.query.split('&').filter(|pair| !pair.is_empty());
         next.query = pairs
             .map(|pair| pair.split_once('=').unwrap_or((pair, "")))
-            // The API may repeat what signs in, whole or masked.
-            .filter(|(name, _)| !own.iter().any(|own| own == name))
             .map(|(name, value)| (name.to_owned(), value.to_owned()))
             .collect();
         Ok(next)

@@ -104,10 +104,11 @@ fn jittered(pause: Duration) -> Duration {
 }
 
 /// The wait that a `Retry-After` header asks for: seconds or a date.
-pub(super) fn retry_after(text: &str, now: SystemTime) -> Option<Duration> {
+pub(crate) fn retry_after(text: &str, now: SystemTime) -> Option<Duration> {
     let text = text.trim();
-    if let Ok(seconds) = text.parse::<u32>() {
-        return Some(Duration::from_secs(seconds.into()));
+    if text.starts_with(|c: char| c.is_ascii_digit()) {
+        let seconds = text.parse::<f64>().ok()?;
+        return Duration::try_from_secs_f64(seconds.min(u32::MAX.into())).ok();
     }
     let date = httpdate::parse_http_date(text).ok()?;
     Some(date.duration_since(now).unwrap_or(Duration::ZERO))

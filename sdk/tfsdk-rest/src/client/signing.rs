@@ -16,6 +16,11 @@ pub(super) struct Signed {
 }
 
 impl Signed {
+    /// Whether a token has come to its end since it was taken, while the request waited for its turn.
+    pub(super) fn has_aged(&self) -> bool {
+        self.tokens.iter().any(|(_, token)| token.has_aged())
+    }
+
     /// Whether the API has refused a token that can be got anew.
     pub(super) fn is_refused(&self, result: &Result<Answer, SendError>) -> bool {
         let refused = matches!(result, Ok(answer) if answer.status == 401);

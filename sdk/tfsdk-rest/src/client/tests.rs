@@ -118,3 +118,70 @@ async fn another_host_never_gets_the_usual_credentials_in_the_place_of_its_own()
     assert_eq!(home.lines(), ["GET /x?key=k"]);
     assert_eq!(parks.lines(), ["GET /x"]);
 }
+
+#[tokio::test]
+async fn an_address_is_kept_without_the_key_that_it_repeats() {
+    let client = client(&Mock::start(|_| answer(200, "")).await);
+    assert_eq!(client.unsigned(&[], "/job?k%65y=k&v=2"), "/job?v=2");
+}
+
+#[tokio::test]
+async fn little_of_a_huge_refusal_is_read() {
+    let mock = Mock::start(|_| answer(400, "%".repeat(4 << 20))).await;
+    let answer = client(&mock)
+        .send(&Context::default(), &look("/x"), &Secrets::default())
+        .await
+        .unwrap();
+    assert!(answer.body.len() <= 1 << 20 && answer.cut_off.is_some());
+}
+
+/// A client that gets its tokens at `tokens`, and makes one call at a time.
+fn with_tokens(api: &Mock, tokens: &Mock) -> Client {
+    use crate::declaration::{client_credentials, connection, granted};
+    static SCHEMES: &[Authentication] = &[granted(
+        &client_credentials(("id", "-"), ("secret", "-")).asked_at(("token_url", "-"), ""),
+    )];
+    let config = Value::object([
+        ("id", "me".into()),
+        ("secret", "hush".into()),
+        ("token_url", tokens.address.as_str().into()),
+    ]);
+    let mut settings = client(api).settings;
+    settings.sign_in = signing_in(SCHEMES, &config, &|_| None);
+    settings
+        .headers
+        .insert("x-gate", HeaderValue::from_static("open"));
+    settings.limit = Arc::new(Limit::new(&connection().concurrency(1)));
+    Client::new(settings)
+}
+
+#[tokio::test]
+async fn a_request_for_a_token_has_the_usual_headers_on_the_host_of_the_api_only() {
+    let start = || Mock::start(|_| answer(200, r#"{"access_token": "t"}"#));
+    let (api, other) = (start().await, start().await);
+    for (tokens, has) in [(&api, true), (&other, false)] {
+        with_tokens(&api, tokens)
+            .send(&Context::default(), &look("/x"), &Secrets::default())
+            .await
+            .unwrap();
+        assert_eq!(tokens.calls()[0].headers.contains_key("x-gate"), has);
+    }
+}
+
+#[tokio::test]
+async fn a_token_that_ends_in_the_queue_is_not_sent() {
+    let tokens = Mock::start(|call| {
+        answer(
+            200,
+            format!(r#"{{"access_token": "t{}", "expires_in": 1}}"#, call.before),
+        )
+    })
+    .await;
+    let api =
+        Mock::start(|call| answer(200, "").after(if call.before == 0 { 1000 } else { 0 })).await;
+    let client = with_tokens(&api, &tokens);
+    let (context, request, secrets) = (Context::default(), look("/x"), Secrets::default());
+    let send = || client.send(&context, &request, &secrets);
+    tokio::try_join!(send(), send()).unwrap();
+    assert_ne!(api.calls()[1].headers["authorization"], "Bearer t0");
+}

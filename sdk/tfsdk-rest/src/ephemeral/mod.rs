@@ -138,7 +138,7 @@ impl RestEphemeral {
         let arguments = with_defaults(declaration.attributes, &config);
         let exchange = self.exchange(request.context, &arguments)?;
         let reply = call(&exchange, &declaration.open, &arguments).await?;
-        let accepted = reply.accepted()?;
+        let accepted = reply.done()?;
         let found = object(&exchange, &declaration.open, &accepted);
         let (answer, fault) = match found {
             Ok(Some(found)) => found,

@@ -74,12 +74,14 @@ impl RestResource {
             private: response.private.clone(),
             ..UpdateResponse::default()
         };
-        self.change(update, &mut updated).await.map_err(|failure| {
-            failure.and(&format!(
+        self.change_in_turn(update, &mut updated)
+            .await
+            .map_err(|failure| {
+                failure.and(&format!(
                 "The object{which} existed before and was to be adopted. Terraform does not manage \
                  it; applying again tries again."
             ))
-        })?;
+            })?;
         response.private = updated.private;
         response.diagnostics.extend(updated.diagnostics);
         response.diagnostics.warning(

@@ -131,7 +131,7 @@ impl RestResource {
             .wait_made(&exchange, &underway, &first, response)
             .await?;
         let Some(waited) = waited else {
-            return Ok(());
+            return self.stopped_create(request.config, first, response);
         };
         let followed = self.follow_up(&exchange, &request, &first).await?
             | self.then_after_create(&exchange, content, &first).await?;
@@ -321,7 +321,7 @@ impl RestResource {
     }
 }
 
-const LOOK: &str = "look it up in the API, and delete it there or import it";
+pub(super) const LOOK: &str = "look it up in the API, and delete it there or import it";
 
 /// A create was accepted, its answer does not tell the id, and looking for the object has failed.
 fn unfound(accepted: &Accepted, why: &Failure) -> Failure {

@@ -77,11 +77,17 @@ impl RestResource {
         let wanted = wanted(attributes, list, known)?;
         let (mut found, mut count) = (Vec::new(), 0_usize);
         let mut elements = Elements::new(exchange, list, known, None)?;
+        let mut repeated = false;
         loop {
             let element = match elements.next().await? {
                 Found::Element(element) => element,
                 // What it is in is gone.
                 Found::Gone(_) => return Ok(None),
+                Found::End if count != 1 && !repeated && elements.may_have_shifted() => {
+                    elements = Elements::new(exchange, list, known, None)?;
+                    (found, count, repeated) = (Vec::new(), 0, true);
+                    continue;
+                }
                 Found::End => break,
             };
             let sign = self.declaration.binding.soft_delete;

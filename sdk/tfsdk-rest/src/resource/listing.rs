@@ -187,7 +187,9 @@ impl RestListResource {
             state.attribute(attribute.name)?.as_str()
         });
         Ok(Some(ListItem {
-            display_name: known.next().unwrap_or_default().to_owned(),
+            display_name: exchange
+                .shown_text(known.next().unwrap_or_default())
+                .to_string(),
             identity: super::named::of_state(declaration, &state),
             resource: Some(state),
             ..ListItem::default()

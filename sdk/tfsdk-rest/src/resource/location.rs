@@ -8,7 +8,7 @@ use percent_encoding::percent_decode_str;
 pub(super) fn parameters(template: &str, location: &str) -> Vec<(String, String)> {
     let path = location.split(['?', '#']).next().unwrap_or_default();
     let path = match path.split_once("://") {
-        Some((_, rest)) => rest.split_once('/').map_or("", |(_, path)| path),
+        Some((_, rest)) => rest.find('/').map_or("", |start| &rest[start..]),
         None => path,
     };
     let given: Vec<&str> = path.split('/').filter(|s| !s.is_empty()).collect();
@@ -19,6 +19,11 @@ pub(super) fn parameters(template: &str, location: &str) -> Vec<(String, String)
         .split('/')
         .filter(|s| !s.is_empty())
         .collect();
+    // A word at the root of the host is the collection or some page, such as `/login`.
+    let is_word = matches!(given[..], [only] if !only.contains(|c: char| c.is_ascii_digit()));
+    if is_word && path.starts_with('/') && wanted.len() > 1 {
+        return Vec::new();
+    }
     let mut found = Vec::new();
     for (wanted, given) in wanted.iter().rev().zip(given.iter().rev()) {
         match next_parameter(wanted) {

@@ -18,6 +18,7 @@ mod named;
 mod owned;
 mod provided;
 mod read;
+mod stopped;
 mod then;
 pub(crate) mod time_limits;
 mod turns;

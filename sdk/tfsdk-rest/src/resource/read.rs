@@ -7,7 +7,7 @@ use crate::failure::Failure;
 use crate::hooks::Known;
 use crate::reconcile::{Against, reconcile};
 use crate::request::look_up;
-use crate::response::{self, Decoded};
+use crate::response::{self, Decoded, is_disguised};
 use tfsdk::Value;
 use tfsdk::resource::{ReadRequest, ReadResponse};
 
@@ -79,6 +79,10 @@ impl RestResource {
             }));
         }
         match exchange.object(read, &accepted)? {
+            // Read as an object without values, it would be planned to be replaced.
+            Some(decoded) if is_disguised(attributes, &decoded, &accepted.answer.body) => {
+                Err(exchange.disguised(&accepted, "the object"))
+            }
             Some(decoded) => Ok(Some(decoded)),
             None => Err(Failure::new(format!(
                 "{} was answered with nothing, although it should return the object.",

@@ -19,7 +19,7 @@ pub(super) enum Main {
 }
 
 impl RestResource {
-    fn after(&self, when: When) -> impl Iterator<Item = &'static Then> {
+    pub(super) fn after(&self, when: When) -> impl Iterator<Item = &'static Then> {
         let all = self.declaration.binding.then.iter();
         all.filter(move |then| match then.when {
             When::Either => matches!(when, When::Create | When::Update),
@@ -27,7 +27,7 @@ impl RestResource {
         })
     }
 
-    fn carried(&self, then: &'static Then) -> impl Iterator<Item = &'static Attribute> {
+    pub(super) fn carried(&self, then: &'static Then) -> impl Iterator<Item = &'static Attribute> {
         let all = self.declaration.attributes.iter();
         all.filter(|attribute| carries(&then.operation, attribute, Phase::Update))
     }
@@ -111,8 +111,10 @@ impl RestResource {
                 !changing.is_empty() || always && main == Main::Called
             })
             .collect();
+        // The main call may have given the object another id.
+        let accepted = state.clone();
         let truth = |done: usize| {
-            let mut state = settled(self.declaration.attributes, content.plan, content.prior);
+            let mut state = settled(self.declaration.attributes, content.plan, &accepted);
             for (_, names) in &due[done..] {
                 for name in names {
                     let prior = content.prior.attribute(name).cloned();
@@ -200,7 +202,7 @@ impl RestResource {
     }
 
     /// The attributes whose change a call tells the API of.
-    fn changing(&self, then: &'static Then, content: Content<'_>) -> Vec<&'static str> {
+    pub(super) fn changing(&self, then: &'static Then, content: Content<'_>) -> Vec<&'static str> {
         let changing = self.carried(then).filter(|attribute| {
             let plan = content.plan.attribute(attribute.name);
             let plan = plan.unwrap_or(&Value::Null);

@@ -18,14 +18,24 @@ impl RestResource {
         request: UpdateRequest<'_>,
         response: &mut UpdateResponse,
     ) -> Result<(), Failure> {
+        let objects = [request.prior, request.plan];
+        let _turns = self.turns(request.context, &objects).await?;
+        self.change_in_turn(request, response).await
+    }
+
+    /// The same for who has the lock already.
+    pub(super) async fn change_in_turn(
+        &self,
+        request: UpdateRequest<'_>,
+        response: &mut UpdateResponse,
+    ) -> Result<(), Failure> {
         let attributes = self.declaration.attributes;
         let known = Known::nothing()
             .config(request.config)
             .plan(request.plan)
             .prior(request.prior);
         let exchange = self.exchange(self.client()?, request.context, known);
-        let objects = [request.prior, request.plan];
-        let _turns = self.turns(request.context, &objects).await?;
+
         let config = versions::news(
             self.declaration,
             request.config,
@@ -88,12 +98,12 @@ impl RestResource {
             }
             let underway = self.underway(Step::Update, &exchange, &accepted, &arguments);
             if let Some(answer) = answered.as_ref().filter(|_| !underway.has_operations()) {
-                let open = self.told_by_answers();
+                let open = [self.told_by_answers(), self.identity()].concat();
                 fill_unknown_of(&mut response.state, request.plan, &answer.value, &open);
             }
             let waited = self.wait_changed(&exchange, &underway, &request, &arguments, response);
             let Some(waited) = waited.await? else {
-                return Ok(());
+                return self.stopped_update(content, &mut response.state);
             };
             if underway.has_operations() || self.reads_must_agree() {
                 answered = None;

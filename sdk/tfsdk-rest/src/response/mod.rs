@@ -91,6 +91,34 @@ pub(crate) fn parse_quietly(body: &[u8]) -> Option<Json> {
     Json::parse_bytes(text).ok()
 }
 
+/// Whether a body says that the call has failed, whatever its status.
+pub(crate) fn reports_error(json: &Json) -> bool {
+    let is_set = |said: &Json| match said {
+        Json::Null => false,
+        Json::Bool(value) => *value,
+        Json::Number(number) => !number.is_zero(),
+        Json::String(text) => !text.is_empty(),
+        Json::Array(elements) => !elements.is_empty(),
+        Json::Object(members) => !members.is_empty(),
+    };
+    ["error", "errors"]
+        .iter()
+        .any(|name| json.get(name).is_some_and(is_set))
+        || ["ok", "success"]
+            .iter()
+            .any(|name| json.get(name) == Some(&Json::Bool(false)))
+}
+
+/// Whether `body` has an error and none of the attributes that were `decoded` from it.
+pub(crate) fn is_disguised(attributes: &[Attribute], decoded: &Decoded, body: &[u8]) -> bool {
+    let mut named = attributes
+        .iter()
+        .filter(|one| one.returned && !one.write_only && one.is_shown() && !one.inline);
+    !decoded.lacks.is_empty()
+        && named.all(|one| decoded.lacks.contains(&one.name))
+        && parse_quietly(body).is_some_and(|json| reports_error(&json))
+}
+
 /// The object at `unwraps`; `None` when there is nothing or null.
 pub(crate) fn unwrap<'a>(json: &'a Json, unwraps: &str) -> Option<&'a Json> {
     json.pointer(&pointer::of(unwraps))

@@ -70,6 +70,13 @@ impl Walk {
         self.pages > 0 && self.paging.is_some_and(counts)
     }
 
+    /// Whether several pages were read by their position, or by addresses that may stand for one.
+    pub(crate) fn may_have_shifted(&self) -> bool {
+        let anchored =
+            |paging: &Paging| matches!(paging.pages, Pages::Cursor { .. } | Pages::Last { .. });
+        self.pages > 1 && !self.paging.is_some_and(anchored)
+    }
+
     /// What is asked for on the first page, and on all others that have no address.
     pub(crate) fn first(&self) -> Vec<(&'static str, Json)> {
         let Some(paging) = self.paging else {
@@ -98,7 +105,11 @@ impl Walk {
         self.pages += 1;
         self.read = self.read.saturating_add(count);
         let next = self.next(answer, json, elements);
-        if next == Next::End {
+        // A last page, too: counted twice, its elements would make up the total.
+        let is_alone = self.pages == 1 && next == Next::End;
+        let page = || elements.iter().map(Json::to_string).collect::<Vec<_>>();
+        let repeats = count > 0 && !is_alone && !self.seen.insert(digest(&page()));
+        if next == Next::End && !repeats {
             return Ok(next);
         }
         let place = match &next {
@@ -111,8 +122,7 @@ impl Walk {
                 "says that the list goes on where it has been read already".to_owned(),
             ));
         }
-        let page = elements.iter().map(Json::to_string).collect::<Vec<_>>();
-        if count > 0 && !self.seen.insert(digest(&page)) {
+        if repeats {
             return Err(Stuck(
                 "has the same objects again, although the list should go on".to_owned(),
             ));

@@ -6,12 +6,14 @@ mod destroying;
 mod existing;
 mod faults;
 mod forms;
+mod hostile;
 mod identified;
 mod logging;
 mod open;
 mod planning;
 mod steps;
 mod trouble;
+mod unfinished;
 mod updating;
 
 use crate::declaration::{

@@ -37,7 +37,9 @@ pub(super) fn of_operation(wait: &Wait, status: u16, json: Option<&Json>) -> Ver
         "" => text(wait.error),
         place => text(place).or_else(|| text(wait.error)),
     };
-    if !wait.error.is_empty() && text(wait.error).is_some() {
+    if !wait.error.is_empty()
+        && text(wait.error).is_some_and(|said| !matches!(said.as_str(), "false" | "0"))
+    {
         let state = text(wait.field).unwrap_or_else(|| "failed".to_owned());
         return Verdict::Failed(state, message());
     }
@@ -50,6 +52,10 @@ pub(super) fn of_operation(wait: &Wait, status: u16, json: Option<&Json>) -> Ver
     match text(wait.field) {
         Some(state) => of_state(wait, &state, message()),
         None if status == 202 => Verdict::Pending("202 Accepted".to_owned()),
+        // JSON made of protocol buffers leaves false out.
+        None if wait.done == ["true"] && json.and_then(Json::as_object).is_some() => {
+            Verdict::Pending(format!("`{}` has no value", wait.field))
+        }
         None => Verdict::Silent,
     }
 }
@@ -157,7 +163,13 @@ mod tests {
                 r#"{"done": true, "error": {"code": 8, "message": "no quota"}}"#,
                 failed("true", "no quota"),
             ),
-            (&google, 200, r#"{"name": "operations/1"}"#, Verdict::Silent),
+            (
+                &google,
+                200,
+                r#"{"name": "operations/1"}"#,
+                Verdict::Pending("`done` has no value".to_owned()),
+            ),
+            (&azure, 200, r#"{"name": "operations/1"}"#, Verdict::Silent),
             (&azure, 200, r#"{"status": "Succeeded"}"#, Verdict::Done),
             (
                 &azure,

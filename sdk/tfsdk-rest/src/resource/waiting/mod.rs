@@ -56,6 +56,8 @@ pub(super) struct Done {
     pub object: Option<Decoded>,
     /// What the operations that are done tell of the object.
     pub told: Vec<Json>,
+    /// Whether an operation was taken for done without saying so.
+    pub presumed: bool,
 }
 
 /// Why waiting ended before that.
@@ -97,6 +99,17 @@ impl RestResource {
     fn waits(&self, step: Step) -> impl Iterator<Item = (usize, &'static Wait)> + use<> {
         let waits = self.declaration.binding.waits.iter().enumerate();
         waits.filter(move |(_, wait)| wait.is_after(step))
+    }
+
+    /// The call whose server and credentials the operations of a step have.
+    fn call_of(&self, step: Step) -> Option<&'static crate::declaration::Operation> {
+        let binding = self.declaration.binding;
+        match step {
+            Step::Create => binding.create.as_ref(),
+            Step::Read => binding.read.as_ref(),
+            Step::Update => binding.update.as_ref(),
+            Step::Delete => binding.delete.as_ref(),
+        }
     }
 
     /// The declared ones come first.
@@ -141,6 +154,11 @@ impl RestResource {
             });
             operations.extend(found);
         }
+        // Addresses may end up in the state.
+        let signing = self.call_of(step).map_or(&[][..], |call| call.signing);
+        for (_, address) in &mut operations {
+            *address = exchange.client.unsigned(signing, address);
+        }
         Underway {
             step,
             operations,
@@ -161,6 +179,10 @@ impl RestResource {
         let mut known = known.clone();
         let mut done = self.wait_for_operations(exchange, underway).await?;
         self.take_told(&mut known, &done.told);
+        // Nothing to read it by: whoever waits finds it in another way, or says so.
+        if underway.has_operations() && !self.missing_identity(&known).is_empty() {
+            return Ok(done);
+        }
         let mut asked = underway.asked.filter(|_| !underway.has_operations());
         for (_, wait) in self
             .waits(underway.step)
@@ -189,14 +211,7 @@ impl RestResource {
     ) -> Result<Done, Trouble> {
         let mut done = Done::default();
         let mut asked = underway.asked;
-        let binding = self.declaration.binding;
-        let calls = [
-            &binding.create,
-            &binding.update,
-            &binding.delete,
-            &binding.read,
-        ];
-        let Some(call) = calls.into_iter().find_map(Option::as_ref) else {
+        let Some(call) = self.call_of(underway.step) else {
             return Ok(done);
         };
         for (index, address) in &underway.operations {
@@ -206,7 +221,8 @@ impl RestResource {
             let what = format!("the operation of {} to be done", self.declaration.type_name);
             let patience = patience(what, wait, exchange, asked.take());
             let told = track(exchange, patience, wait, (call, address), None).await?;
-            done.told.extend(told);
+            done.presumed |= told.is_none();
+            done.told.extend(told.filter(|told| !told.is_null()));
         }
         Ok(done)
     }

@@ -46,11 +46,11 @@ pub(crate) fn addresses(
                 if values.is_empty() {
                     values.extend(look_up(known, parameter).and_then(argument));
                 }
-                let several = paths.iter().flat_map(|path| {
-                    values
-                        .iter()
-                        .map(move |value| format!("{path}{before}{}", path::encode(value)))
-                });
+                // Several parameters with `*` speak of the same elements; a single value goes with each.
+                let count = paths.len().max(values.len());
+                let pairs = paths.iter().cycle().zip(values.iter().cycle()).take(count);
+                let several =
+                    pairs.map(|(path, value)| format!("{path}{before}{}", path::encode(value)));
                 paths = several.collect();
                 rest = after;
             }
@@ -98,6 +98,14 @@ mod tests {
                 "./projects/a%20b/operations/x",
                 "./projects/a%20b/operations/y%2Fz"
             ]
+        );
+        let zoned = operation_at("/{*.zone}/{*.id}");
+        assert_eq!(
+            of(
+                &zoned,
+                r#"[{"zone": "a", "id": 1}, {"zone": "b", "id": 2}]"#
+            ),
+            ["./a/1", "./b/2"]
         );
         let digital_ocean = operation_in_answer("links.actions.*.href");
         assert_eq!(

@@ -6,6 +6,7 @@ use crate::exchange::Exchange;
 use crate::failure::Failure;
 use crate::reconcile::{Against, reconcile};
 use crate::resource::RestResource;
+use crate::resource::create::LOOK;
 use crate::resource::identity::fill;
 use tfsdk::resource::{CreateResponse, DeleteRequest, ReadResponse, UpdateRequest, UpdateResponse};
 use tfsdk::{Diagnostics, PrivateState, Value};
@@ -120,7 +121,17 @@ impl RestResource {
                 let attributes = self.declaration.attributes;
                 reconcile(attributes, request.prior, &object.value, Against::State).value
             }
-            None => request.prior.clone(),
+            None if underway.has_operations() => request.prior.clone(),
+            None => {
+                // The change may have given the object another id.
+                let mut state = request.prior.clone();
+                for name in self.identity() {
+                    if let Some(id) = crate::request::look_up(known, name) {
+                        crate::resource::identity::put(&mut state, name, id.clone());
+                    }
+                }
+                state
+            }
         };
         Err(failure)
     }
@@ -146,12 +157,18 @@ impl RestResource {
         let Some(underway) = Underway::recall(&response.private) else {
             return Ok(Some(known));
         };
-        match self.resume(exchange, &underway, prior).await {
+        let resumed = self.resume(exchange, &underway, prior).await;
+        let failed = matches!(resumed, Err(Trouble::Failed(..)));
+        match resumed {
             Ok(done) => self.take_told(&mut known, &done.told),
-            Err(trouble @ (Trouble::Stopped | Trouble::Fault(_))) => return Err(trouble.failure()),
+            Err(trouble @ Trouble::Stopped) => return Err(trouble.failure()),
             // Nobody would know of the object any more.
-            Err(Trouble::Late(failure)) if !self.missing_identity(&known).is_empty() => {
-                return Err(failure);
+            Err(Trouble::Late(failure) | Trouble::Fault(failure))
+                if !self.missing_identity(&known).is_empty() =>
+            {
+                return Err(failure.and(&format!(
+"Only that operation knows the id of the object. If this lasts, have Terraform forget it \
+                     with `terraform state rm`, {LOOK}.")));
             }
             Err(trouble) => {
                 let summary = format!("{} is not as it was to be", self.declaration.type_name);
@@ -159,8 +176,20 @@ impl RestResource {
                 response.diagnostics.warning(summary, text.to_string());
             }
         }
+        if !failed
+            && !self.missing_identity(&known).is_empty()
+            && let Some(list) = self.declaration.binding.find
+            && let Some(found) = self.find(exchange, list, &known).await?
+        {
+            fill(&mut known, &self.identity(), &found.value);
+        }
         Underway::forget(&mut response.private);
         let is_found = self.missing_identity(&known).is_empty();
+        if !is_found && !failed {
+            response.diagnostics.warning(format!("{} may be left over", self.declaration.type_name), format!(
+"The operation that was making the object does not tell its id, so Terraform does not \
+                     manage it any more: {LOOK}."));
+        }
         Ok(is_found.then_some(known))
     }
 
@@ -261,7 +290,9 @@ impl RestResource {
         underway: &Underway,
         prior: &Value,
     ) -> Result<(), Failure> {
-        match self.wait(exchange, underway, prior, prior).await {
+        match self.wait(exchange, underway, prior, prior).await { Ok(done) if done.presumed && self.fetch(exchange, prior).await?.is_some() => Err(Failure::new(
+"The deletion was accepted, but its operation does not say how it has ended, and the \
+                 object is still found.").and(STILL_THERE)),
             Ok(_) => Ok(()),
             Err(Trouble::Stopped) => Err(Failure::new(
                 "The API has accepted the deletion and is still at it, and Terraform was asked to \

@@ -16,7 +16,8 @@ use tfsdk::wait::Poll;
 /// How often an operation may be unknown before it is taken for done and forgotten.
 const UNKNOWN: u32 = 3;
 
-/// Asks for one operation until it is done; what it then tells of the object.
+/// Asks for one operation until it is done; what it then tells of the object, or null. `None` when it
+/// never says how it has ended.
 ///
 /// `progress` is told of each new state.
 pub(crate) async fn track(
@@ -39,6 +40,7 @@ pub(crate) async fn track(
             Ok(Reply::Gone(failure)) => return pending(exchange, failure.to_string()),
             Ok(Reply::Accepted(accepted)) => accepted,
         };
+        unknown.store(0, Ordering::Relaxed);
         let json = response::parse_quietly(&accepted.answer.body);
         let verdict = judge::of_operation(wait, accepted.answer.status, json.as_ref());
         let told = || {
@@ -47,7 +49,7 @@ pub(crate) async fn track(
                 .map(|json| (*json).clone())
         };
         match verdict {
-            Verdict::Done => Ok(Poll::Done(Ok(told()))),
+            Verdict::Done => Ok(Poll::Done(Ok(Some(told().unwrap_or(Json::Null))))),
             Verdict::Pending(state) => {
                 if let Some(progress) = progress {
                     tell(

@@ -201,10 +201,11 @@ fn a_list_that_does_not_get_on_is_noticed() {
     let same = r#"{"items": [{"id": 1}]}"#;
     let found = way(Some(&PAGE), &[same, same]);
     assert!(found[1].contains("the same objects again"), "{found:?}");
-    // At the end it does not matter.
+    // Nor does one object counted twice make up a total of two.
     static TOTAL: Paging = page_number("page", 1).total("/total");
     let last = r#"{"items": [{"id": 1}], "total": 2}"#;
-    assert_eq!(way(Some(&TOTAL), &[last, last]), ["page=2", "end"]);
+    let found = way(Some(&TOTAL), &[last, last]);
+    assert!(found[1].contains("the same objects again"), "{found:?}");
 }
 
 #[test]

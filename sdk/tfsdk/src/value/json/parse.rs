@@ -12,6 +12,9 @@ use struson::reader::{
 /// How deep arrays and objects may be nested.
 const DEPTH: u32 = 160;
 
+/// How many values a text may have: two bytes of it become a hundred in memory.
+const VALUES: usize = 4_000_000;
+
 /// What is wrong with a JSON text.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("not JSON: {message}")]
@@ -24,7 +27,8 @@ impl Json {
     ///
     /// # Errors
     /// Anything that is not JSON, nesting deeper than 160 levels, and numbers that would take
-    /// more than 16,384 digits to write out.
+    /// more than 16,384 digits to write out. More than 4,000,000 values, where a number counts as one more for
+    /// each 16 digits that its exponent stands for.
     pub fn parse(text: &str) -> Result<Self, JsonError> {
         Self::parse_bytes(text.as_bytes())
     }
@@ -42,7 +46,7 @@ impl Json {
             ..ReaderSettings::default()
         };
         let mut reader = JsonStreamReader::new_custom(text, settings);
-        let json = read(&mut reader)?;
+        let json = read(&mut reader, &mut 0)?;
         reader.consume_trailing_whitespace()?;
         Ok(json)
     }
@@ -117,7 +121,14 @@ fn in_words(kind: &SyntaxErrorKind) -> &'static str {
     }
 }
 
-fn read(reader: &mut JsonStreamReader<&[u8]>) -> Result<Json, JsonError> {
+fn read(reader: &mut JsonStreamReader<&[u8]>, count: &mut usize) -> Result<Json, JsonError> {
+    *count += 1;
+    if *count > VALUES {
+        return Err(JsonError::at(
+            "too many values to hold",
+            &reader.current_position(false),
+        ));
+    }
     Ok(match reader.peek()? {
         ValueType::Null => {
             reader.next_null()?;
@@ -126,7 +137,12 @@ fn read(reader: &mut JsonStreamReader<&[u8]>) -> Result<Json, JsonError> {
         ValueType::Boolean => Json::Bool(reader.next_bool()?),
         ValueType::String => Json::String(reader.next_string()?),
         ValueType::Number => {
-            let number = Number::parse(reader.next_number_as_str()?);
+            let text = reader.next_number_as_str()?;
+            let exponent = text
+                .split_once(['e', 'E'])
+                .and_then(|(_, digits)| digits.parse::<i16>().ok());
+            *count += usize::from(exponent.unwrap_or_default().unsigned_abs() / 16);
+            let number = Number::parse(text);
             let position = reader.current_position(false);
             Json::Number(number.map_err(|error| JsonError::at(&error.to_string(), &position))?)
         }
@@ -134,7 +150,7 @@ fn read(reader: &mut JsonStreamReader<&[u8]>) -> Result<Json, JsonError> {
             let mut elements = Vec::new();
             reader.begin_array()?;
             while reader.has_next()? {
-                elements.push(read(reader)?);
+                elements.push(read(reader, count)?);
             }
             reader.end_array()?;
             Json::Array(elements)
@@ -144,7 +160,7 @@ fn read(reader: &mut JsonStreamReader<&[u8]>) -> Result<Json, JsonError> {
             reader.begin_object()?;
             while reader.has_next()? {
                 let name = reader.next_name_owned()?;
-                members.insert(name, read(reader)?);
+                members.insert(name, read(reader, count)?);
             }
             reader.end_object()?;
             Json::Object(members)

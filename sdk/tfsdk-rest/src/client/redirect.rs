@@ -1,0 +1,93 @@
+//! Redirections: which are followed, and what the others say of a change.
+
+use super::SendError;
+use crate::authentication::Credentials;
+use crate::declaration::Method;
+use crate::failure::Failure;
+use crate::request::Request;
+use crate::secrets::Secrets;
+use http::header;
+use reqwest::Url;
+
+/// What a redirection inside the same origin leaves out of the query, as the headers are sent again.
+pub(super) fn sign_again(url: &mut Url, credentials: &Credentials) {
+    for (name, value) in &credentials.query {
+        let is_there = url.query_pairs().any(|(found, _)| found == name.as_str());
+        if !is_there {
+            url.query_pairs_mut().append_pair(name, value);
+        }
+    }
+}
+
+pub(super) fn redirection(url: &Url, response: &reqwest::Response) -> Option<Result<Url, ()>> {
+    if !matches!(response.status().as_u16(), 301 | 302 | 303 | 307 | 308) {
+        return None;
+    }
+    let location = response.headers().get(header::LOCATION)?;
+    Some(
+        location
+            .to_str()
+            .ok()
+            .and_then(|location| url.join(location).ok())
+            .ok_or(()),
+    )
+}
+
+/// The next address, unless going there would hand credentials to another host or turn a change
+/// into a mere look.
+pub(super) fn follow(
+    request: &Request,
+    from: &Url,
+    status: http::StatusCode,
+    target: &Result<Url, ()>,
+    secrets: &Secrets,
+) -> Result<Url, SendError> {
+    // These may lead to the result of a change as well as to a page to sign in at.
+    let doubt = match request.method != Method::Get && matches!(status.as_u16(), 302 | 303) {
+        true => " The API may have carried it out all the same.",
+        false => "",
+    };
+    let refuse = |place: &str, why: &str| {
+        SendError::lasting(Failure::new(format!(
+            "{} was redirected to {place}, which was not followed because {why}. Check the \
+             provider's `{}`.{doubt}",
+            request.describe(secrets),
+            request.address()
+        )))
+    };
+    let Ok(target) = target else {
+        return Err(refuse(
+            "an address that makes no sense",
+            "there is nothing to follow",
+        ));
+    };
+    let origin = secrets.shown(&target.origin().ascii_serialization(), 200);
+    let origin = origin.as_str();
+    if target.origin() != from.origin() {
+        return Err(refuse(origin, "that is another host"));
+    }
+    if request.method != Method::Get && !matches!(status.as_u16(), 307 | 308) {
+        return Err(refuse(
+            origin,
+            "the answer does not say to repeat the change there",
+        ));
+    }
+    Ok(target.clone())
+}
+
+/// Whether a `POST` to a collection is answered by `303 See Other` with one of its items, as RFC 9110 lets
+/// a server tell what it has made.
+pub(super) fn names_item(
+    request: &Request,
+    from: &Url,
+    status: http::StatusCode,
+    target: &Url,
+) -> bool {
+    let above = target.path().trim_end_matches('/').rsplit_once('/');
+    request.method == Method::Post
+        && status == http::StatusCode::SEE_OTHER
+        && target.origin() == from.origin()
+        && above.is_some_and(|(above, _)| {
+            !above.is_empty() && above == from.path().trim_end_matches('/')
+        })
+}

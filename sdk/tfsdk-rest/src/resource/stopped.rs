@@ -1,0 +1,76 @@
+//! Waits that Terraform stops before the calls that follow them. The next run goes on with a wait, but
+//! has no configuration to make calls from, so the state must not say that they were made.
+
+use super::RestResource;
+use super::identity::put;
+use crate::declaration::{Sent, When};
+use crate::failure::Failure;
+use crate::request::{Content, configured};
+use tfsdk::Value;
+use tfsdk::resource::CreateResponse;
+
+impl RestResource {
+    /// Fails, so that the object is tainted, where calls were to follow its create.
+    pub(super) fn stopped_create(
+        &self,
+        config: &Value,
+        mut state: Value,
+        response: &mut CreateResponse,
+    ) -> Result<(), Failure> {
+        let mut due = self
+            .after(When::Create)
+            .any(|then| self.carried(then).next().is_none());
+        for attribute in self
+            .declaration
+            .attributes
+            .iter()
+            .filter(|one| one.is_shown())
+        {
+            let late = attribute.sent == Sent::OnUpdate || self.follows(When::Create, attribute);
+            if late && !configured(attribute, config).is_null() {
+                due = true;
+                if !self.identity().contains(&attribute.name) {
+                    put(&mut state, attribute.name, Value::Null);
+                }
+            }
+        }
+        if !due {
+            return Ok(());
+        }
+        response.created(state);
+        Err(Failure::new(
+            "Terraform was asked to stop before the calls that complete the object. It is stored as \
+             tainted, so that the next apply makes it anew.",
+        ))
+    }
+
+    /// Fails where calls were to follow an update, and leaves what they set as it was.
+    pub(super) fn stopped_update(
+        &self,
+        content: Content<'_>,
+        state: &mut Value,
+    ) -> Result<(), Failure> {
+        let mut due = Vec::new();
+        for then in self.after(When::Update) {
+            let names = self.changing(then, content);
+            if !names.is_empty() || self.carried(then).next().is_none() {
+                due.push(then.operation.path);
+            }
+            for name in names {
+                put(
+                    state,
+                    name,
+                    content.prior.attribute(name).cloned().unwrap_or_default(),
+                );
+            }
+        }
+        match due.is_empty() {
+            true => Ok(()),
+            false => Err(Failure::new(format!(
+                "The change was accepted, but Terraform was asked to stop before {} was called. The next \
+                 plan shows the values that are still to be set.",
+                due.join(" and ")
+            ))),
+        }
+    }
+}
