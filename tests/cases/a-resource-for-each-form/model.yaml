@@ -318,6 +318,10 @@ data_sources:
         inline: true
         equality: exact
         reasons:
+        - rule: presence.answer_only
+          because: no request takes it
+        - rule: plan.never_updated
+          because: nothing changes the object once it is there
         - rule: kind.variant
           because: it is one of several forms that the object may have
       id:
@@ -385,6 +389,10 @@ data_sources:
         inline: true
         equality: exact
         reasons:
+        - rule: presence.answer_only
+          because: no request takes it
+        - rule: plan.never_updated
+          because: nothing changes the object once it is there
         - rule: kind.variant
           because: it is one of several forms that the object may have
     read:
