@@ -1770,6 +1770,8 @@ resources:
         kind: number
         presence: optional
         plan: as_configured
+        replaces_when:
+        - shrinks
         sent: always
         returned: always
         equality: exact
@@ -1777,6 +1779,27 @@ resources:
         reasons:
         - rule: presence.nullable
           because: requests may have it, and null stands for nothing
+        - rule: mapping.attribute
+          because: the mapping says so
+      maker_id:
+        wire: /maker/id
+        sent_at: /makerId
+        kind: string
+        presence: optional
+        plan: as_configured
+        sent: always
+        returned: always
+        equality: exact
+        description: Who has made it.
+        reasons:
+        - rule: presence.nullable
+          because: requests may have it, and null stands for nothing
+        - rule: mapping.from
+          because: the mapping names `maker.id`
+        - rule: mapping.to
+          because: the mapping names `makerId`
+        - rule: mapping.attribute
+          because: the mapping says so
       name:
         wire: name
         kind: string
@@ -1789,6 +1812,29 @@ resources:
         reasons:
         - rule: presence.required
           because: the request that makes the object requires it
+      plug:
+        wire: plug
+        kind: string
+        presence: optional
+        plan: as_configured
+        replaces_when:
+        - set
+        - unset
+        - between:
+            from:
+            - C
+            - F
+            to:
+            - G
+        sent: always
+        returned: always
+        equality: exact
+        description: The type of its plug.
+        reasons:
+        - rule: presence.nullable
+          because: requests may have it, and null stands for nothing
+        - rule: mapping.attribute
+          because: the mapping says so
       scrapped_at:
         wire: scrappedAt
         kind: string
@@ -1803,6 +1849,22 @@ resources:
           because: no request takes it
         - rule: plan.volatile
           because: a change of the object may change it too
+      watts:
+        wire: watts
+        kind: integer
+        presence: optional
+        plan: as_configured
+        replaces_when:
+        - grows
+        sent: always
+        returned: always
+        equality: exact
+        description: What its cord is made for.
+        reasons:
+        - rule: presence.nullable
+          because: requests may have it, and null stands for nothing
+        - rule: mapping.attribute
+          because: the mapping says so
     operations:
       create:
         method: POST
@@ -1852,7 +1914,7 @@ resources:
     - rule: create.post_collection
       because: a POST on the collection makes one
     - rule: update.covers_create
-      because: '`PATCH /kettles/{kettleId}` takes 2 of the 2 fields that a create takes'
+      because: '`PATCH /kettles/{kettleId}` takes 5 of the 5 fields that a create takes'
   kiosk_menu:
     description: What hangs on the wall.
     attributes:
@@ -2769,6 +2831,91 @@ resources:
       because: a POST on the collection makes one
     - rule: update.covers_create
       because: '`PATCH /shifts/{shiftId}` takes 2 of the 2 fields that a create takes'
+  kiosk_slogan:
+    attributes:
+      board_id:
+        wire: boardId
+        kind: string
+        presence: required
+        plan: as_configured
+        replaces: true
+        sent: never
+        returned: never
+        equality: exact
+        description: Where it hangs.
+        reasons:
+        - rule: attribute.path_parameter
+          because: it is part of the path and of no body
+        - rule: parent.path_parameter
+          because: '`{boardId}` of the path is filled from it'
+      language:
+        wire: language
+        kind: string
+        presence: required
+        plan: as_configured
+        replaces: true
+        sent: never
+        returned: always
+        equality: exact
+        description: The key of the entry.
+        reasons:
+        - rule: element.key
+          because: the mapping says that it tells the elements apart
+      value:
+        wire: value
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: always
+        returned: always
+        equality: exact
+        description: What it says.
+        reasons:
+        - rule: presence.required
+          because: the request that makes the object requires it
+    operations:
+      create:
+        method: PUT
+        path: /boards/{boardId}
+        path_parameters:
+          boardId: board_id
+        body: by_method
+        wraps: board
+      read:
+        method: GET
+        path: /boards/{boardId}
+        path_parameters:
+          boardId: board_id
+        body: by_method
+        unwraps: /board/slogans
+        among:
+          language: language
+        entries: value
+      update:
+        method: PUT
+        path: /boards/{boardId}
+        path_parameters:
+          boardId: board_id
+        body: by_method
+        wraps: board
+      delete:
+        method: PUT
+        path: /boards/{boardId}
+        path_parameters:
+          boardId: board_id
+        body: by_method
+        wraps: board
+    import:
+    - board_id
+    - language
+    on_destroy: delete
+    element:
+      parent: /board
+      at: /slogans
+    schema_version: 0
+    reasons:
+    - rule: element.mapping
+      because: the mapping says that it is part of what `GET /boards/{boardId}` reads and `PUT /boards/{boardId}` writes
   kiosk_stamp:
     attributes:
       content:
@@ -5393,6 +5540,41 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it reads what the resource reads
+  kiosk_offer:
+    description: Something that is cheap today.
+    lookup: one
+    arguments:
+      board_id:
+        wire: boardId
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: never
+        returned: never
+        equality: exact
+        description: Where it hangs.
+      what:
+        wire: what
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: never
+        returned: always
+        equality: exact
+        description: Tells it from the others.
+    attributes: kiosk_offer
+    read:
+      method: GET
+      path: /boards/{boardId}
+      path_parameters:
+        boardId: board_id
+      body: by_method
+      unwraps: /board/offers
+      among:
+        what: what
+    reasons:
+    - rule: data_source.resource
+      because: it reads what the resource reads
   kiosk_oven:
     lookup: one
     arguments:
@@ -5657,6 +5839,41 @@ data_sources:
       path_parameters:
         shiftId: id
       body: by_method
+    reasons:
+    - rule: data_source.resource
+      because: it reads what the resource reads
+  kiosk_slogan:
+    lookup: one
+    arguments:
+      board_id:
+        wire: boardId
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: never
+        returned: never
+        equality: exact
+        description: Where it hangs.
+      language:
+        wire: language
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: never
+        returned: always
+        equality: exact
+        description: The key of the entry.
+    attributes: kiosk_slogan
+    read:
+      method: GET
+      path: /boards/{boardId}
+      path_parameters:
+        boardId: board_id
+      body: by_method
+      unwraps: /board/slogans
+      among:
+        language: language
+      entries: value
     reasons:
     - rule: data_source.resource
       because: it reads what the resource reads

@@ -7,12 +7,14 @@ mod action;
 mod attribute_map;
 mod attributes;
 mod authentication;
+mod change;
 mod connection;
 mod custom;
 mod data_source;
 mod destroy;
 mod element;
 mod identity;
+mod method;
 mod paging;
 mod parameter;
 mod path_parameter;
@@ -27,6 +29,7 @@ mod tests;
 mod update;
 mod validator;
 mod waiting;
+mod wire;
 
 pub use action::{Action, Ephemeral, Expires};
 pub use attribute_map::AttributeMap;
@@ -34,12 +37,14 @@ pub use attributes::Attributes;
 pub use authentication::{
     Authentication, Client, Flow, Grant, KeyLocation, Names, Placement, Source,
 };
+pub use change::Change;
 pub use connection::Connection;
 pub use custom::Custom;
 pub use data_source::{DataSource, Lookup};
 pub use destroy::{Gone, OnDestroy, SoftDelete};
 pub use element::Element;
 pub use identity::{OnConflict, Told};
+pub use method::Method;
 pub use paging::{Pages, Paging, Size};
 pub use parameter::{Argument, Part, Style, Whole};
 pub use path_parameter::PathParameter;
@@ -235,6 +240,9 @@ pub struct Operation {
     /// What tells which element of the answered list is the object: property → attribute.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub among: BTreeMap<String, String>,
+    /// The answer is a map: the property of an element that has an entry's value; empty for all of it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub entries: Option<String>,
     /// Where the answer tells the id, when that is no attribute's place.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub told: Option<Told>,
@@ -278,42 +286,24 @@ impl Operation {
     }
 }
 
-/// An HTTP method.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[serde(rename_all = "UPPERCASE")]
-pub enum Method {
-    Get,
-    Post,
-    Put,
-    Patch,
-    Delete,
-}
-
-impl Method {
-    /// As HTTP writes it.
-    pub fn as_str(self) -> &'static str {
-        match self {
-            Method::Get => "GET",
-            Method::Post => "POST",
-            Method::Put => "PUT",
-            Method::Patch => "PATCH",
-            Method::Delete => "DELETE",
-        }
-    }
-}
-
 /// One attribute.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Attribute {
     /// The API's name of the property, or a JSON pointer to it (starting with `/`).
     pub wire: String,
+    /// JSON pointer to it in requests, where they have it elsewhere.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub sent_at: String,
     pub kind: Kind,
     pub presence: Presence,
     #[serde(default)]
     pub plan: PlanRule,
     #[serde(default, skip_serializing_if = "is_false")]
     pub replaces: bool,
+    /// The changes that replace the object, where not all do.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub replaces_when: Vec<Change>,
     #[serde(default)]
     pub sent: Sent,
     #[serde(default)]

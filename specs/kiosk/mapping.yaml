@@ -78,6 +78,11 @@ resources:
     soft_delete: scrapped_at
     gone: [404, {status: 400, body: {code: NO_SUCH_KETTLE}}]
     delete: {gone: [404, 409]}
+    attributes:
+      litres: {replace: {when: shrinks}}
+      watts: {replace: {when: grows}}
+      plug: {replace: {when: [set, unset, {from: [C, F], to: G}]}}
+      maker_id: {from: maker.id, to: makerId}
   tap:
     at: /taps
     on_destroy: {reset: {open: false, sign: null}}
@@ -136,6 +141,8 @@ resources:
   notice: {on_conflict: error}
   offer:
     element: {of: "GET /boards/{boardId}", write: writeBoard, at: offers, key: what}
+  slogan:
+    element: {of: "GET /boards/{boardId}", write: writeBoard, at: slogans, key: language}
 custom: {resources: [blend], data_sources: [special], functions: [label]}
 actions:
   drink_stir:

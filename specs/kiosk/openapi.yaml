@@ -1430,6 +1430,7 @@ components:
         offers:
           type: array
           items: {$ref: "#/components/schemas/Offer"}
+        slogans: {type: object, additionalProperties: {type: string, description: What it says.}}
     Offer:
       type: object
       description: Something that is cheap today.
@@ -1977,6 +1978,9 @@ components:
       properties:
         name: {type: string, description: What is written on it.}
         litres: {type: [number, "null"], description: How much it holds.}
+        watts: {type: [integer, "null"], description: What its cord is made for.}
+        plug: {type: [string, "null"], description: The type of its plug.}
+        makerId: {type: [string, "null"], description: Who has made it.}
     Kettle:
       allOf:
         - $ref: "#/components/schemas/NewKettle"
@@ -1984,6 +1988,7 @@ components:
           required: [id]
           properties:
             id: {type: string, readOnly: true}
+            maker: {type: object, readOnly: true, properties: {id: {type: string}}}
             scrappedAt: {type: [string, "null"], format: date-time, readOnly: true, description: When it was thrown away.}
     NewTap:
       type: object

@@ -3,10 +3,12 @@
 
 mod answers;
 mod calls;
+mod changes;
 mod choices;
 mod endings;
 mod envelopes;
 mod identity;
+mod parts;
 mod unknown;
 
 use serde_json::{Map, Value as Json};

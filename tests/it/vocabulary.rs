@@ -43,6 +43,7 @@ const EMPTY: &[(&str, &str)] = &[
 /// Enums whose variants a declaration names; the others have functions.
 const NAMED: &[&str] = &[
     "Body",
+    "Change",
     "Clear",
     "Equality",
     "Form",

@@ -102,6 +102,14 @@ fn binding(resource: &model::Resource) -> declared::Binding {
             }
         },
         protected_by: text(&resource.protected_by),
+        replaced_when: {
+            let changes = resource.attributes.replacing_changes().into_iter();
+            leak(
+                changes
+                    .map(|(name, own)| (text(&name), change(own)))
+                    .collect::<Vec<_>>(),
+            )
+        },
         owns_listed: texts(&resource.owns_listed),
         versions: {
             let versions = resource.versions.iter();
@@ -145,6 +153,7 @@ fn operation(operation: &model::Operation) -> declared::Operation {
         parts: parts(&operation.parts),
         content: operation.content.as_ref().map(whole),
         answers: operation.answers.as_ref().map(whole),
+        entries: operation.entries.as_deref().map(text),
         among: pairs(&operation.among),
         told: operation.told.as_ref().map(|told| {
             leak(match told {
@@ -189,6 +198,16 @@ fn operation(operation: &model::Operation) -> declared::Operation {
         media_type: text(&operation.media_type),
         brackets: operation.brackets,
         ..made
+    }
+}
+
+fn change(change: &model::Change) -> declared::Change {
+    match change {
+        model::Change::Shrinks => declared::Change::Shrinks,
+        model::Change::Grows => declared::Change::Grows,
+        model::Change::Set => declared::Change::Set,
+        model::Change::Unset => declared::Change::Unset,
+        model::Change::Between { from, to } => declared::Change::Between(texts(from), texts(to)),
     }
 }
 
@@ -320,7 +339,11 @@ fn attribute(name: &'static str, attribute: &model::Attribute) -> declared::Attr
         model::Clear::Omit => declared::Clear::Omit,
     };
     let named = attribute.inline || attribute.wire == name;
-    made.wire = if named { "" } else { text(&attribute.wire) };
+    made = match attribute.sent_at.as_str() {
+        "" if named => made,
+        "" => made.wire(text(&attribute.wire)),
+        sent => made.read_and_sent_at(leak([text(&attribute.wire), text(sent)])),
+    };
     let validators: Vec<_> = attribute.validators.iter().map(validator).collect();
     made.validate(leak(validators))
 }

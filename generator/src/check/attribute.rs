@@ -17,6 +17,9 @@ pub(super) enum Owner {
 }
 
 pub(super) fn check(place: &str, attributes: &AttributeMap, owner: Owner, findings: &mut Findings) {
+    if owner != Owner::DataSource {
+        super::overlap::check(place, attributes, findings);
+    }
     for (name, attribute) in attributes {
         let place = format!("{place}.{name}");
         if !naming::is_legal(name) {
@@ -38,6 +41,7 @@ fn single(place: &str, attribute: &Attribute, owner: Owner, findings: &mut Findi
         findings.add(place, "from", "it has no name in the API");
     }
     if owner == Owner::Resource {
+        super::change::check(place, attribute, findings);
         let ruled = attribute.plan != PlanRule::AsConfigured;
         if computed && !ruled {
             findings.add(
@@ -212,7 +216,7 @@ pub(super) fn check_reset(owner: &str, resource: &Resource, findings: &mut Findi
     }
 }
 
-fn is_single(kind: &Kind) -> bool {
+pub(super) fn is_single(kind: &Kind) -> bool {
     let numbers = matches!(kind, Kind::Integer | Kind::Number | Kind::Boolean);
     numbers || kind.is_text() && *kind != Kind::Json
 }

@@ -3,8 +3,10 @@
 
 mod action;
 mod attribute;
+mod change;
 mod findings;
 mod operation;
+mod overlap;
 
 #[cfg(test)]
 mod tests;

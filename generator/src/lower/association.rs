@@ -2,11 +2,15 @@
 //! there is to configure is in the path.
 
 use super::reading;
-use super::{Context, description, hooks, lock, operation, overrides, path, renaming};
+use super::required::Parameters;
+use super::{
+    Context, description, destroy, hooks, inapplicable, operation, overrides, owned, path,
+    renaming, safety, versions, waiting,
+};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, Proposal};
 use crate::mapping::ResourceMapping;
-use crate::model::{AttributeMap, OnDestroy, Operations, Reason, Resource, Waiting};
+use crate::model::{AttributeMap, OnDestroy, Operations, Reason, Resource};
 use crate::openapi::{self, Api, Shape};
 use std::collections::BTreeMap;
 
@@ -34,7 +38,12 @@ pub fn lower(
     own: Option<&ResourceMapping>,
     sink: &mut Sink,
 ) -> Result<Resource, String> {
-    let Context { api, servers, .. } = context;
+    let Context {
+        api,
+        mapping,
+        servers,
+        ..
+    } = context;
     let at = |index: Option<usize>| index.map(|index| &api.operations[index]);
     let create = at(proposal.create).ok_or("no operation makes it")?;
     let delete = at(proposal.delete).ok_or("no operation deletes it")?;
@@ -88,10 +97,26 @@ pub fn lower(
         update: None,
         delete: Some(lowered(delete, "delete")),
     };
+    let parameters = Parameters {
+        api,
+        noun: &proposal.noun,
+        mapping,
+        own,
+    };
+    let asked: Vec<_> = others.into_iter().flatten().chain([delete]).collect();
+    parameters.report(&asked, sink);
+    let calls = [Some(create), at(proposal.read).or(list), None, Some(delete)];
+    parameters.bind_all(calls, &mut operations, &mut attributes, &mut import, sink);
     if let Some(own) = own {
+        inapplicable::of_association(own, operations.read.is_some(), sink);
         overrides::apply(&mut attributes, &proposal.name, own, sink);
         renaming::follow(&mut operations, None, &mut import, own);
     }
+    destroy::settle((api, mapping), None, &mut operations, &attributes, own);
+    safety::settle(own, &mut operations, &mut reasons, sink);
+    let protected_by = destroy::protect(&mut attributes, own, sink);
+    let versions = versions::add(&mut attributes, own, sink);
+    let owns_listed = owned::listed(&mut attributes, &operations, own, sink);
     let places = hooks::Facts {
         proposal,
         operations: &operations,
@@ -99,10 +124,17 @@ pub fn lower(
         attributes: &attributes,
     };
     let hooks = hooks::decide(&places, own, sink);
-    let waiting = Waiting {
-        lock: lock::decide(own, (&proposal.name, &attributes), &mut reasons, sink),
-        ..Waiting::default()
+    let facts = waiting::Facts {
+        api,
+        name: &proposal.name,
+        create,
+        update: None,
+        delete: Some(delete),
+        answer: &openapi::Schema::default(),
+        attributes: &attributes,
+        operations: &operations,
     };
+    let waiting = waiting::decide(facts, mapping, own, &mut reasons, sink);
     let summary = [&create.summary, &delete.summary];
     let texts = summary.into_iter().map(|text| description::clean(text));
     let mut found: Vec<String> = texts.filter(|text| !text.is_empty()).take(1).collect();
@@ -123,12 +155,14 @@ pub fn lower(
             .and_then(|own| own.on_destroy.clone())
             .unwrap_or(OnDestroy::Delete),
         waiting,
-        protected_by: String::new(),
-        versions: BTreeMap::new(),
-        owns_listed: Vec::new(),
+        protected_by,
+        versions,
+        owns_listed,
         soft_delete: None,
         find: None,
-        on_conflict: Default::default(),
+        on_conflict: own
+            .and_then(|own| own.identity.on_conflict.as_ref())
+            .map_or_else(Default::default, |said| said.value),
         element: None,
         schema_version: 0,
         hooks,

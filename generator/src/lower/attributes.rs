@@ -5,8 +5,8 @@ use super::collision::{Claim, Collision};
 use super::kind::{self, Surroundings};
 use super::presence::{self, Facts};
 use super::{
-    description, examples, fits, formats, json_text, notes, relations, requests, rest, secrets,
-    stated, unsent, validators, variants,
+    description, examples, fits, formats, json_text, moved, notes, relations, requests, rest,
+    secrets, stated, unsent, validators, variants,
 };
 use crate::model::{Attribute, AttributeMap, Presence, Reason};
 use crate::naming;
@@ -68,7 +68,9 @@ pub fn lower(api: &Api, sides: &Sides, around: &Surroundings) -> AttributeMap {
             .borrow_mut()
             .extend(unsent::properties(api, create, is_named));
     }
-    let mut attributes = named(api, &sides, around);
+    let (moved, left) = moved::take(api, &sides, around);
+    let mut attributes = named(api, &left, around);
+    moved::add(moved, around, &mut attributes);
     rest::add(api, &sides, around, &mut attributes);
     relations::add(&sides, &mut attributes);
     if let (Some(forms), Some(schema)) = (parts.forms, sides.first()) {
@@ -168,7 +170,8 @@ fn weakness(api: &Api, sides: &Sides, wire: &str) -> (bool, bool, bool) {
     (!needed, deprecated, !sent)
 }
 
-fn property(
+/// The attribute `name` for the property `wire`.
+pub fn property(
     api: &Api,
     sides: &Sides,
     around: &Surroundings,

@@ -55,7 +55,7 @@ pub fn of_one(
 fn one(provider: &mut Provider, type_name: &str, resource: &Resource) {
     // What is one of a list is looked up by the data source of all of them.
     let read = resource.operations.read.as_ref();
-    let Some(read) = read.filter(|read| read.among.is_empty()) else {
+    let Some(read) = read.filter(|read| read.among.is_empty() || resource.element.is_some()) else {
         return;
     };
     let mut read = read.clone();
@@ -347,6 +347,7 @@ pub fn argument(attribute: &Attribute) -> Attribute {
         replaces: false,
         sent: Sent::Never,
         returned: attribute.returned,
+        replaces_when: Vec::new(),
         default: None,
         validators: Vec::new(),
         example: None,
@@ -368,6 +369,8 @@ fn text(wire: &str, description: &str) -> Attribute {
         write_only: false,
         inline: false,
         whole: false,
+        sent_at: String::new(),
+        replaces_when: Vec::new(),
         clear: Clear::ByBody,
         equality: Equality::Exact,
         default: None,

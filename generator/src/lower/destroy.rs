@@ -131,7 +131,7 @@ fn body(api: &Api, delete: &Operation, attributes: &AttributeMap) -> Body {
     let properties = schema.as_ref().map(|schema| schema.properties());
     let has = |attribute: &Attribute| {
         let mut properties = properties.into_iter().flatten();
-        properties.any(|property| property.name == attribute.wire)
+        properties.any(|property| property.name == attribute.request_property())
     };
     let named = attributes
         .iter()

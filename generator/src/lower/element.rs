@@ -1,22 +1,21 @@
 //! Elements of a parent document, where the mapping says so: the parent is read, changed and written back.
 
+mod collection;
+
 use super::attributes::Sides;
 use super::kind::{Surroundings, Updatable};
-use super::select::unmatched;
+use super::required::Parameters;
 use super::{
-    Context, budget, collision, contradiction, description, envelope, identity, operation,
-    overrides, path, renaming, secrets, shared_envelope, versions,
+    Context, budget, collision, contradiction, description, destroy, envelope, identity,
+    inapplicable, operation, overrides, owned, path, renaming, secrets, shared_envelope, unrolled,
+    versions, waiting,
 };
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, Form, Proposal};
 use crate::mapping::{ElementMapping, ResourceMapping};
-use crate::model::{
-    Attribute, AttributeMap, Element, Kind, OnDestroy, Operations, PlanRule, Presence, Reason,
-    Resource,
-};
+use crate::model::{self, AttributeMap, Element, Operations, Reason, Resource};
 use crate::naming;
-use crate::openapi::{Api, Operation, Schema, Shape};
-use crate::source::Position;
+use crate::openapi::{Api, Operation};
 use std::collections::BTreeMap;
 
 /// Adds what the mapping says is an element, in the place of what else has its name.
@@ -36,26 +35,6 @@ pub fn propose(api: &Api, name: &str, own: &ElementMapping, sink: &mut Sink) -> 
     })
 }
 
-/// The elements of the list at `pointer` of `parent`.
-fn elements(api: &Api, parent: &Position, pointer: &str) -> Option<Position> {
-    let list = envelope::inside(api, parent, pointer)?;
-    match &infer::flat(api, &list).shape {
-        Shape::Array(Some(element)) => {
-            let is_object = matches!(infer::flat(api, element).shape, Shape::Object(_));
-            is_object.then(|| element.clone())
-        }
-        _ => None,
-    }
-}
-
-/// The properties of `parent` that are lists of objects.
-fn lists(api: &Api, parent: &Position) -> Vec<String> {
-    let flat = infer::flat(api, parent);
-    let names = flat.properties().iter().map(|one| one.name.clone());
-    let is_list = |name: &String| elements(api, parent, &envelope::pointer(name)).is_some();
-    names.filter(is_list).collect()
-}
-
 /// The resource.
 pub fn lower(
     context: Context<'_>,
@@ -72,7 +51,7 @@ pub fn lower(
     let at = |index: Option<usize>| index.map(|index| &api.operations[index]);
     let write = at(proposal.create).ok_or("no call writes what it is part of")?;
     let read = at(proposal.read).ok_or("no call reads what it is part of")?;
-    refuse_calls(own, sink);
+    inapplicable::of_element(own, sink);
     let noun = infer::fixed_segments(&read.path);
     let noun = naming::attribute(noun.last().copied().unwrap_or_default()).unwrap_or_default();
     let noun = naming::singular(&noun);
@@ -83,25 +62,10 @@ pub fn lower(
     let (wrap, sent) = envelope::request(api, write, &noun.as_str().into(), None);
     let sent = sent.ok_or_else(|| format!("`{}` takes no body", write.call()))?;
     let pointer = envelope::pointer(&element.at.value);
-    let mut of = |call: &Operation, schema: &Position| {
-        let found = elements(api, schema, &pointer);
-        if found.is_none() {
-            let call = call.call();
-            let name = &element.at.value;
-            let message = format!("the object of `{call}` has no list of objects `{name}`");
-            let known = lists(api, schema);
-            unmatched(
-                sink,
-                &element.at.position,
-                message,
-                &element.at.value,
-                known,
-            );
-        }
-        found.map(|element| infer::flat(api, &element))
-    };
-    let (Some(answered), Some(taken)) = (of(read, &answer), of(write, &sent)) else {
-        return Err("what it is part of has no such list".to_owned());
+    let answered = collection::find(api, (read, &answer), element, sink);
+    let taken = collection::find(api, (write, &sent), element, sink);
+    let (Some((answered, entries)), Some((taken, _))) = (answered, taken) else {
+        return Err("what it is part of has no such list or map".to_owned());
     };
     let sides = Sides {
         create: Some(taken.clone()),
@@ -123,7 +87,11 @@ pub fn lower(
     let impossible = contradiction::report(&around, &proposal.name, Some(own), sink);
     contradiction::leave_out(&mut attributes, &impossible)?;
     secrets::report(&around, &proposal.name, Some(own), sink);
-    let key = key(&mut attributes, element, &answered, sink)?;
+    unrolled::report(&around, &attributes, &proposal.name, Some(own), sink);
+    if entries.is_some() {
+        collection::add_key(&mut attributes, element, &proposal.noun)?;
+    }
+    let key = collection::key(&mut attributes, element, &answered, sink)?;
     let calls = (write, read, [Some(write), None, None]);
     let bound = path::bind(api, &mut attributes, calls, proposal, None, sink);
     let parameters = infer::parameters(&read.path);
@@ -135,6 +103,7 @@ pub fn lower(
     let mut reading = lowered(read);
     reading.unwraps = format!("{parent}{pointer}");
     reading.among = BTreeMap::from([(element.key.value.clone(), key)]);
+    reading.entries = entries.map(str::to_owned);
     let mut writing = lowered(write);
     writing.wraps = wrap;
     let mut operations = Operations {
@@ -145,10 +114,60 @@ pub fn lower(
         list: None,
         then: Vec::new(),
     };
+    let parameters = Parameters {
+        api,
+        noun: &proposal.noun,
+        mapping,
+        own: Some(own),
+    };
+    parameters.report(&[read, write], sink);
+    let calls = [write, read, write, write].map(Some);
+    parameters.bind_all(calls, &mut operations, &mut attributes, &mut import, sink);
     path::unbound(&operations)?;
     overrides::apply(&mut attributes, &proposal.name, own, sink);
     renaming::follow(&mut operations, None, &mut import, own);
     let versions = versions::add(&mut attributes, Some(own), sink);
+    refuse_moved(&attributes, own, sink);
+    destroy::settle(
+        (api, mapping),
+        None,
+        &mut operations,
+        &attributes,
+        Some(own),
+    );
+    let protected_by = destroy::protect(&mut attributes, Some(own), sink);
+    let owns_listed = owned::listed(&mut attributes, &operations, Some(own), sink);
+    let mut reasons = vec![Reason {
+        rule: "element.mapping".to_owned(),
+        because: format!(
+            "the mapping says that it is part of what `{}` reads and `{}` writes",
+            read.call(),
+            write.call()
+        ),
+    }];
+    let facts = waiting::Facts {
+        api,
+        name: &proposal.name,
+        create: write,
+        update: Some(write),
+        delete: Some(write),
+        answer: &answered,
+        attributes: &attributes,
+        operations: &operations,
+    };
+    let mut waiting = waiting::decide(facts, mapping, Some(own), &mut reasons, sink);
+    // Who read the parent while a write is under way would write back what it was before.
+    if waiting.lock.is_empty() && (!waiting.waits.is_empty() || waiting.consistency.is_some()) {
+        waiting.lock = parent_lock(&operations.create);
+    }
+    let on_destroy = destroy::decide(
+        proposal,
+        Some(own),
+        write,
+        Some(write),
+        &mut reasons,
+        context.undeleted,
+    );
     Ok(Resource {
         description: description::clean(&answered.description),
         deprecated: String::new(),
@@ -156,10 +175,10 @@ pub fn lower(
         operations,
         from_provider: BTreeMap::new(),
         import,
-        on_destroy: own.on_destroy.clone().unwrap_or(OnDestroy::Delete),
-        protected_by: String::new(),
+        on_destroy,
+        protected_by,
         soft_delete: None,
-        waiting: Default::default(),
+        waiting,
         find: None,
         on_conflict: (own.identity.on_conflict.as_ref())
             .map_or_else(Default::default, |said| said.value),
@@ -170,97 +189,42 @@ pub fn lower(
         schema_version: 0,
         hooks: Vec::new(),
         versions,
-        owns_listed: Vec::new(),
-        reasons: vec![Reason {
-            rule: "element.mapping".to_owned(),
-            because: format!(
-                "the mapping says that it is part of what `{}` reads and `{}` writes",
-                read.call(),
-                write.call()
-            ),
-        }],
+        owns_listed,
+        reasons,
     })
 }
 
-/// The attribute that tells an element from the others. It must be configured: no call makes an element
-/// alone, so no answer tells what the API has chosen.
-fn key(
-    attributes: &mut AttributeMap,
-    element: &ElementMapping,
-    answered: &Schema,
-    sink: &mut Sink,
-) -> Result<String, String> {
-    let wanted = &element.key.value;
-    let single = |attribute: &Attribute| {
-        matches!(
-            attribute.kind,
-            Kind::String | Kind::Scalar(_) | Kind::Integer
-        )
-    };
-    let found = attributes
-        .iter_mut()
-        .find(|(_, attribute)| attribute.wire == *wanted && single(attribute));
-    let Some((name, attribute)) = found else {
-        let known = answered.properties().iter();
-        let known = known.map(|property| property.name.clone()).collect();
-        let message = format!("the elements have no property `{wanted}` with a single value");
-        unmatched(sink, &element.key.position, message, wanted, known);
-        return Err("nothing tells one element from the others".to_owned());
-    };
-    if attribute.presence == Presence::Computed {
-        sink.push(
-            Diagnostic::error(
-                Code::MappingValue,
-                format!(
-                    "`{wanted}` is chosen by the API, so a new element could not be found again"
-                ),
-            )
-            .at(&element.key.position, "")
-            .help("name a property that is configured"),
-        );
+/// The other elements are written back as they were read, so requests and responses must be alike.
+fn refuse_moved(attributes: &AttributeMap, own: &ResourceMapping, sink: &mut Sink) {
+    for (name, attribute) in attributes {
+        if !attribute.sent_at.is_empty() {
+            let message = format!(
+                "`{name}` cannot be sent elsewhere than it is read: the other elements are \
+                 written back as they were read"
+            );
+            sink.push(
+                Diagnostic::error(Code::MappingValue, message)
+                    .at(&own.position.child("attributes"), "")
+                    .help("remove its `from` and `to`, or manage the parent as a whole"),
+            );
+        }
+        if let Some(inner) = attribute.kind.object() {
+            refuse_moved(inner, own, sink);
+        }
     }
-    attribute.presence = Presence::Required;
-    attribute.plan = PlanRule::AsConfigured;
-    attribute.replaces = true;
-    attribute.default = None;
-    attribute.reasons.push(Reason {
-        rule: "element.key".to_owned(),
-        because: "the mapping says that it tells the elements apart".to_owned(),
-    });
-    Ok(name.clone())
 }
 
-/// An element has no calls of its own.
-fn refuse_calls(own: &ResourceMapping, sink: &mut Sink) {
-    let said = [
-        ("create", own.create.is_some()),
-        ("read", own.read.is_some()),
-        ("update", own.update.is_some()),
-        ("delete", own.delete.is_some()),
-        ("list", own.list.is_some()),
-        ("at", own.at.is_some()),
-        ("id", own.identity.id.is_some()),
-        ("find", own.identity.find.is_some()),
-        ("then", !own.then.is_empty()),
-        ("hooks", !own.hooks.is_empty()),
-        ("skip", !own.skip.is_empty()),
-        ("parameters", !own.parameters.is_empty()),
-        ("protect", own.protect),
-        ("soft_delete", own.soft_delete.is_some()),
-        ("variants", own.variants.is_some()),
-        ("wait", own.waiting.waits.is_some()),
-        ("timeouts", !own.waiting.timeouts.is_empty()),
-        ("consistency", own.waiting.consistency.is_some()),
-        ("lock", own.waiting.lock.is_some()),
-    ];
-    for (key, _) in said.into_iter().filter(|(_, is_said)| *is_said) {
-        let message = format!("`{key}` says nothing of an element, which has no calls of its own");
-        sink.push(
-            Diagnostic::error(Code::MappingKey, message)
-                .at(&own.position.child(key), "")
-                .help("remove it, or remove `element`"),
+/// The parent's path, with attributes for its parameters.
+fn parent_lock(write: &model::Operation) -> String {
+    let parts = write.path.split(['{', '}']).enumerate();
+    let parts =
+        parts.map(
+            |(index, part)| match write.path_parameters.get(part.trim_end_matches('+')) {
+                Some(name) if index % 2 == 1 => format!("{{{name}}}"),
+                _ => part.to_owned(),
+            },
         );
-    }
+    parts.collect()
 }
 
 /// Takes the place of what has the name of an element in `proposals`.

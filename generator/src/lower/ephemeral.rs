@@ -181,7 +181,7 @@ impl Following<'_> {
                 .iter()
                 .filter(|(_, one)| {
                     let sent = sent.as_ref();
-                    sent.is_some_and(|schema| schema.property(&one.wire).is_some())
+                    sent.is_some_and(|schema| schema.property(&one.request_property()).is_some())
                 })
                 .map(|(name, _)| name.clone())
                 .collect();

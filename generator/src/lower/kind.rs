@@ -161,6 +161,8 @@ impl Surroundings {
 pub struct Wishes {
     /// The properties that attributes stand for.
     pub given: BTreeMap<String, String>,
+    /// `from` and `to`, where either is said.
+    pub places: BTreeMap<String, (Option<String>, Option<String>)>,
     /// How forms are spelled; of the object itself under an empty name.
     pub variants: BTreeMap<String, Variants>,
     /// How often schemas that contain themselves are spelled out.

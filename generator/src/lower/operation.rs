@@ -58,6 +58,7 @@ pub fn lower(
         answers: None,
         paging: None,
         among: BTreeMap::new(),
+        entries: None,
         told: None,
         server: servers.of(operation),
         anonymous: servers.is_anonymous(operation),

@@ -2,13 +2,13 @@
 //! `recipe.steps`.
 
 use super::kind::Wishes;
-use super::select::{lacks, unmatched};
-use super::{ignored, json_text, relations, secrets};
+use super::select::unmatched;
+use super::{ignored, json_text, moved, relations, secrets};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::mapping::{AttributeMapping, Order, ResourceMapping, Typed};
 use crate::model::{
-    Attribute, AttributeMap, Clear, Equality, Kind, Literal, PlanRule, Presence, Reason, Returned,
-    Scalar, Validator,
+    Attribute, AttributeMap, Change, Clear, Equality, Kind, Literal, PlanRule, Presence, Reason,
+    Returned, Scalar, Validator,
 };
 use std::rc::Rc;
 
@@ -39,11 +39,7 @@ pub fn apply(
                 let message = format!("`{resource}` has no attribute `{address}`");
                 unmatched(sink, &entry.position, message, address, known);
             }
-            Err(Refusal::Property(known)) => {
-                let place = entry.position.child("from");
-                let from = entry.from.as_deref().unwrap_or_default();
-                unmatched(sink, &place, lacks("property", from), from, known);
-            }
+            Err(Refusal::Property(word, known)) => moved::report(entry, word, known, sink),
             Err(Refusal::NeverSent(word)) => sink.push(
                 Diagnostic::error(
                     Code::ModelInvariant,
@@ -74,6 +70,8 @@ pub fn answered(attributes: &mut AttributeMap, own: &ResourceMapping) {
         let entry = AttributeMapping {
             presence: None,
             replace: None,
+            replace_when: Vec::new(),
+            to: None,
             stable: None,
             default: None,
             constant: None,
@@ -160,6 +158,10 @@ pub fn wishes(own: Option<&ResourceMapping>) -> Rc<Wishes> {
         wishes
             .ordered
             .extend(entry.order.as_ref().map(|_| address()));
+        if entry.from.is_some() || entry.to.is_some() {
+            let places = (entry.from.clone(), entry.to.clone());
+            wishes.places.insert(address(), places);
+        }
         let variants = entry.variants.clone();
         wishes.variants.extend(variants.map(|one| (address(), one)));
         wishes
@@ -173,8 +175,8 @@ pub fn wishes(own: Option<&ResourceMapping>) -> Rc<Wishes> {
 enum Refusal {
     /// Nothing has that name; these are the names there are.
     Unknown(Vec<String>),
-    /// No property has the name that `from` says; these are the names there are.
-    Property(Vec<String>),
+    /// No property has the name that this word says; these are the names there are.
+    Property(&'static str, Vec<String>),
     /// No request takes it, so this word means nothing.
     NeverSent(&'static str),
     /// A type would not work, and this is why.
@@ -207,20 +209,15 @@ fn at(
         return Err(Refusal::Unknown(known));
     };
     if rest.is_empty() {
-        let from = entry.from.as_deref();
-        let matches = attributes
-            .get(*name)
-            .is_some_and(|attribute| from.is_none_or(|from| attribute.wire == from));
-        let Some(mut attribute) = attributes.remove(*name).filter(|_| matches) else {
-            let wires = attributes.values().map(|other| other.wire.clone());
-            return Err(match from {
-                Some(_) => Refusal::Property(wires.collect()),
-                None => Refusal::Unknown(known),
-            });
-        };
+        let found = attributes.remove(*name);
+        if let Some(word) = moved::unmet(entry, found.as_ref()) {
+            return Err(Refusal::Property(word, moved::known(attributes)));
+        }
+        let mut attribute = found.ok_or(Refusal::Unknown(known))?;
         let never_sent = attribute.presence == Presence::Computed;
         let words = [
             ("default", entry.default.is_some()),
+            ("to", entry.to.is_some()),
             ("const", entry.constant.is_some()),
             ("clear", entry.clear.is_some()),
         ];
@@ -404,14 +401,15 @@ fn set(attribute: &mut Attribute, entry: &AttributeMapping) {
     if let Some(value) = &entry.constant {
         fix(attribute, value, entry.hide);
     }
-    if let Some(clear) = entry.clear {
-        attribute.clear = clear;
-        // What is to be sent when it is removed says that removing it means something.
-        let kept = attribute.presence == Presence::OptionalComputed && attribute.default.is_none();
-        if kept && clear != Clear::Omit && entry.presence.is_none() {
-            attribute.presence = Presence::Optional;
-            attribute.plan = PlanRule::AsConfigured;
-        }
+    attribute.clear = entry.clear.unwrap_or(attribute.clear);
+    attribute.replaces_when.clone_from(&entry.replace_when);
+    // What is to happen when it is removed says that removing it means something.
+    let removable = entry.clear.is_some_and(|clear| clear != Clear::Omit)
+        || entry.replace_when.contains(&Change::Unset);
+    let kept = attribute.presence == Presence::OptionalComputed && attribute.default.is_none();
+    if kept && removable && entry.presence.is_none() {
+        attribute.presence = Presence::Optional;
+        attribute.plan = PlanRule::AsConfigured;
     }
     match entry.stable {
         Some(true) => keep_prior(attribute),

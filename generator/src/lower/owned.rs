@@ -1,6 +1,6 @@
 //! Lists, sets and maps of which only the configured elements are Terraform's.
 
-use super::renaming::renamed;
+use super::renaming::followed;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::mapping::ResourceMapping;
 use crate::model::{Attribute, AttributeMap, Equality, Kind, Operations, PlanRule, Presence};
@@ -15,12 +15,13 @@ pub fn listed(
     let mut listed = Vec::new();
     let Some(own) = own else { return listed };
     for (address, entry) in own.attributes.iter().filter(|(_, entry)| entry.own_listed) {
-        let name = renamed(Some(own), address);
-        let found = attributes.get_mut(name);
-        // Another message tells of an address that leads nowhere.
-        if found.is_none() && (entry.ignore || !address.contains('.')) {
-            continue;
-        }
+        let name = followed(address, own);
+        let found = match find(attributes, &name) {
+            Found::Attribute(found) => Some(found),
+            Found::InCollection => None,
+            // Another message tells of an address that leads nowhere.
+            Found::Nothing => continue,
+        };
         match why_not(found.as_deref(), operations) {
             Some((why, help)) => sink.push(
                 Diagnostic::error(
@@ -31,7 +32,7 @@ pub fn listed(
                 .help(help),
             ),
             None => {
-                listed.push(name.to_owned());
+                listed.push(name);
                 if let Some(attribute) = found.filter(|one| one.presence != Presence::Required) {
                     // What is left out of the configuration is nobody's here, and not the API's choice.
                     attribute.presence = Presence::Optional;
@@ -45,14 +46,33 @@ pub fn listed(
     listed
 }
 
+enum Found<'a> {
+    Attribute(&'a mut Attribute),
+    InCollection,
+    Nothing,
+}
+
+fn find<'a>(attributes: &'a mut AttributeMap, address: &str) -> Found<'a> {
+    let Some((name, rest)) = address.split_once('.') else {
+        return attributes
+            .get_mut(address)
+            .map_or(Found::Nothing, Found::Attribute);
+    };
+    match attributes.get_mut(name).map(|outer| &mut outer.kind) {
+        Some(Kind::Object(inner)) => find(inner, rest),
+        Some(Kind::List(_) | Kind::Set(_) | Kind::Map(_)) => Found::InCollection,
+        _ => Found::Nothing,
+    }
+}
+
 fn why_not(
     attribute: Option<&Attribute>,
     operations: &Operations,
 ) -> Option<(&'static str, &'static str)> {
     let Some(attribute) = attribute else {
         return Some((
-            "it is inside another attribute",
-            "remove `own: listed`: it is for attributes of the resource itself",
+            "it is inside an element of a list, set or map",
+            "remove `own: listed`: it is for attributes of the resource and of its objects",
         ));
     };
     let keyed = matches!(

@@ -149,6 +149,8 @@ pub fn attribute(
         write_only: false,
         inline: false,
         whole: false,
+        sent_at: String::new(),
+        replaces_when: Vec::new(),
         clear: Clear::ByBody,
         equality: match kind {
             Kind::Json => Equality::Json,

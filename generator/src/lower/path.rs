@@ -219,6 +219,8 @@ fn made(read: &Operation, parameter: &str, given_by_server: bool) -> Attribute {
         write_only: false,
         inline: false,
         whole: false,
+        sent_at: String::new(),
+        replaces_when: Vec::new(),
         clear: Clear::ByBody,
         equality: Equality::Exact,
         default: None,

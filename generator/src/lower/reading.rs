@@ -115,7 +115,8 @@ pub fn among(
     let last = parameters.last().map(String::as_str).unwrap_or_default();
     let name = bound.get(last).cloned().unwrap_or_default();
     let wire = attributes.get(&name).map(|one| one.wire.clone());
-    let of_attribute = wire.filter(|wire| element.property(wire).is_some());
+    let of_attribute =
+        wire.filter(|wire| wire.starts_with('/') || element.property(wire).is_some());
     let property = of_attribute.or_else(|| property(element, last));
     match property {
         Some(property) => Ok(BTreeMap::from([(property, name)])),

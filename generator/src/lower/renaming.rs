@@ -58,7 +58,7 @@ pub fn follow_call(operation: &mut Operation, own: &ResourceMapping) {
 }
 
 /// The name of an attribute, perhaps in an object, after all renaming.
-fn followed(name: &str, own: &ResourceMapping) -> String {
+pub fn followed(name: &str, own: &ResourceMapping) -> String {
     let (mut old, mut new) = (String::new(), String::new());
     for step in name.split('.') {
         if !old.is_empty() {

@@ -76,6 +76,32 @@ impl Parameters<'_> {
         }
     }
 
+    /// Binds the parameters of a create, read, update and delete, and adds to `import` what reading needs.
+    pub fn bind_all(
+        &self,
+        calls: [Option<&openapi::Operation>; 4],
+        operations: &mut Operations,
+        attributes: &mut AttributeMap,
+        import: &mut Vec<String>,
+        sink: &mut Sink,
+    ) {
+        let used: Vec<_> = calls.into_iter().flatten().collect();
+        let names = self.names(&used, attributes, sink);
+        let lowered = [
+            Some(&mut operations.create),
+            operations.read.as_mut(),
+            operations.update.as_mut(),
+            operations.delete.as_mut(),
+        ];
+        for (operation, call) in calls.into_iter().zip(lowered) {
+            if let Some((operation, call)) = operation.zip(call) {
+                self.bind(operation, call, attributes, &names);
+            }
+        }
+        settle(operations, attributes);
+        super::import_id::complete(import, operations, attributes);
+    }
+
     /// Whether a value has to come from somewhere that nobody else sets.
     fn is_needed(&self, parameter: &Parameter) -> bool {
         let needed = parameter.required || self.wants(parameter);

@@ -149,8 +149,13 @@ fn of_form(
     let mut own = own.clone();
     own.attributes.retain(|address, entry| {
         let first = address.split('.').next().unwrap_or_default();
-        let wire = |wire: &String| attributes.values().any(|one| one.wire == *wire);
-        let has = attributes.contains_key(first) || entry.from.as_ref().is_some_and(wire);
+        let wire = |wire: &String| {
+            let steps = super::moved::steps(wire);
+            attributes
+                .values()
+                .any(|one| one.wire == *wire || steps.first() == Some(&one.wire))
+        };
+        let has = attributes.contains_key(first) || entry.from.iter().chain(&entry.to).any(wire);
         if has {
             matched.insert(address.clone());
         }

@@ -176,7 +176,7 @@ impl Followed<'_> {
             ..Surroundings::default()
         };
         let mut all = attributes::lower(api, &sides, &around);
-        all.retain(|_, attribute| schema.property(&attribute.wire).is_some());
+        all.retain(|_, attribute| schema.property(&attribute.request_property()).is_some());
         all
     }
 }

@@ -82,7 +82,7 @@ pub fn demanded(
         let travels = matches!(attribute.sent, Sent::Always | Sent::OnUpdate);
         let configured = attribute.presence != Presence::Computed;
         let alone = !attribute.inline && !attribute.write_only;
-        let property = schema.property(&attribute.wire);
+        let property = schema.property(&attribute.request_property());
         travels && configured && alone && property.is_some_and(|property| property.required)
     });
     demanded.map(|(name, _)| name.clone()).collect()

@@ -357,6 +357,8 @@ pub fn plain() -> Attribute {
         write_only: false,
         inline: false,
         whole: false,
+        sent_at: String::new(),
+        replaces_when: Vec::new(),
         clear: Clear::ByBody,
         equality: Equality::Exact,
         default: None,

@@ -204,7 +204,7 @@ fn inferred(facts: Facts<'_>, reasons: &mut Vec<Reason>) -> Vec<Wait> {
         let is_text = attribute.kind == Kind::String;
         (attribute.presence == Presence::Computed && is_text).then_some((name, attribute))
     });
-    let mut ends = true;
+    let mut ends = facts.operations.read.is_some();
     if let Some((name, attribute)) = status {
         let states = states(facts, &attribute.wire);
         let of = |kind: State| -> Vec<String> {

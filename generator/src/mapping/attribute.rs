@@ -1,6 +1,6 @@
 //! What the mapping says of one attribute.
 
-use crate::model::{Clear, Equality, Literal, Presence};
+use crate::model::{Change, Clear, Equality, Literal, Presence};
 use crate::source::Position;
 use std::collections::BTreeMap;
 
@@ -42,10 +42,14 @@ pub struct AttributeMapping {
     pub ignore: bool,
     /// The property that the attribute stands for, in the document's spelling.
     pub from: Option<String>,
+    /// The same in requests.
+    pub to: Option<String>,
     pub rename: Option<String>,
     pub presence: Option<Presence>,
     pub sensitive: Option<bool>,
     pub replace: Option<bool>,
+    /// The changes that replace the object, where not all do.
+    pub replace_when: Vec<Change>,
     pub write_only: Option<bool>,
     /// Whether elements that are not configured are left alone.
     pub own_listed: bool,

@@ -25,6 +25,7 @@ mod parameters;
 mod precondition;
 mod provider;
 mod read;
+mod replace;
 mod server;
 mod shape;
 mod spelling;

@@ -288,6 +288,7 @@ impl Reader<'_> {
         let keys = [
             "ignore",
             "from",
+            "to",
             "rename",
             "required",
             "optional",
@@ -317,6 +318,7 @@ impl Reader<'_> {
             match key {
                 "ignore" => attribute.ignore = self.flag(value, &place),
                 "from" => attribute.from = self.text(value, &place),
+                "to" => attribute.to = self.text(value, &place),
                 "rename" => attribute.rename = self.text(value, &place),
                 "required" if self.flag(value, &place) => {
                     attribute.presence = Some(Presence::Required)
@@ -325,7 +327,7 @@ impl Reader<'_> {
                 "optional" => optional = self.flag(value, &place),
                 "computed" => computed = self.flag(value, &place),
                 "sensitive" => attribute.sensitive = Some(self.flag(value, &place)),
-                "replace" => attribute.replace = Some(self.flag(value, &place)),
+                "replace" => self.replace(value, &place, &mut attribute),
                 "write_only" => attribute.write_only = Some(self.flag(value, &place)),
                 "own" => attribute.own_listed = self.own_listed(value, &place),
                 "version" => attribute.version = self.new_name(value, &place),

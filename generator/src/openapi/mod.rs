@@ -9,6 +9,7 @@ mod api;
 mod beside;
 mod conditional;
 mod demanded;
+mod derived;
 mod dialect;
 mod discriminator;
 mod doubtful;

@@ -128,7 +128,10 @@ fn element(name: &str, attribute: &model::Attribute, object: String) -> Expressi
     if attribute.replaces {
         words = words.method("forces_replacement", []);
     }
-    if attribute.wire != name && !attribute.inline && !attribute.wire.is_empty() {
+    if !attribute.sent_at.is_empty() {
+        let places = vec![string(&attribute.wire), string(&attribute.sent_at)];
+        words = words.method("read_and_sent_at", [slice(places)]);
+    } else if attribute.wire != name && !attribute.inline && !attribute.wire.is_empty() {
         words = words.method("wire", [string(&attribute.wire)]);
     }
     words = match attribute.sent {
@@ -222,7 +225,7 @@ fn equality(attribute: &model::Attribute) -> Option<Expression> {
     }
 }
 
-fn texts(values: &[String]) -> Expression {
+pub fn texts(values: &[String]) -> Expression {
     slice(values.iter().map(|value| string(value)).collect())
 }
 

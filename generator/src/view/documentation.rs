@@ -148,6 +148,8 @@ fn found(source: &model::DataSource) -> model::Attribute {
         write_only: false,
         inline: false,
         whole: false,
+        sent_at: String::new(),
+        replaces_when: Vec::new(),
         clear: model::Clear::ByBody,
         equality: model::Equality::Exact,
         default: None,

@@ -11,6 +11,9 @@ pub fn told(mut words: Expression, operation: &model::Operation) -> Expression {
         let same = same.map(|(property, name)| tuple([string(property), string(name)]));
         words = words.method("among", [slice(same.collect())]);
     }
+    if let Some(value) = &operation.entries {
+        words = words.method("entries", [string(value)]);
+    }
     match &operation.told {
         None => words,
         Some(model::Told::Header(name)) => {

@@ -71,6 +71,11 @@ pub fn attributes(text: &str) -> Attributes {
                     Validator::GreaterThan("-1.5".to_owned()),
                     Validator::LessThan("1e31".to_owned()),
                 ],
+                sent_at: format!("/{text}"),
+                replaces_when: vec![crate::model::Change::Between {
+                    from: vec![text.to_owned()],
+                    to: Vec::new(),
+                }],
                 ..optional(Kind::Number)
             },
         ),
@@ -230,6 +235,7 @@ pub fn provider(text: &str) -> Provider {
         .into(),
         content: Some(Whole::Text(text.to_owned())),
         answers: Some(Whole::Bytes(text.to_owned())),
+        entries: Some(text.to_owned()),
         among: [(text.to_owned(), "string".to_owned())].into(),
         told: Some(Told::Header(text.to_owned())),
         server: "files_endpoint".to_owned(),

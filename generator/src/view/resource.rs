@@ -1,6 +1,6 @@
 //! `model::Resource` → the file of a resource.
 
-use super::attribute::Speller;
+use super::attribute::{Speller, texts};
 use super::expression::{Expression, atom, call, reference, slice, string, tuple};
 use super::layout::right_side;
 use super::{ResourceView, documentation, hooks, identity, operation, path_parameter, waiting};
@@ -106,6 +106,13 @@ fn binding(resource: &model::Resource) -> Expression {
         let names = resource.owns_listed.iter().map(|name| string(name));
         words = words.method("owns_listed", [slice(names.collect())]);
     }
+    let changes = resource.attributes.replacing_changes();
+    if !changes.is_empty() {
+        let changes = changes
+            .iter()
+            .map(|(name, own)| tuple([string(name), change(own)]));
+        words = words.method("replaced_when", [slice(changes.collect())]);
+    }
     if !resource.versions.is_empty() {
         let versions = resource.versions.iter();
         let versions = versions.map(|(secret, version)| tuple([string(secret), string(version)]));
@@ -113,6 +120,13 @@ fn binding(resource: &model::Resource) -> Expression {
     }
     words = super::destroy::binding(identity::existing(words, resource), resource);
     waiting::words(words, &resource.waiting)
+}
+
+fn change(change: &model::Change) -> Expression {
+    match change {
+        model::Change::Between { from, to } => call("Change::Between", [texts(from), texts(to)]),
+        plain => atom(format!("Change::{plain:?}")),
+    }
 }
 
 /// The text by which an object is imported: `{stand}/{id}`.

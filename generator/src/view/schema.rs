@@ -1,7 +1,9 @@
 //! The attributes of a page of the registry: groups by who sets them, nested objects after them.
 
 use super::prose::{code, line};
-use crate::model::{Attribute, AttributeMap, Kind, Literal, Presence, Returned, Scalar, Validator};
+use crate::model::{
+    Attribute, AttributeMap, Change, Kind, Literal, Presence, Returned, Scalar, Validator,
+};
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
@@ -154,6 +156,12 @@ fn item(text: &mut String, path: &str, name: &str, attribute: &Attribute, shown:
         if kept && attribute.presence == Presence::OptionalComputed {
             sentence("Removing it keeps the value.");
         }
+        for change in &attribute.replaces_when {
+            sentence(&format!(
+                "{} forces a new object.",
+                changing(change, &attribute.kind)
+            ));
+        }
         if attribute.replaces {
             sentence("A change forces a new object.");
         }
@@ -164,6 +172,30 @@ fn item(text: &mut String, path: &str, name: &str, attribute: &Attribute, shown:
         text.push_str("))");
     }
     text.push('\n');
+}
+
+fn changing(change: &Change, kind: &Kind) -> String {
+    let is_number = matches!(kind, Kind::Integer | Kind::Number);
+    let values = |values: &[String]| match values {
+        [] => "any value".to_owned(),
+        _ => values
+            .iter()
+            .map(|value| code(value))
+            .collect::<Vec<_>>()
+            .join(" or "),
+    };
+    let words = match change {
+        Change::Shrinks if is_number => "A decrease",
+        Change::Grows if is_number => "An increase",
+        Change::Shrinks => "Removing an element",
+        Change::Grows => "Adding an element",
+        Change::Set => "Setting it where it had no value",
+        Change::Unset => "Removing it",
+        Change::Between { from, to } => {
+            &format!("A change from {} to {}", values(from), values(to))
+        }
+    };
+    words.to_owned()
 }
 
 /// What a practitioner has to know of a check before writing a value.

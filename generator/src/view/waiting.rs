@@ -157,6 +157,8 @@ fn optional(kind: model::Kind, description: String) -> Attribute {
         inline: false,
         clear: model::Clear::ByBody,
         whole: false,
+        sent_at: String::new(),
+        replaces_when: Vec::new(),
         equality: model::Equality::Exact,
         default: None,
         validators: Vec::new(),

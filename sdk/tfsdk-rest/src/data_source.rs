@@ -164,6 +164,19 @@ impl RestDataSource {
         arguments: &Value,
         content: Content<'_>,
     ) -> Result<BTreeMap<String, Value>, Failure> {
+        let read = &self.declaration.read;
+        if !read.among.is_empty() {
+            let given = |name| arguments.attribute(name).unwrap_or(&Value::Null);
+            let sought: Vec<_> = read
+                .among
+                .iter()
+                .map(|(_, name)| (*name, given(name)))
+                .collect();
+            let found = self
+                .search(exchange, read, (arguments, content), &sought)
+                .await?;
+            return Ok(shown(self.declaration.attributes, &found));
+        }
         let Some(search) = self.declaration.search else {
             return self.one(exchange, arguments, content).await;
         };
@@ -172,7 +185,7 @@ impl RestDataSource {
             return self.one(exchange, arguments, content).await;
         }
         let given = (arguments, content);
-        let found = self.search(exchange, search, given, &sought).await?;
+        let found = self.search(exchange, &search.list, given, &sought).await?;
         // An element of a list may have less than the object itself.
         let mut addressed = arguments.clone();
         for argument in self.declaration.arguments {

@@ -149,12 +149,13 @@ impl<'a> Elements<'a> {
         };
         let attributes = self.exchange.attributes;
         let json = self.exchange.json(self.operation, &accepted, attributes);
-        let Some(json) = json.map_err(located)? else {
+        let Some(mut json) = json.map_err(located)? else {
             return Err(located(Failure::new(format!(
                 "{} was answered with nothing, although it should return a list.",
                 accepted.call
             ))));
         };
+        crate::entries::as_list(&mut json, self.operation);
         let elements = array(&json, self.operation, &accepted).map_err(located)?;
         if elements.is_empty() && reports_error(&json) {
             return Err(located(self.exchange.disguised(&accepted, "a list")));

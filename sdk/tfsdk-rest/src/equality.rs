@@ -162,5 +162,21 @@ pub(crate) fn is_empty(value: &Value) -> bool {
     }
 }
 
+/// What tells an element of `attribute` from the others: its key, or all of it.
+pub(crate) fn identifying(attribute: &Attribute, element: &Kind, value: &Value) -> Value {
+    let equality = attribute.sameness();
+    match (equality, element) {
+        (Equality::KeyedBy(key) | Equality::MatchedBy(key), Kind::Object(members)) => {
+            let member = members.iter().find(|member| member.name == key);
+            let value = value.attribute(key).unwrap_or(&Value::Null);
+            member.map_or_else(
+                || value.clone(),
+                |member| canonical(&member.kind, member.sameness(), value, View::Whole),
+            )
+        }
+        _ => canonical(element, of_elements(equality), value, View::Answered),
+    }
+}
+
 #[cfg(test)]
 mod tests;

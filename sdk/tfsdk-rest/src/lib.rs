@@ -14,6 +14,7 @@ mod data_source;
 pub mod declaration;
 mod elements;
 mod endpoint;
+mod entries;
 mod ephemeral;
 mod equality;
 mod exchange;

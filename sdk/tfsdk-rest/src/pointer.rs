@@ -1,6 +1,6 @@
 //! Places in JSON documents: properties by name, or JSON pointers (RFC 6901).
 
-use crate::declaration::Attribute;
+use crate::declaration::{Attribute, Wire};
 use tfsdk::value::json::Json;
 
 /// The pointer that `wire` stands for: itself, or the property of that name; empty for the whole.
@@ -17,7 +17,7 @@ pub(crate) fn of_attribute(attribute: &Attribute) -> String {
     if attribute.inline {
         return String::new();
     }
-    of(match attribute.wire {
+    of(match attribute.wire.in_response() {
         "" => attribute.name,
         wire => wire,
     })
@@ -35,6 +35,14 @@ pub(crate) fn wrap(wire: &str, json: Json) -> Json {
         outer.insert(&format!("/{step}"), inner);
         outer
     })
+}
+
+/// The same in a request body.
+pub(crate) fn in_request(attribute: &Attribute) -> String {
+    match attribute.wire {
+        Wire::Same(_) => of_attribute(attribute),
+        Wire::Different([_, place]) => of(place),
+    }
 }
 
 #[cfg(test)]

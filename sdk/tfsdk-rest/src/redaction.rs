@@ -4,6 +4,7 @@
 //! So members are masked by name, too, and a body that cannot be taken apart is not shown at all.
 
 use crate::declaration::{Attribute, Kind};
+use crate::pointer;
 use crate::secrets::{MASK, Secrets};
 use http::header::{HeaderName, HeaderValue};
 use std::collections::BTreeSet;
@@ -95,9 +96,13 @@ fn is_telling(name: &str) -> bool {
 fn hidden(attributes: &[Attribute], names: &mut BTreeSet<String>) {
     for attribute in attributes {
         if attribute.sensitive || attribute.write_only {
-            let pointer = crate::pointer::of_attribute(attribute);
-            let last = pointer.rsplit('/').next().unwrap_or_default();
-            names.insert(last.replace("~1", "/").replace("~0", "~"));
+            for pointer in [
+                pointer::of_attribute(attribute),
+                pointer::in_request(attribute),
+            ] {
+                let last = pointer.rsplit('/').next().unwrap_or_default();
+                names.insert(last.replace("~1", "/").replace("~0", "~"));
+            }
         }
         hidden_inside(&attribute.kind, names);
     }

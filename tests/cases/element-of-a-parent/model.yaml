@@ -100,3 +100,36 @@ resources:
     reasons:
     - rule: element.mapping
       because: the mapping says that it is part of what `GET /beds/{id}` reads and `PUT /beds/{id}` writes
+data_sources:
+  garden_rule:
+    lookup: one
+    arguments:
+      bed_id:
+        wire: id
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: never
+        returned: never
+        equality: exact
+      label:
+        wire: label
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: never
+        returned: always
+        equality: exact
+    attributes: garden_rule
+    read:
+      method: GET
+      path: /beds/{id}
+      path_parameters:
+        id: bed_id
+      body: by_method
+      unwraps: /bed/watering/rules
+      among:
+        label: label
+    reasons:
+    - rule: data_source.resource
+      because: it reads what the resource reads

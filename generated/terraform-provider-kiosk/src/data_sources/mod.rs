@@ -15,11 +15,13 @@ pub mod kettle;
 pub mod menu;
 pub mod mill;
 pub mod notice;
+pub mod offer;
 pub mod oven;
 pub mod picture;
 pub mod pictures;
 pub mod safe;
 pub mod shift;
+pub mod slogan;
 pub mod stamp;
 pub mod stand;
 pub mod stands;
@@ -47,11 +49,13 @@ pub static DATA_SOURCES: &[&DataSource] = &[
     &menu::DATA_SOURCE,
     &mill::DATA_SOURCE,
     &notice::DATA_SOURCE,
+    &offer::DATA_SOURCE,
     &oven::DATA_SOURCE,
     &picture::DATA_SOURCE,
     &pictures::DATA_SOURCE,
     &safe::DATA_SOURCE,
     &shift::DATA_SOURCE,
+    &slogan::DATA_SOURCE,
     &stamp::DATA_SOURCE,
     &stand::DATA_SOURCE,
     &stands::DATA_SOURCE,

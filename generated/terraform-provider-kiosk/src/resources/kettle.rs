@@ -21,12 +21,20 @@ pub static ATTRIBUTES: &[Attribute] = &[
         ),
     string("id").computed().keeps_prior_value(),
     number("litres").optional().doc("How much it holds."),
+    string("maker_id")
+        .optional()
+        .read_and_sent_at(&["/maker/id", "/makerId"])
+        .doc("Who has made it."),
     string("name").required().doc("What is written on it."),
+    string("plug").optional().doc("The type of its plug."),
     string("scrapped_at")
         .computed()
         .changes_on_update()
         .wire("scrappedAt")
         .doc("When it was thrown away."),
+    integer("watts")
+        .optional()
+        .doc("What its cord is made for."),
 ];
 
 /// How the resource maps onto the API.
@@ -45,5 +53,12 @@ static BINDING: Binding = Binding::new()
     .delete(delete("/kettles/{kettleId}").gone(&[gone(404), gone(409)]))
     .path_parameters(&[("kettleId", "id")])
     .import_id("{id}")
+    .replaced_when(&[
+        ("litres", Change::Shrinks),
+        ("plug", Change::Set),
+        ("plug", Change::Unset),
+        ("plug", Change::Between(&["C", "F"], &["G"])),
+        ("watts", Change::Grows),
+    ])
     .protected_by("deletion_protection")
     .soft_delete(&deleted_once_set("/scrappedAt"));

@@ -16,6 +16,7 @@ pub mod oven;
 pub mod picture;
 pub mod safe;
 pub mod shift;
+pub mod slogan;
 pub mod stamp;
 pub mod stand;
 pub mod supplier;
@@ -42,6 +43,7 @@ pub static RESOURCES: &[&Resource] = &[
     &picture::RESOURCE,
     &safe::RESOURCE,
     &shift::RESOURCE,
+    &slogan::RESOURCE,
     &stamp::RESOURCE,
     &stand::RESOURCE,
     &supplier::RESOURCE,

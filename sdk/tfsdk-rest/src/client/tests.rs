@@ -11,6 +11,10 @@ use tfsdk::Value;
 
 /// A client that signs in with the query `key=k & k`.
 fn client(mock: &Mock) -> Client {
+    client_of(&mock.address)
+}
+
+fn client_of(address: &str) -> Client {
     static SCHEMES: &[Authentication] = &[api_key(
         "key",
         "TFSDK_REST_TEST_KEY",
@@ -18,7 +22,7 @@ fn client(mock: &Mock) -> Client {
     )];
     let config = Value::object([("key", "k & k".into())]);
     Client::new(Settings {
-        endpoint: Endpoint::parse("endpoint", &mock.address, "The test"),
+        endpoint: Endpoint::parse("endpoint", address, "The test"),
         servers: BTreeMap::new(),
         sign_in: signing_in(SCHEMES, &config, &|_| None),
         parameters: Default::default(),
@@ -45,6 +49,46 @@ fn look(path: &str) -> Request {
         anonymous: false,
         from: crate::request::From::Endpoint,
         signing: &[],
+    }
+}
+
+/// The server answers only when all calls of a round have arrived, so each needs a connection.
+#[tokio::test]
+async fn connections_are_kept_for_as_many_calls_as_run_at_once() {
+    use axum::extract::ConnectInfo;
+    use std::net::SocketAddr;
+    for parallelism in [10, 100] {
+        let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
+        let client = Arc::new(client_of(&format!(
+            "http://{}",
+            listener.local_addr().unwrap()
+        )));
+        let round = Arc::new(tokio::sync::Barrier::new(parallelism));
+        let router = axum::Router::new().fallback(
+            move |ConnectInfo(peer): ConnectInfo<SocketAddr>| async move {
+                round.wait().await;
+                peer.to_string()
+            },
+        );
+        let service = router.into_make_service_with_connect_info::<SocketAddr>();
+        tokio::spawn(async move { axum::serve(listener, service).await });
+        let mut peers = std::collections::BTreeSet::new();
+        for _ in 0..10 {
+            let calls = (0..parallelism).map(|_| {
+                let client = client.clone();
+                async move {
+                    let secrets = client.secrets(&Secrets::default());
+                    client
+                        .send(&Context::default(), &look("/"), &secrets)
+                        .await
+                        .unwrap()
+                        .body
+                }
+            });
+            peers.extend(calls.collect::<tokio::task::JoinSet<_>>().join_all().await);
+        }
+        // A connection may still be on its way back to the pool when the next round begins.
+        assert!(peers.len() <= 2 * parallelism, "{}", peers.len());
     }
 }
 

@@ -17,6 +17,8 @@ pub(crate) fn build(endpoint: &Endpoint, settings: &Settings) -> Result<reqwest:
         .user_agent(&settings.user_agent)
         .redirect(reqwest::redirect::Policy::none())
         .referer(false)
+        // No more are opened than calls are in flight, and each is kept, at any parallelism.
+        .pool_max_idle_per_host(usize::MAX)
         .connect_timeout(settings.limits.connect)
         .timeout(settings.limits.request);
     if endpoint.is_local() {

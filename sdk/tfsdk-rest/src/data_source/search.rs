@@ -1,7 +1,7 @@
 //! One object, found in a list by what its data source is given: by its name, say.
 
 use super::{NO_SUCH, RestDataSource};
-use crate::declaration::Search;
+use crate::declaration::{Operation, Search};
 use crate::elements::{Elements, Found};
 use crate::equality::{View, equal};
 use crate::exchange::{Exchange, fitting};
@@ -32,12 +32,12 @@ impl RestDataSource {
     pub(super) async fn search(
         &self,
         exchange: &Exchange<'_>,
-        search: &'static Search,
+        list: &'static Operation,
         (arguments, content): (&Value, Content<'_>),
         sought: &[(&'static str, &Value)],
     ) -> Result<Value, Failure> {
         let attributes = self.declaration.attributes;
-        let mut elements = Elements::new(exchange, &search.list, arguments, Some(content))?;
+        let mut elements = Elements::new(exchange, list, arguments, Some(content))?;
         let mut matches: Vec<Value> = Vec::new();
         let mut count = 0;
         loop {

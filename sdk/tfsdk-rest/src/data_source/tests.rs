@@ -106,6 +106,25 @@ fn drink(id: i64, name: &str) -> Value {
 }
 
 #[tokio::test]
+async fn an_element_is_found_in_its_parent() {
+    static RATE: declaration::DataSource = declaration::DataSource::one(
+        "kiosk_rate",
+        &[string("name").required(), integer("value").required()],
+        &[string("name").required()],
+        get("/board")
+            .unwraps("/rates")
+            .among(&[("name", "name")])
+            .entries("value"),
+    );
+    let mock = Mock::start(|_| answer(200, r#"{"rates": {"a": 1, "b": 2}}"#)).await;
+    let (state, _) = read(&RATE, &mock, &[("name", "b".into())]).await;
+    assert_eq!(state.attribute("value"), Some(&2.into()));
+    assert_eq!(mock.lines(), ["GET /board"]);
+    let (_, diagnostics) = read(&RATE, &mock, &[("name", "c".into())]).await;
+    assert!(messages(&diagnostics).contains("no object whose `name` is"));
+}
+
+#[tokio::test]
 async fn one_object_is_looked_up() {
     let mock = Mock::start(|call| match call.before {
         0 => answer(

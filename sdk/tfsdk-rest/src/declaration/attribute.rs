@@ -1,7 +1,7 @@
 //! One attribute: what a practitioner writes, and what becomes of it in the API.
 
 use super::compared::Compared;
-use super::{Clear, Form, Kind, Literal, Validator};
+use super::{Clear, Form, Kind, Literal, Validator, Wire};
 
 /// Who sets an attribute.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -74,9 +74,8 @@ pub enum Equality {
 pub struct Attribute {
     /// Terraform's name.
     pub name: &'static str,
-    /// The API's name of the property, or a JSON pointer (starting with `/`) to it; empty when it
-    /// is the same as `name`.
-    pub wire: &'static str,
+    /// Where the API has it.
+    pub wire: Wire,
     /// Its type.
     pub kind: Kind,
     /// Who sets it.
@@ -114,7 +113,7 @@ pub struct Attribute {
 const fn new(name: &'static str, kind: Kind) -> Attribute {
     Attribute {
         name,
-        wire: "",
+        wire: Wire::Same(""),
         kind,
         presence: Presence::Unstated,
         plan: Plan::AsConfigured,
@@ -235,7 +234,13 @@ impl Attribute {
 
     /// The API's name of the property, or a JSON pointer to it.
     pub const fn wire(mut self, wire: &'static str) -> Self {
-        self.wire = wire;
+        self.wire = Wire::Same(wire);
+        self
+    }
+
+    /// Read at the first of these JSON pointers, and sent at the second.
+    pub const fn read_and_sent_at(mut self, places: &'static [&'static str; 2]) -> Self {
+        self.wire = Wire::Different(places);
         self
     }
 

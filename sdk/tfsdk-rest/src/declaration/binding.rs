@@ -1,6 +1,8 @@
 //! How a resource maps onto the API.
 
-use super::{Consistency, Element, Literal, OnConflict, Operation, SoftDelete, Step, Then, Wait};
+use super::{
+    Change, Consistency, Element, Literal, OnConflict, Operation, SoftDelete, Step, Then, Wait,
+};
 
 /// What destroying a resource means.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -46,6 +48,8 @@ pub struct Binding {
     pub versions: &'static [(&'static str, &'static str)],
     /// Lists, sets and maps of which only the configured elements are Terraform's.
     pub owns_listed: &'static [&'static str],
+    /// Changes that replace the object, by attribute; names may lead into nested attributes.
+    pub replaced_when: &'static [(&'static str, Change)],
     /// What is waited for.
     pub waits: &'static [Wait],
     /// How long each step may take in seconds, where practitioners may say otherwise: the attribute
@@ -81,6 +85,7 @@ impl Binding {
             soft_delete: None,
             versions: &[],
             owns_listed: &[],
+            replaced_when: &[],
             waits: &[],
             timeouts: &[],
             consistency: None,
@@ -181,6 +186,12 @@ impl Binding {
     /// as they are.
     pub const fn owns_listed(mut self, attributes: &'static [&'static str]) -> Self {
         self.owns_listed = attributes;
+        self
+    }
+
+    /// Changes that replace the object, of attributes whose other changes are updates.
+    pub const fn replaced_when(mut self, changes: &'static [(&'static str, Change)]) -> Self {
+        self.replaced_when = changes;
         self
     }
 

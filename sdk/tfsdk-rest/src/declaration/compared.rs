@@ -66,7 +66,7 @@ const fn members(kind: &Kind) -> &'static [Attribute] {
 const fn place(key: &str, members: &[Attribute]) -> Option<u16> {
     let mut place = 0;
     while place < members.len() && place < u16::MAX as usize {
-        if same(key, members[place].name) || same(key, members[place].wire) {
+        if same(key, members[place].name) || same(key, members[place].wire.in_response()) {
             return Some(place as u16);
         }
         place += 1;

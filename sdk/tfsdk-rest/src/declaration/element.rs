@@ -1,6 +1,6 @@
 //! Objects that are elements of another one.
 
-/// The object is an element of a list within another one, its parent. There is no call for it alone: the
+/// The object is an element of a list or map in another one, its parent. There is no call for it alone: the
 /// parent is read, and written back with the element made, changed or taken out. The binding's `read`
 /// reads the parent and has in `among` what tells the element; its `create`, `update` and `delete`
 /// write the parent.
@@ -8,7 +8,7 @@
 pub struct Element {
     /// JSON pointer to the parent in the answer of `read`; empty for the whole.
     pub parent: &'static str,
-    /// JSON pointer to the list in the parent.
+    /// JSON pointer to the list or map in the parent.
     pub at: &'static str,
 }
 

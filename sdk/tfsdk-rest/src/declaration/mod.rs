@@ -5,6 +5,7 @@ mod argument;
 mod attribute;
 mod authentication;
 mod binding;
+mod change;
 mod compared;
 mod connection;
 mod content;
@@ -31,6 +32,7 @@ mod then;
 mod update;
 mod validator;
 mod wait;
+mod wire;
 
 pub use action::Action;
 pub use argument::{Argument, Style, attribute, constant, styled};
@@ -40,6 +42,7 @@ pub use attribute::{
 };
 pub use authentication::{Authentication, Placement, Signing, api_key, basic, bearer};
 pub use binding::{Binding, OnDestroy};
+pub use change::Change;
 pub use connection::{Connection, connection};
 pub use content::{Part, Whole, bytes_of, file, joined, text_of, typed};
 pub use custom::{Custom, OwnDataSource, OwnFunction, OwnResource, custom};
@@ -81,3 +84,4 @@ pub use wait::{
     Consistency, Sign, Step, Wait, operation_at, operation_in_answer, operation_in_header, status,
     until_gone,
 };
+pub use wire::Wire;

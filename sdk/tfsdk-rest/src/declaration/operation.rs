@@ -69,6 +69,8 @@ pub struct Operation {
     pub answers: Option<Whole>,
     /// What tells which element of the answered list is the object: property, attribute.
     pub among: &'static [(&'static str, &'static str)],
+    /// The answer is a map instead: see [`Operation::entries`].
+    pub entries: Option<&'static str>,
     /// Where the answer tells the id, when that is no attribute's place.
     pub told: Option<&'static Told>,
     /// The provider's attribute that says where this call goes; empty for `endpoint`.
@@ -107,6 +109,7 @@ const fn new(method: Method, path: &'static str) -> Operation {
         content: None,
         answers: None,
         among: &[],
+        entries: None,
         told: None,
         server: "",
         anonymous: false,
@@ -218,6 +221,14 @@ impl Operation {
     /// the value of the attribute beside it.
     pub const fn among(mut self, same: &'static [(&'static str, &'static str)]) -> Self {
         self.among = same;
+        self
+    }
+
+    /// The answer is a map instead of a list. Each entry is read as an element that has its key in the
+    /// property of `among`, and its value in the property `value`; where that is empty, the value is the
+    /// element itself.
+    pub const fn entries(mut self, value: &'static str) -> Self {
+        self.entries = Some(value);
         self
     }
 

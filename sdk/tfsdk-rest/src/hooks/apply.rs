@@ -171,7 +171,8 @@ fn sent<'j>(
     operation: &Operation,
     body: &'j mut Json,
 ) -> Vec<&'j mut Json> {
-    let Some(place) = place_of(attributes, name) else {
+    let attribute = attributes.iter().find(|one| one.name == name);
+    let Some(place) = attribute.map(pointer::in_request) else {
         return Vec::new();
     };
     let around = pointer::of(operation.wraps);

@@ -160,7 +160,7 @@ fn by_key<'a>(element: &Kind, name: &'static str, both: Both<'a>) -> Pairing<'a>
     let attribute = match element {
         Kind::Object(attributes) => attributes
             .iter()
-            .find(|attribute| attribute.name == name || attribute.wire == name),
+            .find(|attribute| attribute.name == name || attribute.wire.in_response() == name),
         _ => None,
     };
     let Some(attribute) = attribute else {

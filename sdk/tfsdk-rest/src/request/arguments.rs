@@ -19,7 +19,9 @@ pub(crate) fn parameter_attribute(
         return Some(attribute);
     }
     let named = attributes.iter().find(|a| a.name == parameter);
-    let wired = attributes.iter().find(|a| a.wire == parameter);
+    let wired = attributes
+        .iter()
+        .find(|a| a.wire.in_response() == parameter);
     named.or(wired).map(|attribute| attribute.name)
 }
 

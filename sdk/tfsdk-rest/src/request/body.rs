@@ -68,6 +68,47 @@ pub(super) fn changing<'a>(attributes: &'a [Attribute], step: Step<'_>) -> Vec<&
     changing.collect()
 }
 
+/// What a partial body has although it does not change: what the API demands, and what is in one
+/// object with a change, since only patches of RFC 6902 and 7396 take objects apart.
+pub(crate) fn sent_unchanged(
+    operation: &Operation,
+    attributes: &[Attribute],
+    content: Content<'_>,
+) -> Vec<&'static str> {
+    let mut names = operation.always.to_vec();
+    let is_patch = matches!(
+        Form::of(operation.media_type),
+        Form::MergePatch | Form::JsonPatch
+    );
+    if is_patch || kind(operation) != Body::Changed {
+        return names;
+    }
+    let around = |attribute: &Attribute| {
+        let place = pointer::in_request(attribute);
+        Some(place.strip_prefix('/')?.split_once('/')?.0.to_owned())
+    };
+    let step = Step {
+        phase: content.phase,
+        wanted: &wanted(attributes, content.config, content.plan),
+        prior: content.prior,
+    };
+    let objects: Vec<_> = changing(attributes, step)
+        .into_iter()
+        .filter_map(around)
+        .collect();
+    let along = attributes.iter().filter(|attribute| {
+        encode::travels(attribute, step.phase)
+            && around(attribute).is_some_and(|own| objects.contains(&own))
+    });
+    names.extend(along.map(|attribute| attribute.name));
+    names
+}
+
+/// Whether a member that a body lacks stays, and one that is null goes (RFC 7396).
+pub(crate) fn is_merge_patch(operation: &Operation) -> bool {
+    Form::of(operation.media_type) == Form::MergePatch
+}
+
 /// How a body is written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Form {
@@ -140,7 +181,8 @@ pub(super) fn build(
                 _ => Depth::Top,
             };
             let mut json = changes(attributes, step, depth)?;
-            stated::complete(&mut json, operation.always, attributes, step)?;
+            let along = sent_unchanged(operation, attributes, content);
+            stated::complete(&mut json, &along, attributes, step)?;
             json
         }
     };
@@ -209,7 +251,7 @@ fn commands(attributes: &[Attribute], step: Step<'_>, around: &str) -> Result<Js
             }
             (true, _) => {}
             (false, value) => {
-                let path = format!("{around}{}", pointer::of_attribute(attribute));
+                let path = format!("{around}{}", pointer::in_request(attribute));
                 commands.push(command(path, value.or_else(|| cleared::full(attribute))));
             }
         }
@@ -233,7 +275,7 @@ fn take_away(form: &Attribute, step: Step<'_>, around: &str, commands: &mut Vec<
                 .map(|key| format!("{around}{}", pointer::of(key)));
             commands.extend(paths.map(|path| command(path, None)));
         } else if there && encode::travels(member, step.phase) {
-            let path = format!("{around}{}", pointer::of_attribute(member));
+            let path = format!("{around}{}", pointer::in_request(member));
             commands.push(command(path, None));
         }
     }

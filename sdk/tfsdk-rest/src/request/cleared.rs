@@ -52,7 +52,7 @@ pub(super) fn complete(object: &mut Json, attributes: &[Attribute], step: Step<'
                 encode::put(object, attribute, cleared);
             }
         } else if let (Kind::Object(members), false) = (&attribute.kind, attribute.inline)
-            && let Some(inner) = object.pointer_mut(&crate::pointer::of_attribute(attribute))
+            && let Some(inner) = object.pointer_mut(&crate::pointer::in_request(attribute))
         {
             complete(inner, members, part);
         }

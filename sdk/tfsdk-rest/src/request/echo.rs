@@ -4,7 +4,7 @@
 use super::body::Step;
 use super::changes::changed;
 use super::{cleared, encode};
-use crate::declaration::{Attribute, Kind};
+use crate::declaration::{Attribute, Kind, Wire};
 use crate::failure::Failure;
 use crate::pointer;
 use tfsdk::Value;
@@ -27,6 +27,12 @@ pub(super) fn merge(
             }
         }
     }
+    // All go before any is put back: the place of one in responses may be another's in requests.
+    for attribute in attributes.iter().filter(|a| encode::travels(a, step.phase)) {
+        if let Wire::Different([read, _]) = attribute.wire {
+            remove(object, &pointer::of(read));
+        }
+    }
     for attribute in attributes.iter().filter(|a| encode::travels(a, step.phase)) {
         let part = step.of(attribute.name);
         if attribute.write_only {
@@ -42,10 +48,11 @@ pub(super) fn merge(
             }
             continue;
         }
-        if !changed(attribute, part.wanted, part.prior) {
+        let is_moved = moves(attribute) && !part.wanted.is_null() && !part.wanted.is_unknown();
+        if !changed(attribute, part.wanted, part.prior) && !is_moved {
             continue;
         }
-        let place = pointer::of_attribute(attribute);
+        let place = pointer::in_request(attribute);
         if let (Kind::Object(members), Value::Object(_), Value::Object(_), false) =
             (&attribute.kind, part.wanted, part.prior, attribute.inline)
             && let Some(inner @ Json::Object(_)) = object.pointer_mut(&place)
@@ -63,6 +70,16 @@ pub(super) fn merge(
         }
     }
     Ok(())
+}
+
+/// Whether requests have the attribute, or something in it, elsewhere than responses do.
+fn moves(attribute: &Attribute) -> bool {
+    let mut kind = &attribute.kind;
+    while let Kind::List(element) | Kind::Set(element) | Kind::Map(element) = kind {
+        kind = element;
+    }
+    matches!(attribute.wire, Wire::Different(_))
+        || matches!(kind, Kind::Object(members) if members.iter().any(moves))
 }
 
 fn remove(object: &mut Json, place: &str) {

@@ -73,7 +73,7 @@ pub(super) fn put(object: &mut Json, attribute: &Attribute, member: Json) {
         member if attribute.whole => *object = member,
         _ if attribute.inline => {}
         member => {
-            object.insert(&pointer::of_attribute(attribute), member);
+            object.insert(&pointer::in_request(attribute), member);
         }
     }
 }

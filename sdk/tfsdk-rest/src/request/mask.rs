@@ -49,7 +49,7 @@ pub(super) fn put(
 fn names(attributes: &[Attribute], step: Step<'_>) -> Vec<String> {
     let mut names = Vec::new();
     for attribute in body::changing(attributes, step) {
-        let place = pointer::of_attribute(attribute);
+        let place = pointer::in_request(attribute);
         let steps = place.split('/').skip(1);
         let steps: Vec<_> = steps
             .map(|step| step.replace("~1", "/").replace("~0", "~"))

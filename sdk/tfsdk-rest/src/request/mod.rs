@@ -20,7 +20,9 @@ mod wanted;
 pub(crate) mod whole;
 
 pub(crate) use arguments::{argument, declared, look_up, parameter_attribute};
-pub(crate) use body::{Content, Phase, carries, element_body, kind};
+pub(crate) use body::{
+    Content, Phase, carries, element_body, is_merge_patch, kind, sent_unchanged,
+};
 pub(crate) use changes::changed;
 pub(crate) use encode::configured;
 pub(crate) use sent::Sending;
@@ -207,6 +209,8 @@ mod bodies_tests;
 mod content_tests;
 #[cfg(test)]
 mod nothing_tests;
+#[cfg(test)]
+mod places_tests;
 #[cfg(test)]
 mod planned_tests;
 #[cfg(test)]

@@ -218,7 +218,7 @@ fn a_patch_has_what_changes() {
         ("password", "p".into()),
     ];
     let whole = r#"{"note": null, "late": "now", "tags": [], "password": "p",
-        "metadata": {"labels": {"a": "1", "c": "3"}}, "owner": {"mail": "f"}}"#;
+        "metadata": {"labels": {"a": "1", "c": "3"}, "team": "t"}, "owner": {"mail": "f"}}"#;
     assert_eq!(updated(&PATCH, &prior, &config), json_of(whole));
     let merged = r#"{"note": null, "late": "now", "tags": null, "password": "p",
         "metadata": {"labels": {"b": null, "c": "3"}}, "owner": {"mail": "f", "phone": null}}"#;

@@ -52,7 +52,7 @@ fn placed<'a>(attributes: &'a [Attribute], name: &str) -> Option<(&'a Attribute,
     let found = attributes
         .iter()
         .find(|attribute| attribute.name == first)?;
-    let place = pointer::of_attribute(found);
+    let place = pointer::in_request(found);
     match (rest, &found.kind) {
         (None, _) => Some((found, place)),
         (Some(rest), Kind::Object(members)) => {

@@ -6,8 +6,9 @@ use crate::declaration::OnConflict;
 use crate::exchange::{Exchange, fitting};
 use crate::failure::Failure;
 use crate::reconcile::{Against, reconcile};
-use crate::request::{changed, look_up};
+use crate::request::{changed, declared, look_up};
 use crate::response::Decoded;
+use crate::schema::replacement::may_be;
 use tfsdk::Value;
 use tfsdk::resource::{CreateRequest, CreateResponse, UpdateRequest, UpdateResponse};
 
@@ -49,10 +50,11 @@ impl RestResource {
         request: &CreateRequest<'_>,
         response: &mut CreateResponse,
     ) -> Result<Making, Failure> {
-        let Some(decoded) = self.existing(exchange, request.plan).await? else {
+        let Some(mut decoded) = self.existing(exchange, request.plan).await? else {
             return Ok(Making::Left);
         };
         fitting(exchange, &decoded)?;
+        self.take_foreign(request.plan, &mut decoded.value);
         let prior = self.known(request.plan, &decoded);
         let which = self.told(exchange, &prior);
         self.changeable(request.plan, &prior, &which)?;
@@ -137,7 +139,17 @@ impl RestResource {
                 && !identity.contains(&attribute.name)
                 && changed(attribute, planned, known)
         });
-        let names: Vec<_> = fixed.map(|one| format!("`{}`", one.name)).collect();
+        let conditions = self.declaration.binding.replaced_when.iter();
+        let met = conditions.filter_map(|(name, change)| {
+            let attribute =
+                declared(self.declaration.attributes, name).filter(|one| one.returned)?;
+            let planned = look_up(plan, name).filter(|value| !value.is_unknown())?;
+            let known = look_up(prior, name).unwrap_or(&Value::Null);
+            may_be(*change, attribute, known, planned).then_some(*name)
+        });
+        let names = fixed.map(|one| one.name).chain(met);
+        let mut names: Vec<_> = names.map(|name| format!("`{name}`")).collect();
+        names.dedup();
         match names.is_empty() {
             true => Ok(()),
             false => Err(Failure::new(format!(

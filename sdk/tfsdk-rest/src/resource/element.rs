@@ -5,8 +5,8 @@ use super::{RestResource, find, turns};
 use crate::declaration::{Element, Operation};
 use crate::exchange::{Accepted, Exchange, Refusal, Reply};
 use crate::failure::Failure;
-use crate::pointer;
-use crate::request::{Content, Phase, Request, element_body};
+use crate::request::{Content, Phase, Request, argument, element_body, is_merge_patch, look_up};
+use crate::{entries, pointer};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
@@ -66,10 +66,14 @@ impl RestResource {
                 )));
             };
             let place = (read, element, &accepted);
-            match self.intend(exchange, place, &mut parent, arguments, intent)? {
-                Some(gone) => return Ok(Reply::Gone(gone)),
-                None => request.write(write, parent, accepted.answer.header("etag")),
+            let before = is_merge_patch(write).then(|| parent.clone());
+            if let Some(gone) = self.intend(exchange, place, &mut parent, arguments, intent)? {
+                return Ok(Reply::Gone(gone));
             }
+            if let Some(before) = &before {
+                entries::mark_removed(&mut parent, before);
+            }
+            request.write(write, parent, accepted.answer.header("etag"));
             return match exchange.send(&request).await? {
                 Reply::Refused(_, Refusal::Conflict | Refusal::Stale) if tries == 1 => continue,
                 Reply::Refused(failure, Refusal::Conflict | Refusal::Stale) => {
@@ -96,47 +100,67 @@ impl RestResource {
         let attributes = self.declaration.attributes;
         let at = pointer::of(element.at);
         if parent.pointer(&at).is_none_or(Json::is_null) {
-            parent.insert(&at, Json::Array(Vec::new()));
+            parent.insert(
+                &at,
+                read.entries
+                    .map_or(Json::Array(Vec::new()), |_| Json::object()),
+            );
         }
-        let Some(Json::Array(elements)) = parent.pointer_mut(&at) else {
-            return Err(Failure::new(format!(
-                "The answer to {} has no list at `{}`, so nothing has been changed.",
-                accepted.call, element.at
-            )));
-        };
         let wanted = find::wanted(attributes, read, arguments)?;
-        let is_it = |one: &Json| wanted.iter().all(|wanted| wanted.is_in(one));
-        let mut indexes = (0..elements.len()).filter(|index| is_it(&elements[*index]));
-        let (found, more) = (indexes.next(), indexes.next());
         let which = find::described(exchange, &wanted);
-        if more.is_some() {
-            return Err(Failure::new(format!(
-                "{} answers several elements with {which}, so it is not known which one is meant. \
-                 Nothing has been changed.",
-                accepted.call
-            )));
-        }
-        match (intent, found) {
-            (Intent::Put(content), None) if content.phase == Phase::Create => {
-                elements.push(element_body(attributes, content, None)?);
+        let call = &accepted.call;
+        let is_new = matches!(intent, Intent::Put(content) if content.phase == Phase::Create);
+        let gone = || Failure::new(format!("{call} answers no element with {which}."));
+        let intended = |current: Option<&Json>| match intent {
+            _ if is_new && current.is_some() => Err(Failure::new(format!(
+                "{call} answers an element with {which} already. Import it instead of creating it."
+            ))),
+            Intent::Put(content) => element_body(attributes, content, current).map(Some),
+            Intent::Take => Ok(None),
+        };
+        match (parent.pointer_mut(&at), read.entries, read.among) {
+            (Some(Json::Array(elements)), None, _) => {
+                let is_it = |one: &Json| wanted.iter().all(|wanted| wanted.is_in(one));
+                let mut indexes = (0..elements.len()).filter(|index| is_it(&elements[*index]));
+                match (indexes.next(), indexes.next()) {
+                    (None, _) if is_new => elements.extend(intended(None)?),
+                    (None, _) => return Ok(Some(gone())),
+                    (Some(index), None) => {
+                        let element = intended(Some(&elements[index]))?;
+                        elements.splice(index..=index, element);
+                    }
+                    (Some(_), Some(_)) => {
+                        return Err(Failure::new(format!(
+                            "{call} answers several elements with {which}, so it is not known \
+                             which one is meant. Nothing has been changed."
+                        )));
+                    }
+                }
             }
-            (Intent::Put(content), Some(_)) if content.phase == Phase::Create => {
+            (Some(Json::Object(members)), Some(place), [(property, name)]) => {
+                let found = members.iter().find(|(key, value)| {
+                    let keyed = entries::element(key.as_str().into(), property);
+                    !value.is_null() && wanted.iter().all(|wanted| wanted.is_in(&keyed))
+                });
+                let (key, current) = match (found, look_up(arguments, name).and_then(argument)) {
+                    (Some((key, value)), _) => {
+                        (key.clone(), Some(entries::element(value.clone(), place)))
+                    }
+                    (None, Some(key)) if is_new => (key, None),
+                    (None, _) => return Ok(Some(gone())),
+                };
+                let element = intended(current.as_ref())?;
+                match element.and_then(|one| one.pointer(&pointer::of(place)).cloned()) {
+                    Some(value) => members.insert(key, value),
+                    None => members.shift_remove(&key),
+                };
+            }
+            _ => {
                 return Err(Failure::new(format!(
-                    "{} answers an element with {which} already. Import it instead of creating it.",
-                    accepted.call
+                    "The answer to {call} has no {} at `{}`, so nothing has been changed.",
+                    read.entries.map_or("list", |_| "map"),
+                    element.at
                 )));
-            }
-            (Intent::Put(content), Some(index)) => {
-                elements[index] = element_body(attributes, content, Some(&elements[index]))?;
-            }
-            (Intent::Take, Some(index)) => {
-                elements.remove(index);
-            }
-            (_, None) => {
-                return Ok(Some(Failure::new(format!(
-                    "{} answers no element with {which}.",
-                    accepted.call
-                ))));
             }
         }
         Ok(None)
@@ -184,6 +208,11 @@ impl Request {
         let mut body = Json::Null;
         body.insert(&pointer::of(operation.wraps), parent);
         self.body = Some(body.to_string().into());
+        if operation.media_type.contains("json")
+            && let Ok(stated) = operation.media_type.parse()
+        {
+            self.media_type = stated;
+        }
         self.headers
             .retain(|(name, _)| *name != http::header::IF_MATCH);
         let strong = version.filter(|version| version.starts_with('"'));

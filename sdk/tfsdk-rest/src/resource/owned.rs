@@ -2,16 +2,18 @@
 //! seen on reads, and sent back as they are on writes.
 
 use super::RestResource;
-use super::identity::put;
-use crate::declaration::{Attribute, Body, Equality, Kind, Operation};
-use crate::equality::{View, canonical, of_elements};
+use super::identity::{put, put_into};
+use crate::declaration::{Attribute, Body, Kind, Operation};
+use crate::equality::identifying;
 use crate::exchange::Exchange;
 use crate::failure::Failure;
-use crate::request::{Content, Phase, carries, changed, kind};
+use crate::request::{Content, Phase, carries, changed, declared, kind, look_up, sent_unchanged};
 use std::collections::BTreeSet;
 use tfsdk::Value;
 
-const NULL: &Value = &Value::Null;
+fn at<'a>(object: &'a Value, name: &str) -> &'a Value {
+    look_up(object, name).unwrap_or(&Value::Null)
+}
 
 /// The plan and the prior state of an update with what is not Terraform's in both.
 pub(super) struct Completed {
@@ -20,19 +22,18 @@ pub(super) struct Completed {
 }
 
 impl RestResource {
-    fn owned(&self) -> impl Iterator<Item = &'static Attribute> {
-        let names = self.declaration.binding.owns_listed;
-        let all = self.declaration.attributes.iter();
-        all.filter(move |attribute| names.contains(&attribute.name))
+    /// With their addresses, which may lead into objects.
+    fn owned(&self) -> impl Iterator<Item = (&'static str, &'static Attribute)> {
+        let attributes = self.declaration.attributes;
+        let names = self.declaration.binding.owns_listed.iter();
+        names.filter_map(move |name| Some((*name, declared(attributes, name)?)))
     }
 
     /// Takes out of an answer what is not Terraform's.
     pub(super) fn take_foreign(&self, expected: &Value, answer: &mut Value) {
-        for attribute in self.owned() {
-            let known = [expected.attribute(attribute.name).unwrap_or(NULL)];
-            let answered = answer.attribute(attribute.name).unwrap_or(NULL);
-            let own = parted(attribute, &known, answered).0;
-            put(answer, attribute.name, own);
+        for (name, attribute) in self.owned() {
+            let own = parted(attribute, &[at(expected, name)], at(answer, name)).0;
+            put(answer, name, own);
         }
     }
 
@@ -46,16 +47,22 @@ impl RestResource {
         content: Content<'_>,
     ) -> Result<Option<Completed>, Failure> {
         let partial = matches!(kind(update), Body::Changed | Body::JsonPatch);
-        let of = |object: &'_ Value, attribute: &Attribute| {
-            object
-                .attribute(attribute.name)
-                .cloned()
-                .unwrap_or_default()
+        let attributes = self.declaration.attributes;
+        // What is around it travels as a whole.
+        let is_sent = |outer: &Attribute| {
+            carries(update, outer, Phase::Update)
+                && (!partial
+                    || changed(
+                        outer,
+                        at(content.plan, outer.name),
+                        at(content.prior, outer.name),
+                    )
+                    || sent_unchanged(update, attributes, content).contains(&outer.name))
         };
+        let outermost = |name: &str| declared(attributes, name.split('.').next()?);
         let due: Vec<_> = self
             .owned()
-            .filter(|attribute| carries(update, attribute, Phase::Update))
-            .filter(|one| !partial || changed(one, &of(content.plan, one), &of(content.prior, one)))
+            .filter(|(name, _)| outermost(name).is_some_and(is_sent))
             .collect();
         if due.is_empty() {
             return Ok(None);
@@ -70,16 +77,15 @@ impl RestResource {
             plan: content.plan.clone(),
             prior: content.prior.clone(),
         };
-        for attribute in due {
-            let (plan, prior) = (of(content.plan, attribute), of(content.prior, attribute));
-            let answered = current.value.attribute(attribute.name).unwrap_or(NULL);
-            let foreign = parted(attribute, &[&plan, &prior], answered).1;
-            put(&mut completed.plan, attribute.name, joined(plan, &foreign));
-            put(
-                &mut completed.prior,
-                attribute.name,
-                joined(prior, &foreign),
-            );
+        for (name, attribute) in due {
+            let (plan, prior) = (at(content.plan, name), at(content.prior, name));
+            let foreign = parted(attribute, &[plan, prior], at(&current.value, name)).1;
+            for (object, own) in [(&mut completed.plan, plan), (&mut completed.prior, prior)] {
+                let all = joined(own.clone(), &foreign);
+                if !all.is_null() {
+                    put_into(attributes, object, name, all);
+                }
+            }
         }
         Ok(Some(completed))
     }
@@ -125,18 +131,7 @@ fn elements_of(
     known: &[&Value],
     answered: &[Value],
 ) -> (Vec<Value>, Vec<Value>) {
-    let equality = attribute.sameness();
-    let sign = |value: &Value| match (equality, element) {
-        (Equality::KeyedBy(key) | Equality::MatchedBy(key), Kind::Object(members)) => {
-            let member = members.iter().find(|member| member.name == key);
-            let value = value.attribute(key).unwrap_or(NULL);
-            member.map_or_else(
-                || value.clone(),
-                |member| canonical(&member.kind, member.sameness(), value, View::Whole),
-            )
-        }
-        _ => canonical(element, of_elements(equality), value, View::Answered),
-    };
+    let sign = |value: &Value| identifying(attribute, element, value);
     let own: BTreeSet<Value> = known
         .iter()
         .filter_map(|value| match value {

@@ -3,6 +3,7 @@
 mod beside;
 mod check;
 mod literal;
+pub(crate) mod replacement;
 mod same;
 
 pub(crate) use literal::value as literal_value;
@@ -28,6 +29,9 @@ pub(crate) fn of_resource(resource: &Resource) -> Schema {
         {
             attribute.never_null = true;
         }
+    }
+    for (address, change) in resource.binding.replaced_when {
+        replacement::add(&mut attributes, resource.attributes, address, *change);
     }
     attributes.extend(time_limits::attribute(resource));
     let block = block(attributes, resource.doc, resource.deprecated);

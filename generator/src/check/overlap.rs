@@ -1,0 +1,31 @@
+//! No attribute is sent at or inside the place of another: one would overwrite the other.
+
+use super::findings::Findings;
+use crate::model::{AttributeMap, Presence, Sent};
+
+pub(super) fn check(place: &str, attributes: &AttributeMap, findings: &mut Findings) {
+    let sent = || {
+        attributes.iter().filter(|(_, one)| {
+            one.presence != Presence::Computed && one.sent != Sent::Never && !one.inline
+        })
+    };
+    for (name, moved) in
+        sent().filter(|(_, one)| one.wire.starts_with('/') || !one.sent_at.is_empty())
+    {
+        let path = moved.request_path();
+        let around =
+            sent().find(|(other, one)| *other != name && path.starts_with(&one.request_path()));
+        if let Some((other, _)) = around {
+            let word = if moved.sent_at.is_empty() {
+                "from"
+            } else {
+                "to"
+            };
+            let what = format!(
+                "`{other}` is sent at the same place and would overwrite it, unless all that is \
+                 configured in `{other}` is moved out too, or `{other}` is ignored"
+            );
+            findings.add(&format!("{place}.{name}"), word, &what);
+        }
+    }
+}

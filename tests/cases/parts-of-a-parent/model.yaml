@@ -1,0 +1,475 @@
+name: garden
+registry: acme/garden
+version: 0.1.0
+title: Garden
+endpoint:
+  default: ''
+  environment: GARDEN_ENDPOINT
+resources:
+  garden_helper:
+    attributes:
+      bed:
+        wire: bed
+        kind: string
+        presence: required
+        plan: as_configured
+        replaces: true
+        sent: never
+        returned: never
+        equality: exact
+        reasons:
+        - rule: attribute.path_parameter
+          because: it is part of the path and of no body
+        - rule: parent.path_parameter
+          because: '`{bed}` of the path is filled from it'
+      deletion_protection:
+        wire: deletion_protection
+        kind: boolean
+        presence: optional_computed
+        plan: keeps_prior_value
+        sent: never
+        returned: never
+        equality: exact
+        default:
+          boolean: true
+        description: Whether the object may not be destroyed or replaced. To do so, set it to `false` and apply that first. The API does not know it.
+        reasons:
+        - rule: mapping.protect
+          because: the mapping says so
+      helper:
+        wire: helper
+        kind: string
+        presence: required
+        plan: as_configured
+        replaces: true
+        sent: never
+        returned: never
+        equality: exact
+        reasons:
+        - rule: attribute.path_parameter
+          because: it is part of the path and of no body
+        - rule: identity.path_parameter
+          because: '`{helper}` of the path is filled from it'
+      role:
+        wire: role
+        kind: string
+        presence: required
+        plan: as_configured
+        replaces: true
+        sent: never
+        returned: never
+        equality: exact
+        reasons:
+        - rule: parameter.required
+          because: '`PUT /beds/{bed}/helpers/{helper}` requires it'
+    operations:
+      create:
+        method: PUT
+        path: /beds/{bed}/helpers/{helper}
+        path_parameters:
+          bed: bed
+          helper: helper
+        query:
+          role:
+            attribute: role
+        body: by_method
+      read:
+        method: GET
+        path: /beds/{bed}/helpers/{helper}
+        path_parameters:
+          bed: bed
+          helper: helper
+        body: by_method
+        gone:
+        - status: 400
+      delete:
+        method: DELETE
+        path: /beds/{bed}/helpers/{helper}
+        path_parameters:
+          bed: bed
+          helper: helper
+        body: by_method
+        gone:
+        - status: 400
+    import:
+    - bed
+    - helper
+    on_destroy: delete
+    protected_by: deletion_protection
+    waiting:
+      waits:
+      - after:
+        - create
+        sign:
+          path: /jobs/{job}
+        field: state
+        done:
+        - done
+        every: 1
+      - after:
+        - delete
+        sign: gone
+        every: 1
+      timeouts:
+        create: 60
+        read: 1200
+        delete: 1200
+    on_conflict: error
+    schema_version: 0
+    reasons:
+    - rule: create.association
+      because: a call without a body makes it, and a DELETE takes it away
+  garden_label:
+    attributes:
+      bed:
+        wire: bed
+        kind: string
+        presence: required
+        plan: as_configured
+        replaces: true
+        sent: never
+        returned: never
+        equality: exact
+        reasons:
+        - rule: attribute.path_parameter
+          because: it is part of the path and of no body
+        - rule: parent.path_parameter
+          because: '`{bed}` of the path is filled from it'
+      name:
+        wire: name
+        kind: string
+        presence: required
+        plan: as_configured
+        replaces: true
+        sent: never
+        returned: always
+        equality: exact
+        description: The key of the entry.
+        reasons:
+        - rule: element.key
+          because: the mapping says that it tells the elements apart
+      value:
+        wire: value
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.required
+          because: the request that makes the object requires it
+    operations:
+      create:
+        method: PATCH
+        path: /beds/{bed}
+        path_parameters:
+          bed: bed
+        body: by_method
+        media_type: application/merge-patch+json
+      read:
+        method: GET
+        path: /beds/{bed}
+        path_parameters:
+          bed: bed
+        body: by_method
+        unwraps: /labels
+        among:
+          name: name
+        entries: value
+      update:
+        method: PATCH
+        path: /beds/{bed}
+        path_parameters:
+          bed: bed
+        body: by_method
+        media_type: application/merge-patch+json
+      delete:
+        method: PATCH
+        path: /beds/{bed}
+        path_parameters:
+          bed: bed
+        body: by_method
+        media_type: application/merge-patch+json
+    import:
+    - bed
+    - name
+    on_destroy: delete
+    element:
+      at: /labels
+    schema_version: 0
+    reasons:
+    - rule: element.mapping
+      because: the mapping says that it is part of what `GET /beds/{bed}` reads and `PATCH /beds/{bed}` writes
+  garden_tap:
+    attributes:
+      bed:
+        wire: bed
+        kind: string
+        presence: required
+        plan: as_configured
+        replaces: true
+        sent: never
+        returned: never
+        equality: exact
+        reasons:
+        - rule: attribute.path_parameter
+          because: it is part of the path and of no body
+        - rule: parent.path_parameter
+          because: '`{bed}` of the path is filled from it'
+      deletion_protection:
+        wire: deletion_protection
+        kind: boolean
+        presence: optional_computed
+        plan: keeps_prior_value
+        sent: never
+        returned: never
+        equality: exact
+        default:
+          boolean: true
+        description: Whether the object may not be destroyed or replaced. To do so, set it to `false` and apply that first. The API does not know it.
+        reasons:
+        - rule: mapping.protect
+          because: the mapping says so
+      litres:
+        wire: litres
+        kind: integer
+        presence: optional
+        plan: as_configured
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.nullable
+          because: requests may have it, and null stands for nothing
+      name:
+        wire: name
+        kind: string
+        presence: required
+        plan: as_configured
+        replaces: true
+        sent: never
+        returned: always
+        equality: exact
+        description: The key of the entry.
+        reasons:
+        - rule: element.key
+          because: the mapping says that it tells the elements apart
+      state:
+        wire: state
+        kind: string
+        presence: computed
+        plan: changes_on_update
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request takes it
+        - rule: plan.volatile
+          because: a change of the object may change it too
+    operations:
+      create:
+        method: PUT
+        path: /beds/{bed}
+        path_parameters:
+          bed: bed
+        body: by_method
+      read:
+        method: GET
+        path: /beds/{bed}
+        path_parameters:
+          bed: bed
+        body: by_method
+        unwraps: /taps
+        among:
+          name: name
+        entries: ''
+      update:
+        method: PUT
+        path: /beds/{bed}
+        path_parameters:
+          bed: bed
+        body: by_method
+      delete:
+        method: PUT
+        path: /beds/{bed}
+        path_parameters:
+          bed: bed
+        body: by_method
+    import:
+    - bed
+    - name
+    on_destroy: delete
+    protected_by: deletion_protection
+    waiting:
+      waits:
+      - after:
+        - create
+        - update
+        sign:
+          attribute: state
+        done:
+        - open
+        every: 1
+      timeouts:
+        create: 60
+        read: 1200
+        update: 1200
+        delete: 1200
+      lock: /beds/{bed}
+    element:
+      at: /taps
+    schema_version: 0
+    reasons:
+    - rule: element.mapping
+      because: the mapping says that it is part of what `GET /beds/{bed}` reads and `PUT /beds/{bed}` writes
+data_sources:
+  garden_helper:
+    lookup: one
+    arguments:
+      bed:
+        wire: bed
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: never
+        returned: never
+        equality: exact
+      helper:
+        wire: helper
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: never
+        returned: never
+        equality: exact
+    attributes: garden_helper
+    read:
+      method: GET
+      path: /beds/{bed}/helpers/{helper}
+      path_parameters:
+        bed: bed
+        helper: helper
+      body: by_method
+      gone:
+      - status: 400
+    reasons:
+    - rule: data_source.resource
+      because: it reads what the resource reads
+  garden_job:
+    lookup: one
+    arguments:
+      job:
+        wire: job
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: never
+        returned: never
+        equality: exact
+    attributes:
+      job:
+        wire: job
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request takes it
+        - rule: plan.never_updated
+          because: nothing changes the object once it is there
+      state:
+        wire: state
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request takes it
+        - rule: plan.never_updated
+          because: nothing changes the object once it is there
+    read:
+      method: GET
+      path: /jobs/{job}
+      path_parameters:
+        job: job
+      body: by_method
+  garden_label:
+    lookup: one
+    arguments:
+      bed:
+        wire: bed
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: never
+        returned: never
+        equality: exact
+      name:
+        wire: name
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: never
+        returned: always
+        equality: exact
+        description: The key of the entry.
+    attributes: garden_label
+    read:
+      method: GET
+      path: /beds/{bed}
+      path_parameters:
+        bed: bed
+      body: by_method
+      unwraps: /labels
+      among:
+        name: name
+      entries: value
+    reasons:
+    - rule: data_source.resource
+      because: it reads what the resource reads
+  garden_tap:
+    lookup: one
+    arguments:
+      bed:
+        wire: bed
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: never
+        returned: never
+        equality: exact
+      name:
+        wire: name
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: never
+        returned: always
+        equality: exact
+        description: The key of the entry.
+    attributes: garden_tap
+    read:
+      method: GET
+      path: /beds/{bed}
+      path_parameters:
+        bed: bed
+      body: by_method
+      unwraps: /taps
+      among:
+        name: name
+      entries: ''
+    reasons:
+    - rule: data_source.resource
+      because: it reads what the resource reads
+skipped:
+- subject: /jobs/{job}
+  reason: 'only a data source: no operation makes it'
+  deliberate: true

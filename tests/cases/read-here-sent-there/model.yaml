@@ -1,0 +1,344 @@
+name: garden
+registry: acme/garden
+version: 0.1.0
+title: Garden
+endpoint:
+  default: ''
+  environment: GARDEN_ENDPOINT
+resources:
+  garden_bed:
+    attributes:
+      id:
+        wire: id
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request takes it
+        - rule: plan.stable_name
+          because: a server sets what is called so once
+        - rule: identity.path_parameter
+          because: '`{id}` of the path is filled from it'
+      length:
+        wire: /size/length
+        kind: integer
+        presence: optional_computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.optional_in_answer
+          because: requests may have it, and answers show what the server chose otherwise
+        - rule: mapping.from
+          because: the mapping names `size.length`
+        - rule: mapping.attribute
+          because: the mapping says so
+      owner:
+        wire: /owner/id
+        sent_at: /owner
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.required
+          because: the request that makes the object requires it
+        - rule: mapping.from
+          because: the mapping names `owner.id`
+        - rule: mapping.attribute
+          because: the mapping says so
+      owner_name:
+        wire: /owner/name
+        kind: string
+        presence: computed
+        plan: changes_on_update
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request takes it
+        - rule: plan.volatile
+          because: a change of the object may change it too
+        - rule: mapping.from
+          because: the mapping names `owner.name`
+        - rule: mapping.attribute
+          because: the mapping says so
+      stock:
+        wire: stock
+        kind:
+          object:
+            count:
+              wire: availableUnits
+              sent_at: /units
+              kind: integer
+              presence: optional_computed
+              plan: keeps_prior_value
+              sent: always
+              returned: always
+              equality: exact
+              reasons:
+              - rule: presence.optional_in_answer
+                because: requests may have it, and answers show what the server chose otherwise
+              - rule: mapping.from
+                because: the mapping names `availableUnits`
+              - rule: mapping.to
+                because: the mapping names `units`
+              - rule: mapping.attribute
+                because: the mapping says so
+            sort:
+              wire: sort
+              kind: string
+              presence: optional_computed
+              plan: keeps_prior_value
+              sent: always
+              returned: always
+              equality: exact
+              reasons:
+              - rule: presence.optional_in_answer
+                because: requests may have it, and answers show what the server chose otherwise
+        presence: optional_computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.optional_in_answer
+          because: requests may have it, and answers show what the server chose otherwise
+      width:
+        wire: /size/width
+        kind: integer
+        presence: optional_computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.optional_in_answer
+          because: requests may have it, and answers show what the server chose otherwise
+        - rule: mapping.from
+          because: the mapping names `size.width`
+        - rule: mapping.attribute
+          because: the mapping says so
+      word:
+        wire: /login/password
+        kind: string
+        presence: optional
+        plan: as_configured
+        sent: always
+        returned: never
+        sensitive: true
+        equality: exact
+        reasons:
+        - rule: presence.request_only
+          because: requests may have it and answers never do
+        - rule: mapping.to
+          because: the mapping names `login.password`
+        - rule: mapping.attribute
+          because: the mapping says so
+    operations:
+      create:
+        method: POST
+        path: /beds
+        body: by_method
+      read:
+        method: GET
+        path: /beds/{id}
+        path_parameters:
+          id: id
+        body: by_method
+      update:
+        method: PATCH
+        path: /beds/{id}
+        path_parameters:
+          id: id
+        body: by_method
+        always:
+        - owner
+      delete:
+        method: DELETE
+        path: /beds/{id}
+        path_parameters:
+          id: id
+        body: by_method
+      list:
+        method: GET
+        path: /beds
+        body: by_method
+    import:
+    - id
+    on_destroy: delete
+    schema_version: 0
+    reasons:
+    - rule: create.post_collection
+      because: a POST on the collection makes one
+    - rule: update.covers_create
+      because: '`PATCH /beds/{id}` takes 4 of the 4 fields that a create takes'
+    - rule: list.resource
+      because: the elements of `GET /beds` tell which objects they are
+data_sources:
+  garden_bed:
+    lookup: one
+    arguments:
+      id:
+        wire: id
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: never
+        returned: always
+        equality: exact
+    attributes: garden_bed
+    read:
+      method: GET
+      path: /beds/{id}
+      path_parameters:
+        id: id
+      body: by_method
+    reasons:
+    - rule: data_source.resource
+      because: it reads what the resource reads
+  garden_beds:
+    lookup:
+      many: beds
+    arguments: {}
+    attributes:
+      id:
+        wire: id
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request takes it
+        - rule: plan.never_updated
+          because: nothing changes the object once it is there
+      length:
+        wire: /size/length
+        kind: integer
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request takes it
+        - rule: plan.never_updated
+          because: nothing changes the object once it is there
+        - rule: mapping.from
+          because: the mapping names `size.length`
+        - rule: mapping.attribute
+          because: the mapping says so
+      owner:
+        wire: /owner/id
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request takes it
+        - rule: plan.never_updated
+          because: nothing changes the object once it is there
+        - rule: mapping.from
+          because: the mapping names `owner.id`
+        - rule: mapping.attribute
+          because: the mapping says so
+      owner_name:
+        wire: /owner/name
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request takes it
+        - rule: plan.never_updated
+          because: nothing changes the object once it is there
+        - rule: mapping.from
+          because: the mapping names `owner.name`
+        - rule: mapping.attribute
+          because: the mapping says so
+      stock:
+        wire: stock
+        kind:
+          object:
+            count:
+              wire: availableUnits
+              kind: integer
+              presence: computed
+              plan: keeps_prior_value
+              sent: always
+              returned: always
+              equality: exact
+              reasons:
+              - rule: presence.answer_only
+                because: no request takes it
+              - rule: plan.never_updated
+                because: nothing changes the object once it is there
+              - rule: mapping.from
+                because: the mapping names `availableUnits`
+              - rule: mapping.attribute
+                because: the mapping says so
+            sort:
+              wire: sort
+              kind: string
+              presence: computed
+              plan: keeps_prior_value
+              sent: always
+              returned: always
+              equality: exact
+              reasons:
+              - rule: presence.answer_only
+                because: no request takes it
+              - rule: plan.never_updated
+                because: nothing changes the object once it is there
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request takes it
+        - rule: plan.never_updated
+          because: nothing changes the object once it is there
+      width:
+        wire: /size/width
+        kind: integer
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request takes it
+        - rule: plan.never_updated
+          because: nothing changes the object once it is there
+        - rule: mapping.from
+          because: the mapping names `size.width`
+        - rule: mapping.attribute
+          because: the mapping says so
+    read:
+      method: GET
+      path: /beds
+      body: by_method
+    reasons:
+    - rule: data_source.list
+      because: the collection can be listed

@@ -1,0 +1,427 @@
+name: garden
+registry: acme/garden
+version: 0.1.0
+title: Garden
+endpoint:
+  default: ''
+  environment: GARDEN_ENDPOINT
+resources:
+  garden_bed:
+    attributes:
+      about:
+        wire: about
+        kind:
+          object:
+            labels:
+              wire: labels
+              kind:
+                map: string
+              presence: optional
+              plan: as_configured
+              sent: always
+              returned: always
+              equality: exact
+              reasons:
+              - rule: presence.optional_in_answer
+                because: requests may have it, and answers show what the server chose otherwise
+              - rule: mapping.attribute
+                because: the mapping says so
+            note:
+              wire: note
+              kind: string
+              presence: optional_computed
+              plan: keeps_prior_value
+              sent: always
+              returned: always
+              equality: exact
+              reasons:
+              - rule: presence.optional_in_answer
+                because: requests may have it, and answers show what the server chose otherwise
+        presence: optional_computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.optional_in_answer
+          because: requests may have it, and answers show what the server chose otherwise
+      cover:
+        wire: cover
+        kind: string
+        presence: optional
+        plan: as_configured
+        replaces_when:
+        - unset
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.optional_in_answer
+          because: requests may have it, and answers show what the server chose otherwise
+        - rule: mapping.attribute
+          because: the mapping says so
+      id:
+        wire: id
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request takes it
+        - rule: plan.stable_name
+          because: a server sets what is called so once
+        - rule: identity.path_parameter
+          because: '`{id}` of the path is filled from it'
+      name:
+        wire: name
+        kind: string
+        presence: optional_computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.optional_in_answer
+          because: requests may have it, and answers show what the server chose otherwise
+      pots:
+        wire: pots
+        kind:
+          list:
+            object:
+              litres:
+                wire: litres
+                kind: integer
+                presence: optional_computed
+                plan: keeps_prior_value
+                replaces_when:
+                - shrinks
+                sent: always
+                returned: always
+                equality: exact
+                reasons:
+                - rule: presence.optional_in_answer
+                  because: requests may have it, and answers show what the server chose otherwise
+                - rule: mapping.attribute
+                  because: the mapping says so
+              name:
+                wire: name
+                kind: string
+                presence: required
+                plan: as_configured
+                sent: always
+                returned: always
+                equality: exact
+                reasons:
+                - rule: presence.required
+                  because: the request that makes the object requires it
+        presence: optional_computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality:
+          matched_by: name
+        reasons:
+        - rule: presence.optional_in_answer
+          because: requests may have it, and answers show what the server chose otherwise
+        - rule: collection.matched
+          because: its elements have a key, by which they are found in answers of another order
+      size:
+        wire: size
+        kind: integer
+        presence: optional_computed
+        plan: keeps_prior_value
+        replaces_when:
+        - shrinks
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.optional_in_answer
+          because: requests may have it, and answers show what the server chose otherwise
+        - rule: mapping.attribute
+          because: the mapping says so
+      soil:
+        wire: soil
+        kind: string
+        presence: optional_computed
+        plan: keeps_prior_value
+        replaces_when:
+        - between:
+            from:
+            - clay
+            to:
+            - sand
+        sent: always
+        returned: always
+        equality: exact
+        validators:
+        - one_of:
+          - sand
+          - clay
+          - peat
+        reasons:
+        - rule: presence.optional_in_answer
+          because: requests may have it, and answers show what the server chose otherwise
+        - rule: mapping.attribute
+          because: the mapping says so
+    operations:
+      create:
+        method: POST
+        path: /beds
+        body: by_method
+      read:
+        method: GET
+        path: /beds/{id}
+        path_parameters:
+          id: id
+        body: by_method
+      update:
+        method: PATCH
+        path: /beds/{id}
+        path_parameters:
+          id: id
+        body: by_method
+      delete:
+        method: DELETE
+        path: /beds/{id}
+        path_parameters:
+          id: id
+        body: by_method
+      list:
+        method: GET
+        path: /beds
+        body: by_method
+    import:
+    - id
+    on_destroy: delete
+    owns_listed:
+    - about.labels
+    find:
+      method: GET
+      path: /beds
+      body: by_method
+      among:
+        name: name
+    on_conflict: adopt
+    schema_version: 0
+    reasons:
+    - rule: create.post_collection
+      because: a POST on the collection makes one
+    - rule: update.covers_create
+      because: '`PATCH /beds/{id}` takes 7 of the 7 fields that a create takes'
+    - rule: list.resource
+      because: the elements of `GET /beds` tell which objects they are
+data_sources:
+  garden_bed:
+    lookup: one
+    arguments:
+      id:
+        wire: id
+        kind: string
+        presence: optional
+        plan: as_configured
+        sent: never
+        returned: always
+        equality: exact
+        validators:
+        - exactly_one_of:
+          - name
+      name:
+        wire: name
+        kind: string
+        presence: optional
+        plan: as_configured
+        sent: never
+        returned: always
+        equality: exact
+    attributes: garden_bed
+    read:
+      method: GET
+      path: /beds/{id}
+      path_parameters:
+        id: id
+      body: by_method
+    search:
+      list:
+        method: GET
+        path: /beds
+        body: by_method
+      by:
+      - name
+    reasons:
+    - rule: data_source.resource
+      because: it reads what the resource reads
+    - rule: data_source.search.name
+      because: '`GET /beds` shows the `name` of all objects'
+  garden_beds:
+    lookup:
+      many: beds
+    arguments: {}
+    attributes:
+      about:
+        wire: about
+        kind:
+          object:
+            labels:
+              wire: labels
+              kind:
+                map: string
+              presence: computed
+              plan: keeps_prior_value
+              sent: always
+              returned: always
+              equality: exact
+              reasons:
+              - rule: presence.answer_only
+                because: no request takes it
+              - rule: plan.never_updated
+                because: nothing changes the object once it is there
+              - rule: mapping.attribute
+                because: the mapping says so
+            note:
+              wire: note
+              kind: string
+              presence: computed
+              plan: keeps_prior_value
+              sent: always
+              returned: always
+              equality: exact
+              reasons:
+              - rule: presence.answer_only
+                because: no request takes it
+              - rule: plan.never_updated
+                because: nothing changes the object once it is there
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request takes it
+        - rule: plan.never_updated
+          because: nothing changes the object once it is there
+      cover:
+        wire: cover
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request takes it
+        - rule: plan.never_updated
+          because: nothing changes the object once it is there
+        - rule: mapping.attribute
+          because: the mapping says so
+      id:
+        wire: id
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request takes it
+        - rule: plan.never_updated
+          because: nothing changes the object once it is there
+      name:
+        wire: name
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request takes it
+        - rule: plan.never_updated
+          because: nothing changes the object once it is there
+      pots:
+        wire: pots
+        kind:
+          list:
+            object:
+              litres:
+                wire: litres
+                kind: integer
+                presence: computed
+                plan: keeps_prior_value
+                sent: always
+                returned: always
+                equality: exact
+                reasons:
+                - rule: presence.answer_only
+                  because: no request takes it
+                - rule: plan.never_updated
+                  because: nothing changes the object once it is there
+                - rule: mapping.attribute
+                  because: the mapping says so
+              name:
+                wire: name
+                kind: string
+                presence: computed
+                plan: keeps_prior_value
+                sent: always
+                returned: always
+                equality: exact
+                reasons:
+                - rule: presence.answer_only
+                  because: no request takes it
+                - rule: plan.never_updated
+                  because: nothing changes the object once it is there
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request takes it
+        - rule: plan.never_updated
+          because: nothing changes the object once it is there
+      size:
+        wire: size
+        kind: integer
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request takes it
+        - rule: plan.never_updated
+          because: nothing changes the object once it is there
+        - rule: mapping.attribute
+          because: the mapping says so
+      soil:
+        wire: soil
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request takes it
+        - rule: plan.never_updated
+          because: nothing changes the object once it is there
+        - rule: mapping.attribute
+          because: the mapping says so
+    read:
+      method: GET
+      path: /beds
+      body: by_method
+    reasons:
+    - rule: data_source.list
+      because: the collection can be listed

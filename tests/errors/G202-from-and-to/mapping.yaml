@@ -1,0 +1,7 @@
+version: 1
+resources:
+  bed:
+    attributes:
+      stock.count: {from: stock.availableUnits, to: stock.unit}
+      length: {from: size.lenght}
+      width: {from: size.width}
