@@ -224,3 +224,19 @@ async fn fields_of_forms_and_parameters_of_one_name_arrive_as_declared() -> Resu
     assert_eq!(last(&api, "DELETE").line, "DELETE /beds/1?mode=hard");
     core.shut_down().await
 }
+
+#[tokio::test]
+async fn the_latest_vendor_type_is_sent_and_asked_for() -> Result<(), Failure> {
+    let api = MockApi::start(Behaviour::default());
+    let mut core = core("dated-media-types", &api, json!({})).await?;
+    core.apply("garden_bed.a", json!({"name": "a"})).await?;
+    let sent = last(&api, "POST");
+    assert_eq!(sent.body, json!({"name": "a"}));
+    for header in ["content-type", "accept"] {
+        assert_eq!(
+            sent.headers[header],
+            "application/vnd.garden.2024-05-30+json"
+        );
+    }
+    core.shut_down().await
+}

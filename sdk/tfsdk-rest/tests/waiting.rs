@@ -2,10 +2,13 @@
 
 #[path = "waiting/declaration.rs"]
 mod declaration;
+#[path = "waiting/moment.rs"]
+mod moment;
 #[path = "waiting/server.rs"]
 mod server;
 mod serving;
 
+use moment::{heard, stopped};
 use serde_json::{Value, json};
 use server::{Call, Reply, Server, reply};
 use std::time::Duration;
@@ -216,7 +219,12 @@ async fn a_wait_that_was_stopped_goes_on_in_the_next_run() {
     });
     let mut core = core(&server).await;
     let address = "kiosk_drink.tea";
-    let stop = core.apply_during(address, tea(), Fault::Stop, Duration::from_millis(300));
+    let stop = stopped(
+        &mut core,
+        address,
+        tea(),
+        heard(&server, "GET /drinks/7", 2),
+    );
     stop.await.unwrap();
     let state = core.state(address).unwrap();
     assert!(!state.tainted);
@@ -226,7 +234,7 @@ async fn a_wait_that_was_stopped_goes_on_in_the_next_run() {
     let mut next = next_run(&core, &server, address).await;
     let looks = server.count("GET /drinks/7");
     let opened = async {
-        tokio::time::sleep(Duration::from_millis(200)).await;
+        heard(&server, "GET /drinks/7", looks + 4).await;
         server.pretend("GET /taps");
     };
     let (refreshed, ()) = tokio::join!(next.refresh(address), opened);
@@ -254,12 +262,8 @@ async fn an_update_that_was_stopped_goes_on_in_the_next_run() {
     let mut core = core(&server).await;
     let (address, mate) = ("kiosk_drink.tea", json!({"name": "Mate"}));
     core.apply(address, tea()).await.unwrap();
-    let stop = core.apply_during(
-        address,
-        mate.clone(),
-        Fault::Stop,
-        Duration::from_millis(150),
-    );
+    let polled = heard(&server, "GET /drinks/7", server.count("GET /drinks/7") + 3);
+    let stop = stopped(&mut core, address, mate.clone(), polled);
     stop.await.unwrap();
     let mut next = next_run(&core, &server, address).await;
     next.refresh(address).await.unwrap();
@@ -311,7 +315,12 @@ async fn an_operation_that_was_stopped_before_it_told_the_id_leaves_no_orphan() 
     });
     let mut core = core(&server).await;
     let address = "kiosk_order.tea";
-    let stop = core.apply_during(address, tea(), Fault::Stop, Duration::from_millis(200));
+    let stop = stopped(
+        &mut core,
+        address,
+        tea(),
+        heard(&server, "GET /operations/1?v=2", 2),
+    );
     let text = errors(stop.await.unwrap_err());
     assert!(text.contains("remembered"), "{text}");
     assert!(core.state(address).unwrap().tainted);

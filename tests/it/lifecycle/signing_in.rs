@@ -100,3 +100,18 @@ async fn headers_of_ones_own_are_added() -> Result<(), Failure> {
     }
     Ok(())
 }
+
+#[tokio::test]
+async fn calls_go_through_the_proxy_of_the_environment() -> Result<(), Failure> {
+    let proxy = api();
+    let environment = [
+        ("KIOSK_ENDPOINT", "http://kiosk.invalid"),
+        ("KIOSK_TOKEN", "t0ken"),
+        ("HTTP_PROXY", proxy.url.as_str()),
+        ("NO_PROXY", "other.invalid"),
+    ];
+    let mut core = Core::start_with(program(), &environment).await?;
+    core.apply("kiosk_stand.a", stand("Graz")).await?;
+    assert_eq!(proxy.calls()[0].line, "POST http://kiosk.invalid/stands");
+    core.shut_down().await
+}
