@@ -191,3 +191,21 @@ async fn what_the_mapping_calls_unread_in_a_list_is_kept() -> Result<(), Failure
     bench.settled("garden_bed.a", &config).await?;
     bench.core.shut_down().await
 }
+
+#[tokio::test]
+async fn setting_what_only_a_create_takes_replaces_what_was_made_without() -> Result<(), Failure> {
+    let mut bench = bench("create-only-and-never-returned", keeping(|_| ())).await?;
+    let (address, plain) = ("garden_bed.a", json!({"name": "a"}));
+    bench.apply(address, &plain).await?;
+    bench.settled(address, &plain).await?;
+    let set = json!({"name": "a", "template": "herbs"});
+    bench
+        .core
+        .plan(address, set.clone())
+        .await?
+        .expect(Action::Replace);
+    bench.core.set_state(address, None);
+    bench.core.import(address, "1").await?;
+    bench.core.plan(address, set).await?.expect(Action::Update);
+    bench.core.shut_down().await
+}

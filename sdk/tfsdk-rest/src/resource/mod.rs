@@ -22,6 +22,7 @@ mod stopped;
 mod then;
 pub(crate) mod time_limits;
 mod turns;
+mod unreturned;
 mod update;
 mod versions;
 pub(crate) mod waiting;
@@ -159,25 +160,13 @@ fn warn(
 
 #[async_trait]
 impl Resource for RestResource {
-    /// An attribute that answers never have is null after an import. Setting it then is no reason
-    /// to make a new object, because nobody knows what it was.
     async fn modify_plan(&self, request: ModifyPlanRequest<'_>, response: &mut ModifyPlanResponse) {
         if response.plan.is_null()
             && let Err(failure) = self.may_be_destroyed(request.prior)
         {
             failure.report(self.cannot("destroy"), &mut response.diagnostics);
         }
-        let unreturned = |name: &str| {
-            let mut attributes = self.declaration.attributes.iter();
-            attributes.any(|attribute| attribute.name == name && !attribute.returned)
-        };
-        response.requires_replace.retain(|path| {
-            let [tfsdk::Step::Attribute(name), ..] = path.steps() else {
-                return true;
-            };
-            let prior = request.prior.attribute(name).unwrap_or(&Value::Null);
-            !(prior.is_null() && unreturned(name))
-        });
+        unreturned::spare_imported(self.declaration, request.prior, response);
         if let Err(failure) = self.plan_provided(&request, response) {
             failure.report(self.cannot("plan"), &mut response.diagnostics);
         }
@@ -198,7 +187,10 @@ impl Resource for RestResource {
         let limits = time_limits::given(self.declaration, request.plan);
         let config = request.config;
         match self.make(request, response).await {
-            Ok(()) => versions::remember(self.declaration, config, &mut response.private),
+            Ok(()) => {
+                versions::remember(self.declaration, config, &mut response.private);
+                unreturned::note_created(self.declaration, config, &mut response.private);
+            }
             Err(failure) => failure.report(self.cannot("create"), &mut response.diagnostics),
         }
         if let Some((mut state, limits)) = response.state().cloned().zip(limits) {

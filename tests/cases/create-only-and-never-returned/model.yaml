@@ -1,0 +1,104 @@
+name: garden
+registry: acme/garden
+version: 0.1.0
+title: Garden
+endpoint:
+  default: https://garden.example
+  environment: GARDEN_ENDPOINT
+resources:
+  garden_bed:
+    attributes:
+      id:
+        wire: id
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request takes it
+        - rule: plan.stable_name
+          because: a server sets what is called so once
+        - rule: identity.path_parameter
+          because: '`{id}` of the path is filled from it'
+      name:
+        wire: name
+        kind: string
+        presence: optional_computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.optional_in_answer
+          because: requests may have it, and answers show what the server chose otherwise
+      template:
+        wire: template
+        kind: string
+        presence: optional
+        plan: as_configured
+        replaces: true
+        sent: on_create
+        returned: never
+        equality: exact
+        reasons:
+        - rule: presence.request_only
+          because: requests may have it and answers never do
+        - rule: replace.create_only
+          because: the request that makes the object takes it, and the one that changes it does not
+    operations:
+      create:
+        method: POST
+        path: /beds
+        body: by_method
+      read:
+        method: GET
+        path: /beds/{id}
+        path_parameters:
+          id: id
+        body: by_method
+      update:
+        method: PATCH
+        path: /beds/{id}
+        path_parameters:
+          id: id
+        body: by_method
+      delete:
+        method: DELETE
+        path: /beds/{id}
+        path_parameters:
+          id: id
+        body: by_method
+    import:
+    - id
+    on_destroy: delete
+    schema_version: 0
+    reasons:
+    - rule: create.post_collection
+      because: a POST on the collection makes one
+    - rule: update.covers_create
+      because: '`PATCH /beds/{id}` takes 1 of the 2 fields that a create takes'
+data_sources:
+  garden_bed:
+    lookup: one
+    arguments:
+      id:
+        wire: id
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: never
+        returned: always
+        equality: exact
+    attributes: garden_bed
+    read:
+      method: GET
+      path: /beds/{id}
+      path_parameters:
+        id: id
+      body: by_method
+    reasons:
+    - rule: data_source.resource
+      because: it reads what the resource reads
