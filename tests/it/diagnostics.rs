@@ -84,7 +84,7 @@ fn transcript(program: &Path, case: &Path, command: &str) -> (String, Vec<String
 
 #[test]
 fn every_mistake_is_told_as_expected_and_nothing_is_written() {
-    let program = build::program("generator", "gen");
+    let program = build::program("gen");
     let mut faults = Vec::new();
     for (name, case) in cases() {
         let expected = std::fs::read_to_string(case.join(EXPECTED)).unwrap_or_default();

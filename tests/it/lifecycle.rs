@@ -3,7 +3,6 @@
 
 use serde_json::{Value as Json, json};
 use std::path::PathBuf;
-use std::process::Command;
 use std::sync::OnceLock;
 use tests::mock_api::{Answer, Behaviour, Call, Collection, Ids, MockApi};
 use tfsdk_testing::terraform::{Mirror, Workspace, terraform_available};
@@ -23,19 +22,7 @@ mod updating;
 /// The generated provider of the kiosk API, built once.
 fn program() -> &'static PathBuf {
     static PROGRAM: OnceLock<PathBuf> = OnceLock::new();
-    PROGRAM.get_or_init(|| {
-        let package = "terraform-provider-kiosk";
-        let built = Command::new(env!("CARGO"))
-            .args(["build", "--quiet", "--package", package])
-            .status();
-        assert!(
-            built.is_ok_and(|status| status.success()),
-            "{package} does not build"
-        );
-        let test = std::env::current_exe().expect("this program has a path");
-        let profile = test.ancestors().nth(2).expect("a target folder");
-        profile.join(format!("{package}{}", std::env::consts::EXE_SUFFIX))
-    })
+    PROGRAM.get_or_init(|| tests::build::program("terraform-provider-kiosk"))
 }
 
 fn api() -> MockApi {

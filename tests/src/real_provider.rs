@@ -41,7 +41,7 @@ impl RealProvider {
         let program = format!("terraform-provider-{name}");
         let output = folder.path().join(&program);
         let file = build::root().join("tests/it/real_servers").join(mapping);
-        let run = Command::new(build::program("generator", "gen"))
+        let run = Command::new(build::program("gen"))
             .arg("provider")
             .arg("--spec")
             .arg(document)

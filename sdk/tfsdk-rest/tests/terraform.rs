@@ -11,33 +11,11 @@ mod serving;
 use api::Api;
 use serde_json::json;
 use std::path::PathBuf;
-use std::process::Command;
-use std::sync::OnceLock;
 use tfsdk_testing::terraform::{Workspace, terraform_available};
 
 /// The provider program, beside the tests. A run of these tests alone does not build it.
 fn program() -> PathBuf {
-    static PROGRAM: OnceLock<PathBuf> = OnceLock::new();
-    let build = || {
-        let built = Command::new(env!("CARGO"))
-            .args([
-                "build",
-                "--quiet",
-                "--package",
-                "tfsdk-rest",
-                "--example",
-                "kiosk",
-            ])
-            .status();
-        assert!(built.unwrap().success());
-        let here = std::env::current_exe().unwrap();
-        here.ancestors()
-            .nth(2)
-            .unwrap()
-            .join("examples")
-            .join("kiosk")
-    };
-    PROGRAM.get_or_init(build).clone()
+    tfsdk_testing::cargo::example("kiosk")
 }
 
 const HEAD: &str = r#"

@@ -5,6 +5,7 @@
 //! Terraform. [`terraform`] drives the real binary where there is one.
 #![deny(missing_docs)]
 
+pub mod cargo;
 mod channel;
 pub mod core;
 mod process;

@@ -5,7 +5,6 @@ use serde_json::{Value as Json, json};
 use std::io::Read;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
-use std::sync::OnceLock;
 use std::time::{Duration, Instant};
 use tfsdk_testing::terraform::{Workspace, terraform_available, terraform_binary};
 use tfsdk_testing::{Core, Failure, Fault};
@@ -15,21 +14,7 @@ const SOON: Duration = Duration::from_millis(400);
 
 /// The provider program. `cargo test` builds the examples of its own package only.
 fn toy() -> PathBuf {
-    static TOY: OnceLock<PathBuf> = OnceLock::new();
-    TOY.get_or_init(build).clone()
-}
-
-fn build() -> PathBuf {
-    let built = Command::new(env!("CARGO"))
-        .args(["build", "--quiet", "--package", "tfsdk", "--example", "toy"])
-        .status();
-    assert!(
-        built.is_ok_and(|status| status.success()),
-        "the toy compiles"
-    );
-    let test = std::env::current_exe().expect("this program has a path");
-    let profile = test.ancestors().nth(2).expect("a target folder");
-    profile.join("examples/toy")
+    tfsdk_testing::cargo::example("toy")
 }
 
 /// What happens in the middle of which operation, and what is stored afterwards.

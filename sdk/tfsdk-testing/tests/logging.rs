@@ -1,9 +1,7 @@
 //! What the real Terraform logs of a provider, and what is in the folder for protocol data. The
 //! provider is `examples/toy.rs` of `tfsdk`.
 
-mod program;
-
-use program::example;
+use tfsdk_testing::cargo::example;
 use tfsdk_testing::terraform::{Workspace, terraform_available};
 
 const CONFIGURATION: &str = r#"

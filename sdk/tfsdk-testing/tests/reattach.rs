@@ -1,14 +1,12 @@
 //! Debug mode: one process serves several of Terraform's providers at the same time, each with its
 //! own configuration. The provider is `examples/notes.rs` of `tfsdk`.
 
-mod program;
-
-use program::example;
 use serde_json::{Value as Json, json};
 use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 use tempfile::TempDir;
+use tfsdk_testing::cargo::example;
 use tfsdk_testing::terraform::{Workspace, terraform_available};
 use tfsdk_testing::{Core, Failure};
 

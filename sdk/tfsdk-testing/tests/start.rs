@@ -1,9 +1,7 @@
 //! A provider whose own code panics at the start: what the core and the real Terraform are told. The
 //! provider is `examples/toy.rs` of `tfsdk`.
 
-mod program;
-
-use program::example;
+use tfsdk_testing::cargo::example;
 use tfsdk_testing::terraform::{Workspace, terraform_available};
 use tfsdk_testing::{Core, Failure};
 

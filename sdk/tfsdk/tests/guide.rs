@@ -24,23 +24,7 @@ fn blocks(language: &str) -> Vec<String> {
 /// The provider program. `cargo test --test guide` alone does not build examples.
 fn notes() -> &'static Path {
     static NOTES: OnceLock<PathBuf> = OnceLock::new();
-    NOTES.get_or_init(|| {
-        let status = Command::new(env!("CARGO"))
-            .args([
-                "build",
-                "--quiet",
-                "--package",
-                "tfsdk",
-                "--features",
-                "derive",
-            ])
-            .args(["--example", "notes"])
-            .status()
-            .unwrap();
-        assert!(status.success(), "the notes do not compile");
-        let test = std::env::current_exe().unwrap();
-        test.ancestors().nth(2).unwrap().join("examples/notes")
-    })
+    NOTES.get_or_init(|| tfsdk_testing::cargo::example("notes"))
 }
 
 fn folder(name: &str) -> PathBuf {

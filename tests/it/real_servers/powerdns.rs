@@ -63,7 +63,7 @@ fn a_zone_lives_through_everything_that_terraform_does() {
     let Some(server) = RealServer::start("powerdns", &[]) else {
         return;
     };
-    let binary = build::program("terraform-provider-powerdns", "terraform-provider-powerdns");
+    let binary = build::program("terraform-provider-powerdns");
     let folder = tempfile::tempdir().expect("a folder");
     let mirror = Mirror::new(folder.path());
     mirror
@@ -144,7 +144,7 @@ fn a_zone_that_exists_is_imported_and_plans_empty() {
     let body = r#"{"name":"example.com.","kind":"Native","nameservers":["ns1.example.com."]}"#;
     let path = "/api/v1/servers/localhost/zones";
     assert_eq!(server.call("POST", path, &[KEY], body).0, 201);
-    let binary = build::program("terraform-provider-powerdns", "terraform-provider-powerdns");
+    let binary = build::program("terraform-provider-powerdns");
     let folder = tempfile::tempdir().expect("a folder");
     let mirror = Mirror::new(folder.path());
     mirror
@@ -189,7 +189,7 @@ fn a_wrong_key_is_explained_and_never_shown() {
     let Some(server) = RealServer::start("powerdns", &[]) else {
         return;
     };
-    let binary = build::program("terraform-provider-powerdns", "terraform-provider-powerdns");
+    let binary = build::program("terraform-provider-powerdns");
     let folder = tempfile::tempdir().expect("a folder");
     let mirror = Mirror::new(folder.path());
     mirror

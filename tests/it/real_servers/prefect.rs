@@ -66,7 +66,7 @@ fn pools_queues_variables_and_limits_live_through_everything() {
     let Some(server) = RealServer::start("prefect", &[("BASIC", "deploy:secret-word")]) else {
         return;
     };
-    let binary = build::program("terraform-provider-prefect", "terraform-provider-prefect");
+    let binary = build::program("terraform-provider-prefect");
     let mut workspace = Workspace::with_override("prefect", &binary);
     workspace.env("PREFECT_ENDPOINT", &format!("{}/api", server.url()));
     workspace.env("PREFECT_USERNAME", "deploy");

@@ -45,7 +45,7 @@ fn prefect_works_from_its_own_document_without_a_mapping() {
     }
     let folder = tempfile::tempdir().expect("a folder");
     let output = folder.path().join("terraform-provider-prefect");
-    let generator = build::program("generator", "gen");
+    let generator = build::program("gen");
     let run = Command::new(generator)
         .arg("provider")
         .arg("--spec")

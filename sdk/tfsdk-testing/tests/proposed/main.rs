@@ -138,27 +138,7 @@ const GROUPS: &[&[&str]] = &[
 ];
 
 fn binary() -> PathBuf {
-    let test = std::env::current_exe().expect("this program has a path");
-    let profile = test.ancestors().nth(2).expect("a target folder");
-    let name = format!("recorder{}", std::env::consts::EXE_SUFFIX);
-    let binary = profile.join("examples").join(name);
-    // `cargo test` builds examples, unless it is told to run this test alone.
-    if !binary.is_file() {
-        let built = std::process::Command::new(env!("CARGO"))
-            .args([
-                "build",
-                "--package",
-                "tfsdk-testing",
-                "--example",
-                "recorder",
-            ])
-            .status();
-        assert!(
-            built.is_ok_and(|status| status.success()),
-            "build the example first"
-        );
-    }
-    binary
+    tfsdk_testing::cargo::example("recorder")
 }
 
 fn bytes(hex: &str) -> Vec<u8> {

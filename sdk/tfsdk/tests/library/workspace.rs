@@ -8,23 +8,7 @@ use std::sync::OnceLock;
 /// The provider program. `cargo test --test library` alone does not build examples.
 pub fn program() -> &'static Path {
     static PROGRAM: OnceLock<PathBuf> = OnceLock::new();
-    PROGRAM.get_or_init(|| {
-        let status = Command::new(env!("CARGO"))
-            .args([
-                "build",
-                "--quiet",
-                "--package",
-                "tfsdk",
-                "--features",
-                "derive",
-            ])
-            .args(["--example", "library"])
-            .status()
-            .unwrap();
-        assert!(status.success(), "the library does not compile");
-        let test = std::env::current_exe().unwrap();
-        test.ancestors().nth(2).unwrap().join("examples/library")
-    })
+    PROGRAM.get_or_init(|| tfsdk_testing::cargo::example("library"))
 }
 
 /// One working folder.

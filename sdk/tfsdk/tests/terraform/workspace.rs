@@ -1,31 +1,9 @@
 //! One working folder for the real Terraform.
 
-use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
-use std::sync::{Mutex, PoisonError};
-
-/// A provider program. `cargo test --test terraform` alone does not build examples.
-pub fn example(name: &'static str) -> PathBuf {
-    static BUILT: Mutex<BTreeMap<&str, PathBuf>> = Mutex::new(BTreeMap::new());
-    let mut built = BUILT.lock().unwrap_or_else(PoisonError::into_inner);
-    let program = built.entry(name).or_insert_with(|| {
-        let status = Command::new(env!("CARGO"))
-            .args(["build", "--quiet", "--package", "tfsdk", "--example", name])
-            .status()
-            .unwrap();
-        assert!(status.success(), "the provider {name} does not compile");
-        let program = std::env::current_exe().unwrap();
-        program
-            .ancestors()
-            .nth(2)
-            .unwrap()
-            .join("examples")
-            .join(name)
-    });
-    program.clone()
-}
+pub use tfsdk_testing::cargo::example;
 
 /// One working folder with one provider.
 pub struct Terraform {
