@@ -190,6 +190,19 @@ fn states(facts: Facts<'_>, wire: &str) -> Vec<String> {
     })
 }
 
+/// The attribute in which the API says why `status` is as it is.
+fn explanation(status: &str, attributes: &AttributeMap) -> Option<String> {
+    let words = ["message", "reason", "detail", "details"];
+    let mut names = [status, "error", "failure"]
+        .into_iter()
+        .flat_map(|of| words.map(|word| format!("{of}_{word}")));
+    names.find(|name| {
+        attributes.get(name).is_some_and(|one| {
+            one.presence == Presence::Computed && one.kind == Kind::String && !one.sensitive
+        })
+    })
+}
+
 /// What is certain: a state that only the API sets and that names the making of the object, and a
 /// deletion that is only accepted.
 fn inferred(facts: Facts<'_>, reasons: &mut Vec<Reason>) -> Vec<Wait> {
@@ -235,6 +248,7 @@ fn inferred(facts: Facts<'_>, reasons: &mut Vec<Reason>) -> Vec<Wait> {
                 sign: Sign::Attribute(name.to_owned()),
                 done,
                 fail: of(State::Failed),
+                message: explanation(name, facts.attributes).unwrap_or_default(),
                 ..gone()
             });
         }

@@ -209,3 +209,32 @@ async fn setting_what_only_a_create_takes_replaces_what_was_made_without() -> Re
     bench.core.plan(address, set).await?.expect(Action::Update);
     bench.core.shut_down().await
 }
+
+#[tokio::test]
+async fn an_inferred_wait_fails_with_the_words_of_the_server() -> Result<(), Failure> {
+    let failing = keeping(|object| {
+        object.insert("status".to_owned(), json!("failed"));
+        object.insert("statusMessage".to_owned(), json!("no room left"));
+    });
+    let mut bench = bench("failures-say-why", failing).await?;
+    let failed = bench.apply("garden_bed.a", &json!({"name": "a"})).await;
+    let text = failed.expect_err("it has failed").to_string();
+    assert!(text.contains("no room left"), "{text}");
+    bench.core.shut_down().await
+}
+
+#[tokio::test]
+async fn a_replacement_counts_unchanged_secrets_anew() -> Result<(), Failure> {
+    let mut bench = bench("versions-of-secrets", keeping(|_| ())).await?;
+    let door = |seed| json!({"name": "a", "pin": "1234", "seed": seed});
+    bench.apply("vault_door.a", &door("first")).await?;
+    bench
+        .core
+        .apply("vault_door.a", door("second"))
+        .await?
+        .expect(Action::Replace);
+    assert_eq!(bench.state("vault_door.a")["pin_version"], 1);
+    assert_eq!(bench.bodies("POST")[1], door("second"));
+    bench.settled("vault_door.a", &door("second")).await?;
+    bench.core.shut_down().await
+}

@@ -38,6 +38,10 @@ fn terraform_logs_calls_and_no_secrets() -> Result<(), std::io::Error> {
     workspace.write("main.tf", CONFIGURATION);
     workspace.init().success();
     workspace.apply().success();
+    // The write-only value is unchanged, and the new object gets it all the same.
+    workspace
+        .run(&["apply", "-auto-approve", "-replace=kiosk_drink.a"])
+        .success();
     api.fail(0, 500);
     workspace.plan().failure("500 Internal Server Error");
     workspace.destroy().success();

@@ -40,7 +40,9 @@ pub(super) fn count(
         let value = of(request.config, secret);
         let prior = of(request.prior, version);
         let only_made = declared(declaration.attributes, version).is_some_and(|a| a.replaces);
-        let digest = digests.get(*secret);
+        // Terraform plans the new object of a replacement with the private data of the old one, and again
+        // without them before it applies.
+        let digest = digests.get(*secret).filter(|_| !request.prior.is_null());
         let is_new = !request.prior.is_null() && only_made && digest.is_none();
         let planned = match text(value) {
             // What an import could not know replaces nothing.
