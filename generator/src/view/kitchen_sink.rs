@@ -231,6 +231,7 @@ pub fn provider(text: &str) -> Provider {
         parts: [
             (text.to_owned(), Part::File(text.to_owned())),
             (format!("{text}2"), Part::Typed(text.to_owned())),
+            (format!("{text}3"), Part::Joined(text.to_owned())),
         ]
         .into(),
         content: Some(Whole::Text(text.to_owned())),

@@ -40,6 +40,7 @@ fn kiosk() {
             "kiosk_picture",
             "kiosk_safe",
             "kiosk_shift",
+            "kiosk_slogan",
             "kiosk_stamp",
             "kiosk_stand",
             "kiosk_supplier",
