@@ -38,13 +38,17 @@ const STEPS: [Step; 3] = [
     },
 ];
 
-/// Each step at Terraform's usual parallelism and at ten times that.
+/// Each step at Terraform's usual parallelism and at ten times that, or at `PARALLELISM` alone.
 pub fn measure(root: &Path) -> Result<()> {
     if without_terraform("lifecycle") {
         return Ok(());
     }
     let ground = Ground::new(root)?;
-    for parallelism in [10, 100] {
+    let levels = match std::env::var("PARALLELISM") {
+        Ok(one) => vec![one.parse().context("PARALLELISM is no number")?],
+        Err(_) => vec![10, 100],
+    };
+    for parallelism in levels {
         let api = Api::slow(LATENCY)?;
         let mut bare = Bare::new(api.endpoint(), parallelism)?;
         let text = ours(&api.endpoint());
