@@ -1,0 +1,135 @@
+name: garden
+registry: acme/garden
+version: 0.1.0
+title: Garden
+endpoint:
+  default: https://garden.example
+  environment: GARDEN_ENDPOINT
+resources:
+  garden_bed:
+    attributes:
+      id:
+        wire: id
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request takes it
+        - rule: plan.stable_name
+          because: a server sets what is called so once
+        - rule: identity.path_parameter
+          because: '`{id}` of the path is filled from it'
+      name:
+        wire: name
+        kind: string
+        presence: optional_computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.optional_in_answer
+          because: requests may have it, and answers show what the server chose otherwise
+      status:
+        wire: status
+        kind: string
+        presence: computed
+        plan: changes_on_update
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request takes it
+        - rule: plan.volatile
+          because: a change of the object may change it too
+      status_message:
+        wire: statusMessage
+        kind: string
+        presence: computed
+        plan: changes_on_update
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request takes it
+        - rule: plan.volatile
+          because: a change of the object may change it too
+    operations:
+      create:
+        method: POST
+        path: /beds
+        body: by_method
+      read:
+        method: GET
+        path: /beds/{id}
+        path_parameters:
+          id: id
+        body: by_method
+      update:
+        method: PATCH
+        path: /beds/{id}
+        path_parameters:
+          id: id
+        body: by_method
+      delete:
+        method: DELETE
+        path: /beds/{id}
+        path_parameters:
+          id: id
+        body: by_method
+    import:
+    - id
+    on_destroy: delete
+    waiting:
+      waits:
+      - after:
+        - create
+        - update
+        sign:
+          attribute: status
+        done:
+        - ready
+        fail:
+        - failed
+        message: status_message
+      timeouts:
+        create: 1200
+        read: 1200
+        update: 1200
+        delete: 1200
+    schema_version: 0
+    reasons:
+    - rule: create.post_collection
+      because: a POST on the collection makes one
+    - rule: update.covers_create
+      because: '`PATCH /beds/{id}` takes 4 of the 4 fields that a create takes'
+    - rule: wait.status
+      because: '`status`, which only the API sets, may be `creating`'
+data_sources:
+  garden_bed:
+    lookup: one
+    arguments:
+      id:
+        wire: id
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: never
+        returned: always
+        equality: exact
+    attributes: garden_bed
+    read:
+      method: GET
+      path: /beds/{id}
+      path_parameters:
+        id: id
+      body: by_method
+    reasons:
+    - rule: data_source.resource
+      because: it reads what the resource reads
