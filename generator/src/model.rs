@@ -8,6 +8,7 @@ mod attribute_map;
 mod attributes;
 mod authentication;
 mod change;
+mod confidence;
 mod connection;
 mod custom;
 mod data_source;
@@ -15,6 +16,7 @@ mod destroy;
 mod element;
 mod identity;
 mod method;
+mod operation;
 mod paging;
 mod parameter;
 mod path_parameter;
@@ -38,6 +40,7 @@ pub use authentication::{
     Authentication, Client, Flow, Grant, KeyLocation, Names, Placement, Source,
 };
 pub use change::Change;
+pub use confidence::{Candidate, Confidence, Doubt};
 pub use connection::Connection;
 pub use custom::Custom;
 pub use data_source::{DataSource, Lookup};
@@ -45,6 +48,7 @@ pub use destroy::{Gone, OnDestroy, SoftDelete};
 pub use element::Element;
 pub use identity::{OnConflict, Told};
 pub use method::Method;
+pub use operation::Operation;
 pub use paging::{Pages, Paging, Size};
 pub use parameter::{Argument, Part, Style, Whole};
 pub use path_parameter::PathParameter;
@@ -110,6 +114,9 @@ pub struct Provider {
     /// Objects that stand in several places, by the name that those places give instead.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub objects: BTreeMap<String, Attributes>,
+    /// Resources that wait for the mapping to list them, by name without the prefix.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub candidates: BTreeMap<String, Candidate>,
     /// What was not generated, and why. Nothing is dropped silently.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub skipped: Vec<Skipped>,
@@ -170,6 +177,8 @@ pub struct Resource {
     /// Places where code of the author's own steps in, sorted: `before_create`, `encode.size`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub hooks: Vec<String>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub doubts: Vec<Doubt>,
     /// Why it is as it is: rule and explanation, in order of decision.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub reasons: Vec<Reason>,
@@ -193,97 +202,6 @@ pub struct Operations {
     /// Calls that follow the making or changing of an object.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub then: Vec<Then>,
-}
-
-/// One call of the API.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct Operation {
-    pub method: Method,
-    /// With `{parameters}` as the document names them.
-    pub path: String,
-    /// Parameter → attribute, for every parameter of the path.
-    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
-    pub path_parameters: BTreeMap<String, String>,
-    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
-    pub query: BTreeMap<String, Argument>,
-    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
-    pub headers: BTreeMap<String, Argument>,
-    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
-    pub cookies: BTreeMap<String, Argument>,
-    #[serde(default)]
-    pub body: Body,
-    /// The property around the object in the request body.
-    #[serde(default, skip_serializing_if = "String::is_empty")]
-    pub wraps: String,
-    /// JSON pointer to the object (or to the array) in the answer.
-    #[serde(default, skip_serializing_if = "String::is_empty")]
-    pub unwraps: String,
-    /// The media type of the request body, when it is not `application/json`.
-    #[serde(default, skip_serializing_if = "String::is_empty")]
-    pub media_type: String,
-    /// Whether a form names what is nested with brackets.
-    #[serde(default, skip_serializing_if = "is_false")]
-    pub brackets: bool,
-    /// Parts of a multipart form that are files or state their media type, by property.
-    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
-    pub parts: BTreeMap<String, Part>,
-    /// The attribute that is the whole request body.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub content: Option<Whole>,
-    /// The attribute that is the whole answer.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub answers: Option<Whole>,
-    /// How a list goes on after its first page, as far as that is known.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub paging: Option<Paging>,
-    /// What tells which element of the answered list is the object: property → attribute.
-    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
-    pub among: BTreeMap<String, String>,
-    /// The answer is a map: the property of an element that has an entry's value; empty for all of it.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub entries: Option<String>,
-    /// Where the answer tells the id, when that is no attribute's place.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub told: Option<Told>,
-    /// The attribute of the provider that says where the call goes; empty for `endpoint`.
-    #[serde(default, skip_serializing_if = "String::is_empty")]
-    pub server: String,
-    /// Whether no credentials are sent.
-    #[serde(default, skip_serializing_if = "is_false")]
-    pub anonymous: bool,
-    /// Other ways to authenticate than most calls have; empty for those.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub signing: Vec<Vec<String>>,
-    /// Answers that say that the object does not exist, where 404 and 410 alone do not.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub gone: Vec<Gone>,
-    /// Where an update says which properties change.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub mask: Option<Mask>,
-    /// Whether it names the version of the object that it is meant for.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub if_match: Option<IfMatch>,
-    /// The header with a key by which the API recognises a repetition.
-    #[serde(default, skip_serializing_if = "String::is_empty")]
-    pub idempotency_key: String,
-    /// Attributes that a partial body has although they do not change.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub always: Vec<String>,
-}
-
-impl Operation {
-    /// The values of its query, headers and cookies.
-    pub fn arguments(&self) -> impl Iterator<Item = &Argument> {
-        let several = [&self.query, &self.headers, &self.cookies];
-        several.into_iter().flat_map(BTreeMap::values)
-    }
-
-    /// The same, to change them.
-    pub fn arguments_mut(&mut self) -> impl Iterator<Item = &mut Argument> {
-        let several = [&mut self.query, &mut self.headers, &mut self.cookies];
-        several.into_iter().flat_map(BTreeMap::values_mut)
-    }
 }
 
 /// One attribute.

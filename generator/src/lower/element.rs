@@ -186,6 +186,7 @@ pub fn lower(
             parent,
             at: pointer,
         }),
+        doubts: Vec::new(),
         schema_version: 0,
         hooks: Vec::new(),
         versions,

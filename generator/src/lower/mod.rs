@@ -175,6 +175,7 @@ pub fn lower(api: &Api, mapping: &Mapping, fallback: &str, sink: &mut Sink) -> (
         ephemeral: BTreeMap::new(),
         custom: Default::default(),
         objects: BTreeMap::new(),
+        candidates: BTreeMap::new(),
         skipped: Vec::new(),
         name,
     };

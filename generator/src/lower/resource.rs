@@ -380,6 +380,7 @@ pub fn lower(
         find,
         on_conflict,
         element: None,
+        doubts: Vec::new(),
         schema_version: 0,
         hooks,
         reasons,

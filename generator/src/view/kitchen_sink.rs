@@ -302,6 +302,7 @@ pub fn provider(text: &str) -> Provider {
         on_conflict: OnConflict::Adopt,
         element: None,
         schema_version: 0,
+doubts: Vec::new(),
         hooks: [
             "after_delete after_read before_create before_delete before_list before_read before_then",
             "before_update decode.string encode.string plan",
@@ -329,6 +330,7 @@ pub fn provider(text: &str) -> Provider {
             at: text.to_owned(),
         }),
         schema_version: 3,
+        doubts: Vec::new(),
         hooks: vec![
             "after_read".to_owned(),
             "decode.string".to_owned(),
@@ -436,6 +438,7 @@ pub fn provider(text: &str) -> Provider {
         actions: actions(text),
         ephemeral: ephemeral(text),
         objects: BTreeMap::new(),
+        candidates: BTreeMap::new(),
         skipped: vec![Skipped {
             subject: text.to_owned(),
             reason: text.to_owned(),

@@ -1,0 +1,54 @@
+//! How sure inference is of a resource.
+
+use serde::{Deserialize, Serialize};
+
+/// Ordered from least to most sure.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Confidence {
+    /// Generated only when the mapping lists it.
+    Low,
+    /// Generated, with a guess that deserves a review.
+    Medium,
+    High,
+}
+
+impl Confidence {
+    /// What remains after the gravest of `doubts`.
+    pub fn despite(doubts: &[Doubt]) -> Self {
+        let levels = doubts.iter().map(|doubt| doubt.confidence);
+        levels.min().unwrap_or(Self::High)
+    }
+
+    /// As the mapping spells it.
+    pub fn as_str(self) -> &'static str {
+        match self {
+            Self::Low => "low",
+            Self::Medium => "medium",
+            Self::High => "high",
+        }
+    }
+}
+
+/// A guess of inference that the mapping has not settled.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Doubt {
+    /// A stable name: `update.tie`.
+    pub rule: String,
+    pub because: String,
+    /// The most that a resource with this doubt can have.
+    pub confidence: Confidence,
+    /// Lines of the resource's mapping entry, each of which settles it: `on_destroy: forget`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub alternatives: Vec<String>,
+}
+
+/// A resource below the threshold of confidence.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Candidate {
+    /// The path by which the mapping confirms it.
+    pub at: String,
+    pub doubts: Vec<Doubt>,
+}
