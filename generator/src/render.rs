@@ -1,6 +1,10 @@
 //! view + templates → files, one after the other. Templates are part of the binary, so `gen` works
 //! anywhere.
 
+mod coverage;
+
+pub use coverage::coverage_page;
+
 use crate::files::{Destination, Problem};
 use crate::model::Provider;
 use crate::source;

@@ -1,6 +1,7 @@
 //! One binary for all tests that span crates.
 
 mod awkward;
+mod commands;
 mod diagnostics;
 mod examples;
 mod golden;

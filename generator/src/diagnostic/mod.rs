@@ -11,7 +11,7 @@ pub use brief::brief;
 pub use code::Code;
 pub use digest::digest;
 pub use nearest::{nearest, surely};
-pub use render::{Style, harmless, locate_all, render, to_json};
+pub use render::{Style, harmless, line_and_column, locate_all, render, to_json};
 
 use crate::source::{Place, Position};
 use std::collections::HashMap;
@@ -50,6 +50,8 @@ pub struct Diagnostic {
     /// The first is the place that the message is about.
     pub labels: Vec<Label>,
     pub help: Option<String>,
+    /// All that it is about, as `name.attribute`, for reports: labels show only the first few.
+    pub subjects: Vec<String>,
 }
 
 impl Diagnostic {
@@ -60,6 +62,7 @@ impl Diagnostic {
             message: message.into(),
             labels: Vec::new(),
             help: None,
+subjects: Vec::new(),
         }
     }
 

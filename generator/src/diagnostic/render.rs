@@ -144,7 +144,7 @@ fn window(text: &str, range: &Range<usize>) -> Range<usize> {
     start..end.min(last).max(start)
 }
 
-fn line_and_column(text: &str, offset: usize) -> (usize, usize) {
+pub fn line_and_column(text: &str, offset: usize) -> (usize, usize) {
     let before = &text[..offset];
     // Bytes are counted many at a time, matches of a pattern one by one.
     let line = before.bytes().filter(|byte| *byte == b'\n').count() + 1;

@@ -88,6 +88,7 @@ mod versions;
 mod waiting;
 mod whole;
 
+pub use self::operation::spelled;
 pub use self::shared_envelope::default_envelope;
 
 use self::calls::Calls;

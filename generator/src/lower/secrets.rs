@@ -180,6 +180,7 @@ pub fn report_under(
         }
     };
     let mut note = Diagnostic::note(Code::LikelySecret, message);
+    note.subjects = likely.iter().map(|(address, _)| format!("{resource}.{address}")).collect();
     const MOST: usize = 5;
     for (address, position) in likely.iter().take(MOST) {
         note = note.at(position, format!("`{address}`"));

@@ -6,6 +6,7 @@ mod known;
 mod together;
 mod told;
 
+pub use known::is_known as is_known_extension;
 pub use told::tell;
 
 use super::schema::{Schema, Shape};

@@ -45,7 +45,7 @@ pub use api::{
 };
 use api::{How, Joined};
 pub use dialect::Dialect;
-pub use extension::{Families, LIST_KEY};
+pub use extension::{Families, LIST_KEY, is_known_extension};
 pub use media::{WHOLE, commands};
 pub use merge::Contradiction;
 pub use operation::{catch_all, separator};

@@ -149,6 +149,11 @@ impl Sources {
         })
     }
 
+    /// Every path that was asked for, also those that could not be read.
+    pub fn paths(&self) -> Vec<PathBuf> {
+        self.known.borrow().keys().map(PathBuf::from).collect()
+    }
+
     /// How many files were read so far.
     pub fn count(&self) -> usize {
         self.files.borrow().len()

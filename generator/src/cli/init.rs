@@ -1,0 +1,166 @@
+//! `gen init`
+
+use super::arguments::{Format, InputArguments};
+use super::progress::Progress;
+use super::{DONE, WRONG, input, report};
+use crate::diagnostic::Sink;
+use crate::draft::{self, Draft, Origin, SCHEMA_FILE};
+use crate::files::Problem;
+use crate::report::{Analysis, one_line};
+use crate::source::Sources;
+use crate::{Inputs, mapping};
+use std::path::{Path, PathBuf};
+
+const EXAMPLES: &str = "\
+Examples:
+  gen init --spec openapi.yaml
+  gen init --spec openapi.yaml --name acme --mapping acme/mapping.yaml
+  gen init --spec openapi.yaml --from generator_config.yml
+  gen init --spec openapi.yaml --from speakeasy --print";
+
+#[derive(Debug, clap::Args)]
+#[command(
+    after_help = EXAMPLES,
+    mut_arg("mapping", |mapping| mapping.help("Where to write the draft [default: mapping.yaml beside the document]")),
+    mut_arg("spec", |spec| spec.required_unless_present(clap::builder::Resettable::Reset).required(true)),
+    mut_arg("strict", |strict| strict.help("Exit with 1 when anything cannot be carried over")),
+)]
+pub struct Arguments {
+    #[command(flatten)]
+    input: InputArguments,
+
+    /// Convert HashiCorp's generator_config.yml, or the document's `speakeasy` or `dikhan` annotations
+    #[arg(long, value_name = "FILE|speakeasy|dikhan")]
+    from: Option<PathBuf>,
+
+    /// Write nothing; print the draft
+    #[arg(long)]
+    print: bool,
+
+    /// Replace an existing mapping
+    #[arg(long, conflicts_with = "print")]
+    force: bool,
+}
+
+pub fn run(arguments: &Arguments) -> u8 {
+    init(arguments).unwrap_or_else(|problem| report::problem(&problem, arguments.input.format))
+}
+
+fn init(arguments: &Arguments) -> Result<u8, Problem> {
+    let input = &arguments.input;
+    let Some((sources, inputs)) = input::open(input, None, &mut Vec::new()) else { return Ok(WRONG) };
+    let path = input::mapping_path(input).unwrap_or_else(|| match input.spec.first() {
+        Some(document) if document.is_file() => document.with_file_name("mapping.yaml"),
+        _ => "mapping.yaml".into(),
+    });
+    if !arguments.print && !arguments.force && path.symlink_metadata().is_ok() {
+        return Err(Problem {
+            sentence: format!("`{}` exists already", path.display()),
+            help: "`--print` shows a new draft, `--force` replaces the file".to_owned(),
+        });
+    }
+    let config;
+    let origin = match arguments.from.as_deref() {
+        None => Origin::Inference,
+        Some(word) if word == "speakeasy" => Origin::Speakeasy,
+        Some(word) if word == "dikhan" => Origin::Dikhan,
+        Some(file) => {
+            config = match sources.read(file) {
+                Ok(number) => sources.file(number),
+                Err(diagnostic) => {
+                    let mut sink = Sink::default();
+                    sink.push(diagnostic.help(FROM));
+                    report::diagnostics(&sink, &sources, input);
+                    return Ok(WRONG);
+                }
+            };
+            if config.tree.get("resources").or(config.tree.get("data_sources")).is_none() {
+                return Err(Problem {
+                    sentence: format!("`{}` has neither `resources` nor `data_sources`", file.display()),
+                    help: FROM.to_owned(),
+                });
+            }
+            Origin::HashiCorp(&config.tree)
+        }
+    };
+    let trial = Trial { input, sources: &sources, inputs: &inputs, path: &path };
+    let mut draft = Draft::start(origin);
+    let Some((analysis, _)) = trial.settle(&mut draft)? else { return Ok(WRONG) };
+    draft.add_resources(origin, &analysis);
+    let Some((analysis, sink)) = trial.settle(&mut draft)? else { return Ok(WRONG) };
+    draft.add_advice(&analysis, &sink);
+    if !arguments.print {
+        write(&path, &draft.text())?;
+        write(&path.with_file_name(SCHEMA_FILE), &mapping::schema_text())?;
+    }
+    conclude(arguments, &draft, &analysis, &path);
+    Ok(report::strictly(input, draft.not_carried.is_empty(), DONE))
+}
+
+const FROM: &str = "`--from` takes the path of a generator_config.yml, `speakeasy` or `dikhan`";
+
+/// Runs the pipeline on a draft that is not written yet.
+struct Trial<'a> {
+    input: &'a InputArguments,
+    sources: &'a Sources,
+    inputs: &'a Inputs,
+    path: &'a Path,
+}
+
+impl Trial<'_> {
+    /// Until no entry of the draft is an error. Other errors are printed.
+    fn settle(&self, draft: &mut Draft) -> Result<Option<(Analysis, Sink)>, Problem> {
+        let progress = Progress::start("inferring resources");
+        loop {
+            let (sources, mut sink) = (self.sources.clone(), Sink::default());
+            let file = sources.add(self.path, draft.text()).map_err(|error| Problem::bug(&error.message))?;
+            let inputs = Inputs { mapping: Some(file), ..self.inputs.clone() };
+            match crate::analyse(sources, &inputs, &mut sink) {
+                (_, Ok(analysis)) => return Ok(Some((analysis, sink))),
+                _ if draft.withdraw_errors(file, &sink) => {}
+                (sources, Err(_)) => {
+                    drop(progress);
+                    report::diagnostics(&sink, &sources, self.input);
+                    return Ok(None);
+                }
+            }
+        }
+    }
+}
+
+fn write(path: &Path, text: &str) -> Result<(), Problem> {
+    let folder = path.parent().map_or(Ok(()), std::fs::create_dir_all);
+    folder.and_then(|()| std::fs::write(path, text)).map_err(|error| Problem {
+        sentence: format!("cannot write `{}`: {error}", path.display()),
+        help: "`--mapping FILE` writes the draft elsewhere".to_owned(),
+    })
+}
+
+fn conclude(arguments: &Arguments, draft: &Draft, analysis: &Analysis, path: &Path) {
+    let (input, model) = (&arguments.input, &analysis.model);
+    if input.format == Format::Json {
+        return report::json(&serde_json::json!({
+            "file": (!arguments.print).then(|| path.display().to_string()),
+            "mapping": draft.text(),
+            "resources": model.resources.keys().collect::<Vec<_>>(),
+            "not_carried_over": draft.not_carried,
+        }));
+    }
+    if let (None, Some(tool)) = (&arguments.from, draft::detect(analysis)) {
+        report::err(&format!("note: the document has annotations that `--from {tool}` carries over\n"));
+    }
+    if arguments.print {
+        return report::out(&draft.text());
+    }
+    for note in &draft.not_carried {
+        report::err(&format!("note: not carried over: {}\n", one_line(note)));
+    }
+    report::out(&format!(
+        "{}: {}, {} to check, {} more commented out\nnext: gen provider {}\n",
+        path.display(),
+        report::count(model.resources.len(), "resource"),
+        model.resources.values().filter(|one| !one.doubts.is_empty()).count(),
+        model.candidates.len(),
+        input.spelled().join(" "),
+    ));
+}

@@ -1,0 +1,63 @@
+//! The parts of a draft that come from inference: resources, doubts, secrets and unused operations.
+
+use super::Draft;
+use super::node::{Node, flow, scalar};
+use crate::infer;
+use crate::report::{Analysis, Coverage, Status};
+use std::collections::BTreeMap;
+
+pub fn resources(draft: &mut Draft, analysis: &Analysis) {
+    let resources = draft.root.entry("resources");
+    resources.introduce("Change a key to rename a resource. To drop one, move its name to `ignore`.");
+    let mut all: Vec<_> = analysis.model.resources.iter().collect();
+    all.sort_by_key(|(_, resource)| !resource.doubts.is_empty());
+    for (name, resource) in all {
+        resources.entry(analysis.short(name)).entry("at").text(&resource.at);
+    }
+    for (name, candidate) in &analysis.model.candidates {
+        let doubts: Vec<_> = candidate.doubts.iter().map(|doubt| doubt.because.as_str()).collect();
+        let why = format!("Not generated unless listed: {}.", doubts.join("; "));
+        resources.entry(name).introduce(&why).suggested().text(&candidate.at);
+    }
+}
+
+pub fn advise(root: &mut Node, analysis: &Analysis, coverage: &Coverage) {
+    for (name, resource) in &analysis.model.resources {
+        let entry = root.entry("resources").entry(analysis.short(name));
+        for doubt in &resource.doubts {
+            entry.remark(&format!("Check: {}.", doubt.because));
+            for line in &doubt.alternatives {
+                entry.suggest(line);
+            }
+        }
+    }
+    let rules = root.entry("rules");
+    rules.introduce("These may be secrets, and plans show them. `sensitive: false` says that one is none.");
+    for secret in &coverage.unmarked_secrets {
+        rules.suggest(&format!("- {{match: {}, sensitive: true}}", flow(&secret.replacen('.', ":", 1))));
+    }
+    unused(root, analysis, coverage);
+}
+
+fn unused(root: &mut Node, analysis: &Analysis, coverage: &Coverage) {
+    let is_unused = |index: usize| coverage.operations[index].status == Status::Unused;
+    let actions = infer::actions(&analysis.api, (0..coverage.operations.len()).filter(|index| is_unused(*index)).collect());
+    let section = root.entry("actions");
+    section.introduce("Operations that could be actions (Terraform 1.14).");
+    let mut by_tag = BTreeMap::<&str, Vec<String>>::new();
+    for (index, operation) in analysis.api.operations.iter().enumerate().filter(|(index, _)| is_unused(*index)) {
+        let call = scalar(&operation.call());
+        match actions.iter().find(|(_, own)| *own == index) {
+            Some((name, _)) => section.suggest(&format!("{name}: {call}")),
+            None => by_tag.entry(&coverage.operations[index].tag).or_default().push(call),
+        }
+    }
+    let ignore = root.entry("ignore");
+    ignore.introduce("Nothing uses these operations; `gen coverage` says why. Listed here, they pass `--strict`.");
+    for (tag, calls) in by_tag {
+        ignore.remark(tag);
+        for call in calls {
+            ignore.suggest(&format!("- {call}"));
+        }
+    }
+}

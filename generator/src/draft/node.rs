@@ -1,0 +1,173 @@
+//! YAML with comments and commented-out entries, which no serialiser writes.
+
+use crate::report::one_line;
+use crate::source::visible_json;
+
+const WIDTH: usize = 100;
+
+/// An entry of a map: a value on its line, or entries below it.
+#[derive(Debug, Default)]
+pub struct Node {
+    key: String,
+    /// Finished YAML.
+    value: Option<String>,
+    entries: Vec<Node>,
+    above: Vec<String>,
+    /// Comments after the entries.
+    below: Vec<Remark>,
+    commented_out: bool,
+}
+
+#[derive(Debug)]
+enum Remark {
+    Prose(String),
+    /// YAML that works when its `# ` is removed.
+    Line(String),
+}
+
+impl Node {
+    /// The entry `key`, added at the end unless it is there. An empty entry is not printed.
+    pub fn entry(&mut self, key: &str) -> &mut Self {
+        let index = self.entries.iter().position(|entry| entry.key == key).unwrap_or_else(|| {
+            self.entries.push(Self { key: key.to_owned(), ..Self::default() });
+            self.entries.len() - 1
+        });
+        &mut self.entries[index]
+    }
+
+    pub fn raw(&mut self, yaml: &str) {
+        self.value = Some(yaml.to_owned());
+    }
+
+    pub fn text(&mut self, text: &str) {
+        self.raw(&scalar(text));
+    }
+
+    pub fn list<T: AsRef<str>>(&mut self, texts: impl IntoIterator<Item = T>) {
+        self.raw(&list(texts));
+    }
+
+    pub fn suggested(&mut self) -> &mut Self {
+        self.commented_out = true;
+        self
+    }
+
+    pub fn introduce(&mut self, prose: &str) -> &mut Self {
+        self.above.push(prose.to_owned());
+        self
+    }
+
+    pub fn remark(&mut self, prose: &str) {
+        self.below.push(Remark::Prose(prose.to_owned()));
+    }
+
+    pub fn suggest(&mut self, line: &str) {
+        self.below.push(Remark::Line(line.to_owned()));
+    }
+
+    /// Comments out the deepest entry on `path`, and returns its keys unless it was so before.
+    pub fn withdraw(&mut self, path: &[String]) -> Option<String> {
+        let (key, rest) = path.split_first()?;
+        let entry = self.entries.iter_mut().find(|entry| entry.key == *key && !entry.commented_out)?;
+        if entry.entries.iter().any(|inner| Some(&inner.key) == rest.first()) {
+            return entry.withdraw(rest).map(|keys| format!("{key}.{keys}"));
+        }
+        entry.commented_out = true;
+        Some(key.clone())
+    }
+
+    /// A key with nothing but comments below it would be null.
+    fn is_active(&self) -> bool {
+        !self.commented_out && (self.value.is_some() || self.entries.iter().any(Self::is_active))
+    }
+
+    fn is_empty(&self) -> bool {
+        self.value.is_none() && self.below.is_empty() && self.entries.iter().all(Self::is_empty)
+    }
+
+    pub fn document(&self) -> String {
+        let sections = self.entries.iter().filter(|entry| !entry.is_empty());
+        sections.map(|entry| entry.print("")).collect::<Vec<_>>().join("\n")
+    }
+
+    fn print(&self, margin: &str) -> String {
+        let mut text: String = self.above.iter().map(|prose| comment(prose, margin)).collect();
+        let mark = if self.is_active() || margin.contains('#') { "" } else { "# " };
+        let entries: Vec<_> = self.entries.iter().filter(|entry| !entry.is_empty()).collect();
+        let value = match entries[..] {
+            [only] if only.key == "at" && only.value.is_some() && self.below.is_empty() => &only.value,
+            _ => &self.value,
+        };
+        text += &format!("{margin}{mark}{}:", scalar(&self.key));
+        if let Some(value) = value {
+            return format!("{text} {value}\n");
+        }
+        text.push('\n');
+        let margin = format!("{margin}{mark}  ");
+        text.extend(entries.iter().map(|entry| entry.print(&margin)));
+        text.extend(self.below.iter().map(|remark| match remark {
+            Remark::Prose(prose) => comment(prose, &margin),
+            Remark::Line(line) if margin.contains('#') => format!("{margin}{}\n", one_line(line)),
+            Remark::Line(line) => format!("{margin}# {}\n", one_line(line)),
+        }));
+        text
+    }
+}
+
+/// Wrapped lines of comment.
+pub fn comment(prose: &str, margin: &str) -> String {
+    let mut lines: Vec<String> = Vec::new();
+    for word in one_line(prose).split(' ') {
+        match lines.last_mut() {
+            Some(line) if line.len() + word.len() < WIDTH => *line += &format!(" {word}"),
+            _ => lines.push(format!("{margin}# {word}")),
+        }
+    }
+    lines.join("\n") + "\n"
+}
+
+/// For block style: plain where YAML 1.1 and 1.2 both read that as the same string.
+pub fn scalar(text: &str) -> String {
+    const KEYWORDS: [&str; 9] = ["true", "false", "null", "yes", "no", "on", "off", "y", "n"];
+    let is_plain = text.starts_with(|first: char| first.is_ascii_alphabetic() || first == '/')
+        && text.chars().all(|one| one.is_ascii_alphanumeric() || " /{}_-.,'()".contains(one))
+        && !text.ends_with(' ')
+        && !KEYWORDS.contains(&text.to_ascii_lowercase().as_str());
+    if is_plain { text.to_owned() } else { quoted(text) }
+}
+
+/// For flow style, in which braces and commas have a meaning.
+pub fn flow(text: &str) -> String {
+    if text.contains(['{', '}', ',']) { quoted(text) } else { scalar(text) }
+}
+
+pub fn list<T: AsRef<str>>(texts: impl IntoIterator<Item = T>) -> String {
+    let items: Vec<_> = texts.into_iter().map(|text| flow(text.as_ref())).collect();
+    format!("[{}]", items.join(", "))
+}
+
+fn quoted(text: &str) -> String {
+    visible_json(&serde_json::Value::from(text).to_string())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Node;
+    use crate::source::{Sources, Tree};
+    use proptest::prelude::*;
+
+    proptest! {
+        #[test]
+        fn any_text_is_read_back_and_no_comment_becomes_an_entry(text in "(?s).{0,20}|[ -~\n]{0,12}") {
+            let mut root = Node::default();
+            root.entry("block").introduce(&text).text(&text);
+            root.entry("flow").list([&text]);
+            root.entry("advice").suggest(&text);
+            let sources = Sources::default();
+            let file = sources.add("mapping.yaml".as_ref(), root.document()).expect("YAML");
+            let read = Tree::String(text.into());
+            let wanted = vec![("block".into(), read.clone()), ("flow".into(), Tree::Array(vec![read]))];
+            prop_assert_eq!(&sources.file(file).tree, &Tree::Object(wanted));
+        }
+    }
+}

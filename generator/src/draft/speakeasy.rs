@@ -1,0 +1,134 @@
+//! From Speakeasy's annotations. Those about entities and attributes keep their effect through
+//! `extensions: [x-speakeasy]`; those about behaviour become entries of the mapping.
+
+use super::Draft;
+use super::annotations::{self, Annotations, number};
+use super::node::{Node, list};
+use crate::model::Resource;
+use crate::naming;
+use crate::report::Analysis;
+use crate::source::Tree;
+use std::collections::BTreeSet;
+
+pub const FAMILY: &str = "x-speakeasy";
+
+const EQUIVALENTS: &[(&str, &str)] = &[
+    ("polling", "wait"),
+    ("pagination", "pagination"),
+    ("retries", "provider.http.retry"),
+    ("timeout", "provider.http.timeout"),
+    ("globals", "provider.parameters"),
+    ("validators", "validate"),
+    ("modifiers", "hooks"),
+    ("transform", "hooks"),
+    ("custom-default", "default"),
+    ("custom-type", "equal"),
+    ("alias-to", "from"),
+    ("wrapped-attribute", "unwrap"),
+    ("missing-codes", "gone"),
+    ("soft-delete", "soft_delete"),
+    ("entity-version", "schema_version"),
+    ("computed", "computed"),
+];
+
+pub fn import(draft: &mut Draft, analysis: &Analysis) {
+    let mut annotations = Annotations::new(&analysis.api);
+    let root = annotations.root();
+    if let Some(codes) = annotations.take(&root, "x-speakeasy-retries", |retries| codes(retries.get("statusCodes")?)) {
+        draft.root.entry("provider").entry("http").entry("retry").entry("codes").raw(&codes);
+    }
+    draft.root.entry("generate").raw("{resources: listed}");
+    let mut created = BTreeSet::new();
+    for operation in &analysis.api.operations {
+        let stated = analysis.api.stated(&operation.position, "x-speakeasy-entity-operation");
+        for (name, steps, is_first) in stated.iter().flat_map(entity_operations) {
+            let call = operation.call();
+            match steps.as_str() {
+                _ if !is_first => draft.not_carried.push(format!("`{call}` is a further call of `{name}`: see `then` in the mapping reference")),
+                "invoke" => draft.root.entry("actions").entry(&name).text(&call),
+                "open" | "close" | "renew" => draft.root.entry("ephemeral").entry(&name).entry(&steps).text(&call),
+                _ if steps.contains("create") => created.extend([name]),
+                _ => {}
+            }
+        }
+    }
+    for name in created {
+        let entry = draft.root.entry("resources").entry(&name);
+        let model = &analysis.model;
+        match model.resources.get(&format!("{}_{name}", model.name)) {
+            Some(resource) => {
+                entry.entry("at").text(&resource.at);
+                behaviour(entry, analysis, resource, &mut annotations);
+            }
+            // Listing it confirms it, or brings out why it cannot be a resource.
+            None => entry.raw("{}"),
+        }
+    }
+    annotations.finish(draft, FAMILY, EQUIVALENTS);
+}
+
+/// Of `Pet#create,update#2`: the name, the steps, and whether it is their first call.
+fn entity_operations(stated: &Tree) -> Vec<(String, String, bool)> {
+    let Some(text) = stated.as_str() else {
+        let inner = stated.elements().iter().chain(stated.members().iter().map(|(_, value)| value));
+        return inner.flat_map(entity_operations).collect();
+    };
+    let mut parts = text.split('#').map(str::trim);
+    match (parts.next().map(naming::attribute), parts.next()) {
+        (Some(Ok(name)), Some(steps)) => vec![(name, steps.to_owned(), parts.next().is_none_or(|order| order == "1"))],
+        _ => Vec::new(),
+    }
+}
+
+fn behaviour(entry: &mut Node, analysis: &Analysis, resource: &Resource, annotations: &mut Annotations<'_>) {
+    if let Some(read) = resource.operations.read.as_ref().and_then(|read| analysis.documented(read)) {
+        if let Some(codes) = annotations.take(&read.position, "x-speakeasy-entity-missing-codes", codes) {
+            entry.entry("gone").raw(&codes);
+        }
+        if let Some(wait) = annotations.take(&read.position, "x-speakeasy-polling", wait) {
+            entry.entry("wait").raw(&wait);
+        }
+    }
+    let Some(object) = annotations::object(analysis, resource) else { return };
+    if let Some(version) = annotations.take(&object.position, "x-speakeasy-entity-version", number) {
+        entry.entry("schema_version").raw(&version.to_string());
+    }
+    for property in object.properties() {
+        let marked = |value: &Tree| naming::attribute(&property.name).ok().filter(|_| value.as_bool() == Some(true));
+        if let Some(name) = annotations.take(&property.schema, "x-speakeasy-soft-delete-property", marked) {
+            entry.entry("soft_delete").text(&name);
+        }
+    }
+}
+
+fn codes(stated: &Tree) -> Option<String> {
+    let codes = stated.elements().iter().map(|code| match code.as_str() {
+        Some("5XX") => Some("500, 502, 503, 504".to_owned()),
+        _ => number(code).map(|code| code.to_string()),
+    });
+    Some(format!("[{}]", codes.collect::<Option<Vec<_>>>()?.join(", ")))
+}
+
+/// Of a single poll whose criteria compare one property of the body with texts.
+fn wait(polling: &Tree) -> Option<String> {
+    let [poll] = polling.elements() else { return None };
+    let mut fields = BTreeSet::new();
+    let mut parts = Vec::new();
+    for (criteria, key) in [("successCriteria", "done"), ("failureCriteria", "fail")] {
+        let mut states = Vec::new();
+        for criterion in poll.get(criteria).map_or(&[][..], Tree::elements) {
+            let (left, state) = criterion.get("condition")?.as_str()?.split_once("==")?;
+            if left.trim() != "$statusCode" {
+                let names = left.trim().strip_prefix("$response.body#/")?.split('/').map(naming::attribute);
+                fields.insert(names.collect::<Result<Vec<_>, _>>().ok()?.join("."));
+                states.push(state.trim().trim_matches(['"', '\'']));
+            }
+        }
+        parts.extend((!states.is_empty()).then(|| format!("{key}: {}", list(states))));
+    }
+    for (seconds, key) in [("intervalSeconds", "every"), ("delaySeconds", "delay")] {
+        parts.extend(poll.get(seconds).and_then(number).map(|seconds| format!("{key}: {seconds}s")));
+    }
+    let field = fields.first().filter(|_| fields.len() == 1)?;
+    Some(format!("{{field: {field}, {}}}", parts.join(", ")))
+}

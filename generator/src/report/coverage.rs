@@ -1,0 +1,123 @@
+//! How much of a document the provider covers.
+
+mod text;
+mod types;
+
+use super::Analysis;
+use super::entity::Entity;
+use crate::diagnostic::{Code, Sink};
+use crate::model::Candidate;
+use serde::Serialize;
+use std::collections::BTreeMap;
+use types::{Attribute, Type};
+
+#[derive(Debug, Serialize)]
+pub struct Coverage {
+    pub provider: String,
+    pub total: Counts,
+    pub tags: BTreeMap<String, Counts>,
+    pub operations: Vec<Operation>,
+    pub types: Vec<Type>,
+    /// Resources below the threshold of confidence.
+    pub candidates: BTreeMap<String, Candidate>,
+    /// `name.attribute`, with the names that the mapping uses.
+    pub unmarked_secrets: Vec<String>,
+    /// The attributes of types and nested objects, which refer to them by index.
+    pub schemas: Vec<Vec<Attribute>>,
+}
+
+#[derive(Clone, Copy, Debug, Default, Serialize)]
+pub struct Counts {
+    pub used: usize,
+    pub ignored: usize,
+    pub unused: usize,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Status {
+    Used,
+    /// Left out on purpose.
+    Ignored,
+    Unused,
+}
+
+#[derive(Debug, Serialize)]
+pub struct Operation {
+    pub method: &'static str,
+    pub path: String,
+    pub summary: String,
+    /// The first tag, so that the counts by tag add up.
+    pub tag: String,
+    pub status: Status,
+    pub used_by: Vec<Use>,
+    /// Why it is not used.
+    pub reason: String,
+}
+
+#[derive(Clone, Debug, Serialize)]
+pub struct Use {
+    pub address: String,
+    pub role: &'static str,
+}
+
+impl Coverage {
+    /// `sink` holds the messages of the run that made `analysis`.
+    pub fn new(analysis: &Analysis, sink: &Sink) -> Self {
+        let entities = Entity::all(&analysis.model);
+        let operations = operations(analysis, &entities);
+        let (mut total, mut tags) = (Counts::default(), BTreeMap::<String, Counts>::new());
+        for operation in &operations {
+            total.add(operation.status);
+            tags.entry(operation.tag.clone()).or_default().add(operation.status);
+        }
+        let secrets = sink.diagnostics().iter().filter(|note| note.code == Code::LikelySecret);
+        let mut unmarked_secrets: Vec<_> = secrets.flat_map(|note| note.subjects.clone()).collect();
+        unmarked_secrets.sort();
+        unmarked_secrets.dedup();
+        let (types, schemas) = types::describe(&entities);
+        Self { provider: analysis.model.name.clone(), total, tags, operations, types, candidates: analysis.model.candidates.clone(), unmarked_secrets, schemas }
+    }
+}
+
+impl Counts {
+    fn add(&mut self, status: Status) {
+        match status {
+            Status::Used => self.used += 1,
+            Status::Ignored => self.ignored += 1,
+            Status::Unused => self.unused += 1,
+        }
+    }
+}
+
+fn operations(analysis: &Analysis, entities: &[Entity<'_>]) -> Vec<Operation> {
+    let mut uses = vec![Vec::new(); analysis.api.operations.len()];
+    for entity in entities {
+        for (role, call) in &entity.calls {
+            for index in analysis.indexes(call) {
+                uses[*index].push(Use { address: entity.address(), role });
+            }
+        }
+    }
+    let skipped = analysis.model.skipped.iter();
+    let skipped: BTreeMap<_, _> = skipped.map(|skipped| (&skipped.subject, skipped)).collect();
+    let operations = analysis.api.operations.iter().zip(uses);
+    operations
+        .map(|(operation, used_by)| {
+            let (status, reason, used_by) = match skipped.get(&operation.call()) {
+                None => (Status::Used, String::new(), used_by),
+                Some(why) if why.deliberate => (Status::Ignored, why.reason.clone(), Vec::new()),
+                Some(why) => (Status::Unused, why.reason.clone(), Vec::new()),
+            };
+            Operation {
+                method: operation.method.as_str(),
+                path: operation.path.clone(),
+                summary: operation.summary.clone(),
+                tag: operation.tags.first().map_or("(no tag)", String::as_str).to_owned(),
+                status,
+                used_by,
+                reason,
+            }
+        })
+        .collect()
+}

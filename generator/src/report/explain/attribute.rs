@@ -1,0 +1,122 @@
+//! The decisions about one attribute, and the mapping lines that reverse them.
+
+use super::{Decision, Explanation, Location, origin, resource, stated};
+use crate::mapping::AttributeMapping;
+use crate::model::{Attribute, Equality, Kind, PlanRule, Presence, Reason};
+use crate::report::Analysis;
+use crate::report::entity::{Entity, Member, Mode};
+use crate::report::summary::Summary;
+use std::collections::BTreeMap;
+
+pub fn explain(analysis: &Analysis, entity: &Entity<'_>, chain: &[Member<'_>], member: Member<'_>) -> Explanation {
+    let attribute = member.attribute;
+    let entry = resource::entry(analysis, entity);
+    let key = key(entry.attributes, chain);
+    let own = entry.attributes.and_then(|entries| entries.get(&key));
+    let managed = entity.mode == Mode::Resource;
+    let mut decisions = vec![Decision {
+        document: origin::of(analysis, entity, chain),
+        mapping: own.and_then(|own| stated(analysis, &own.position, &["rename", "rename_from", "from"])),
+        ..Decision::new("name.wire", &format!("the API calls it `{}`", attribute.wire))
+    }];
+    let of_lifecycle = |reason: &&Reason| ["presence", "plan", "replace", "sent", "clear"].contains(&family(&reason.rule));
+    let reasons = attribute.reasons.iter().filter(|reason| !(member.is_result && of_lifecycle(reason)));
+    decisions.extend(reasons.map(|reason| decision(analysis, reason, own)));
+    if managed && attribute.presence != Presence::Computed && !chain.iter().any(|member| member.attribute.replaces) && attribute.replaces_when.is_empty() {
+        decisions.push(Decision::new("replace.never", "a change is made in place"));
+    }
+    if attribute.kind.is_text() && !chain.iter().any(|member| member.attribute.sensitive) {
+        decisions.push(Decision::new("sensitive.unmarked", "plans show its value"));
+    }
+    for decision in &mut decisions {
+        let settings = settings(&decision.rule, attribute, managed);
+        decision.change = settings.iter().map(|setting| format!("attributes: {{{key}: {{{setting}}}}}")).collect();
+        let of_resource = match family(&decision.rule) {
+            "identity" if managed => Some("id: ATTRIBUTE"),
+            "together" if managed => Some("relations: [{exactly_one: [ATTRIBUTE, ATTRIBUTE]}]"),
+            _ => None,
+        };
+        decision.change.extend(of_resource.map(str::to_owned));
+    }
+    let names: Vec<_> = chain.iter().map(|member| member.name).collect();
+    Explanation {
+        subject: format!("{}.{}", entity.address(), names.join(".")),
+        summary: Summary::of(member).words(),
+        under: entry.under,
+        decisions,
+        attributes: member.members().into_iter().map(Summary::of).collect(),
+    }
+}
+
+fn family(rule: &str) -> &str {
+    rule.split('.').next().unwrap_or(rule)
+}
+
+fn decision(analysis: &Analysis, reason: &Reason, own: Option<&AttributeMapping>) -> Decision {
+    let mut decision = Decision::new(&reason.rule, &reason.because);
+    if reason.rule == "mapping.rule" {
+        let mut rules = analysis.mapping.rules.iter();
+        let rule = rules.rfind(|rule| reason.because.contains(&format!("`{}`", rule.selector)));
+        decision.mapping = rule.map(|rule| Location::at(&rule.position, ""));
+    } else if let Some(own) = own.filter(|_| reason.rule.contains("mapping")) {
+        decision.mapping = Some(Location::at(&own.position, ""));
+        let file = analysis.api.sources.file(own.position.file);
+        if let Some(node) = file.at(&own.position.pointer).filter(|_| reason.rule == "mapping.attribute") {
+            let keys: Vec<_> = node.members().iter().map(|(key, _)| format!("`{key}`")).collect();
+            decision.because = format!("the mapping sets {}, which overrides the above", keys.join(", "));
+        }
+    } else if reason.rule == "provider.parameter" {
+        decision.mapping = stated(analysis, &analysis.mapping.provider.position, &["parameters"]);
+    }
+    decision
+}
+
+/// The mapping addresses attributes by the names that they have without `rename`.
+fn key(entries: Option<&BTreeMap<String, AttributeMapping>>, chain: &[Member<'_>]) -> String {
+    chain.iter().fold(String::new(), |above, member| {
+        let renamed = entries.into_iter().flatten().find(|(key, entry)| {
+            let parent = key.rsplit_once('.').map_or("", |(parent, _)| parent);
+            parent == above && entry.rename.as_deref() == Some(member.name)
+        });
+        match renamed {
+            Some((key, _)) => key.clone(),
+            None if above.is_empty() => member.name.to_owned(),
+            None => format!("{above}.{}", member.name),
+        }
+    })
+}
+
+/// What the attribute's entry would say to decide otherwise than `rule` did.
+fn settings(rule: &str, attribute: &Attribute, managed: bool) -> &'static [&'static str] {
+    let in_path = attribute.reasons.iter().any(|reason| reason.rule.ends_with(".path_parameter"));
+    match family(rule) {
+        "name" if in_path => &["rename: NAME"],
+        "name" => &["rename: NAME", "ignore: true"],
+        "sensitive" if !attribute.sensitive => &["sensitive: true"],
+        "sensitive" if managed && !attribute.write_only && attribute.presence != Presence::Computed => &["sensitive: false", "write_only: true"],
+        "sensitive" => &["sensitive: false"],
+        "kind" if attribute.kind == Kind::Json => &["type: dynamic"],
+        "kind" => &["type: json"],
+        "presence" if !managed && attribute.presence == Presence::Required => &["optional: true"],
+        "presence" if !managed => &["required: true"],
+        _ if !managed => &[],
+        "presence" | "parameter" => match attribute.presence {
+            Presence::Required => &["optional: true", "default: VALUE"],
+            Presence::Optional => &["required: true", "default: server"],
+            Presence::OptionalComputed => &["required: true", "optional: true", "default: VALUE"],
+            Presence::Computed => &["default: server"],
+            Presence::Constant => &["const: VALUE"],
+        },
+        "default" => &["default: VALUE"],
+        "plan" if attribute.plan == PlanRule::KeepsPriorValue => &["volatile: true"],
+        "plan" if attribute.plan == PlanRule::ChangesOnUpdate => &["stable: true"],
+        "replace" | "sent" if attribute.replaces => &["replace: false"],
+        "replace" | "sent" => &["replace: true"],
+        "returned" => &["read: always"],
+        "clear" => &["clear: send_empty", "clear: omit"],
+        "equality" => &["equal: exact"],
+        "collection" if matches!(attribute.kind, Kind::List(_)) && attribute.equality == Equality::Exact => &["order: ignore"],
+        "collection" => &["order: keep"],
+        _ => &[],
+    }
+}

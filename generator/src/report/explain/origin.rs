@@ -1,0 +1,97 @@
+//! Where the document describes an attribute. The model keeps no positions, since they would change
+//! with every edit of the document; they are found again by the names on the wire.
+
+use super::Location;
+use crate::model::Operation;
+use crate::openapi::{Additional, Api, Shape};
+use crate::report::Analysis;
+use crate::report::entity::{Entity, Member};
+use crate::source::{Pointer, Position};
+
+/// Collections inside collections, and unions inside unions, that are looked through.
+const DEEPEST: usize = 4;
+
+/// Each place once, with the requests and responses that have the attribute there.
+pub fn of(analysis: &Analysis, entity: &Entity<'_>, chain: &[Member<'_>]) -> Vec<Location> {
+    let resource = analysis.model.resources.get(entity.name);
+    let element = resource.and_then(|resource| resource.element.as_ref());
+    let within = element.map_or(Vec::new(), |element| segments(&element.at));
+    let mut found: Vec<Location> = Vec::new();
+    for (role, call) in &entity.calls {
+        let Some(operation) = analysis.documented(call) else { continue };
+        let inside = |body: Option<&Position>, envelope: &str, sent: bool| {
+            let api = &analysis.api;
+            // The document may omit the envelope.
+            let object = descend(api, body?, &segments(envelope)).or(body.cloned())?;
+            descend(api, &descend(api, &object, &within)?, &wire_path(chain, sent))
+        };
+        let request = operation.body().and_then(|body| body.schema.as_ref());
+        let mut parameters = operation.parameters.iter();
+        let parameter = parameters.find(|parameter| fills(call, chain, &parameter.name));
+        for (part, position) in [
+            ("request", inside(request, &call.wraps, true)),
+            ("response", inside(operation.success(), &call.unwraps, false)),
+            ("parameter", parameter.map(|parameter| parameter.position.clone())),
+        ] {
+            let Some(position) = position else { continue };
+            let role = format!("{role} {part}");
+            match found.iter_mut().find(|known| known.position == position) {
+                Some(known) => known.role += &format!(", {role}"),
+                None => found.push(Location::at(&position, &role)),
+            }
+        }
+    }
+    found
+}
+
+fn fills(call: &Operation, chain: &[Member<'_>], parameter: &str) -> bool {
+    let [member] = chain else { return false };
+    match call.path_parameters.get(parameter) {
+        Some(attribute) => attribute == member.name,
+        None => member.attribute.wire == parameter && [&call.query, &call.headers, &call.cookies].iter().any(|sent| sent.contains_key(parameter)),
+    }
+}
+
+fn wire_path(chain: &[Member<'_>], sent: bool) -> Vec<String> {
+    let attributes = chain.iter().map(|member| member.attribute);
+    attributes
+        .filter(|attribute| !attribute.inline && !attribute.whole)
+        .flat_map(|attribute| match sent && !attribute.sent_at.is_empty() {
+            true => segments(&attribute.sent_at),
+            false => segments(&attribute.wire),
+        })
+        .collect()
+}
+
+/// Of a property's name or a JSON pointer.
+fn segments(place: &str) -> Vec<String> {
+    match place.is_empty() || place.starts_with('/') {
+        true => Pointer::parse(place).segments().collect(),
+        false => vec![place.to_owned()],
+    }
+}
+
+fn descend(api: &Api, schema: &Position, path: &[String]) -> Option<Position> {
+    path.iter().try_fold(schema.clone(), |schema, name| property(api, &schema, name, DEEPEST))
+}
+
+fn property(api: &Api, position: &Position, name: &str, depth: usize) -> Option<Position> {
+    let schema = api.schema(position);
+    if let Some(property) = schema.property(name) {
+        return Some(property.schema.clone());
+    }
+    let (element, choice) = match &schema.shape {
+        Shape::Array(element) => (element.as_ref(), None),
+        Shape::Union(choice) => (None, Some(choice)),
+        Shape::Object(object) => match &object.additional {
+            Additional::Schema(value) => (Some(value), object.choice.as_ref()),
+            _ => (None, object.choice.as_ref()),
+        },
+        _ => return None,
+    };
+    let mut of_variants = choice.into_iter().flat_map(|choice| &choice.properties);
+    match of_variants.find(|property| property.name == name) {
+        Some(property) => Some(property.schema.clone()),
+        None => property(api, element?, name, depth.checked_sub(1)?),
+    }
+}

@@ -1,0 +1,111 @@
+//! The decisions about a whole resource, data source, action or ephemeral resource.
+
+use super::{Decision, Explanation, Location, stated};
+use crate::mapping::AttributeMapping;
+use crate::model::{Operation, Reason};
+use crate::naming;
+use crate::report::Analysis;
+use crate::report::entity::{Entity, Mode};
+use crate::report::summary::Summary;
+use crate::source::Position;
+use std::collections::BTreeMap;
+
+/// What a family of rules decides.
+struct Topic {
+    /// Words of the rules' names.
+    rules: &'static [&'static str],
+    /// The operation that they look at.
+    role: &'static str,
+    /// The keys of the mapping that override them.
+    keys: &'static [&'static str],
+    change: &'static [&'static str],
+}
+
+#[rustfmt::skip]
+const TOPICS: &[Topic] = &[
+    Topic { rules: &["version_field", "if_match"], role: "update", keys: &["etag"], change: &["etag: never"] },
+    Topic { rules: &["unwrap", "wrap", "envelope"], role: "read", keys: &["unwrap"], change: &["unwrap: PROPERTY"] },
+    Topic { rules: &["data_source"], role: "read", keys: &["data_sources"], change: &["data_sources: false"] },
+    Topic { rules: &["pagination"], role: "list", keys: &["list"], change: &["list: {pagination: none}"] },
+    Topic { rules: &["identity", "parent"], role: "read", keys: &["id", "find"], change: &["id: ATTRIBUTE"] },
+    Topic { rules: &["wait"], role: "create", keys: &["wait"], change: &["wait: none", "wait: {field: ATTRIBUTE, done: [VALUE]}"] },
+    Topic { rules: &["destroy"], role: "delete", keys: &["on_destroy"], change: &["on_destroy: error", "delete: OPERATION"] },
+    Topic { rules: &["create"], role: "create", keys: &["create"], change: &["create: OPERATION"] },
+    Topic { rules: &["read"], role: "read", keys: &["read"], change: &["read: OPERATION", "read: {list: OPERATION}"] },
+    Topic { rules: &["update"], role: "update", keys: &["update"], change: &["update: OPERATION", "skip: [update]"] },
+    Topic { rules: &["delete"], role: "delete", keys: &["delete"], change: &["delete: OPERATION", "on_destroy: forget"] },
+    Topic { rules: &["list"], role: "list", keys: &["list"], change: &["list: OPERATION"] },
+    Topic { rules: &["expires"], role: "open", keys: &["expires"], change: &["expires: ATTRIBUTE"] },
+    Topic { rules: &["name", "group"], role: "create", keys: &["at"], change: &["at: PATH  # the entry's key is the name"] },
+];
+
+/// The entry of the mapping that governs an entity; it need not exist yet.
+pub struct Entry<'a> {
+    pub under: Vec<String>,
+    position: Option<&'a Position>,
+    pub attributes: Option<&'a BTreeMap<String, AttributeMapping>>,
+}
+
+pub fn entry<'a>(analysis: &'a Analysis, entity: &Entity<'_>) -> Entry<'a> {
+    let mapping = &analysis.mapping;
+    let mut name = analysis.short(entity.name);
+    if entity.mode == Mode::DataSource && !mapping.data_sources.contains_key(name) {
+        let mut resources = analysis.model.resources.keys().map(|resource| analysis.short(resource));
+        name = resources.find(|resource| naming::plural(resource) == name).unwrap_or(name);
+    }
+    let has_resource = analysis.model.resources.keys().any(|resource| analysis.short(resource) == name) || mapping.resources.contains_key(name);
+    let (section, found) = match entity.mode {
+        Mode::Action => ("actions", mapping.actions.get(name).map(|own| (&own.position, &own.about.attributes))),
+        Mode::EphemeralResource => ("ephemeral", mapping.ephemeral.get(name).map(|own| (&own.position, &own.about.attributes))),
+        Mode::DataSource if !has_resource || mapping.data_sources.contains_key(name) => ("data_sources", mapping.data_sources.get(name).map(|own| (&own.position, &own.attributes))),
+        Mode::Resource | Mode::DataSource => ("resources", mapping.resources.get(name).map(|own| (&own.position, &own.attributes))),
+    };
+    let (position, attributes) = found.unzip();
+    Entry { under: vec![section.to_owned(), name.to_owned()], position, attributes }
+}
+
+pub fn explain(analysis: &Analysis, entity: &Entity<'_>) -> Explanation {
+    let entry = entry(analysis, entity);
+    let located = |role: &str, call: &Operation| {
+        let operation = analysis.documented(call)?;
+        Some(Location::at(&operation.position, &format!("{role}: {}", operation.call())))
+    };
+    let decide = |reason: &Reason| {
+        let words: Vec<_> = reason.rule.split('.').collect();
+        let topic = TOPICS.iter().find(|topic| topic.rules.contains(&words[0]) || topic.keys == ["etag"] && words.iter().any(|word| topic.rules.contains(word)));
+        let calls = entity.calls.iter().filter(|(role, _)| topic.is_some_and(|topic| topic.role == *role));
+        let mapping = entry.position.and_then(|position| {
+            let key = stated(analysis, position, topic.map_or(&words, |topic| topic.keys));
+            key.or_else(|| words.contains(&"mapping").then(|| Location::at(position, "")))
+        });
+        let change = topic.iter().flat_map(|topic| topic.change).filter(|_| entry.under[0] != "data_sources");
+        Decision {
+            document: calls.filter_map(|(role, call)| located(role, call)).collect(),
+            mapping,
+            change: change.map(|line| (*line).to_owned()).collect(),
+            ..Decision::new(&reason.rule, &reason.because)
+        }
+    };
+    let mut decisions = vec![Decision {
+        document: entity.calls.iter().filter_map(|(role, call)| located(role, call)).collect(),
+        mapping: entry.position.map(|position| Location::at(position, "")),
+        ..Decision::new("operations", "what it calls")
+    }];
+    decisions.extend(entity.reasons.iter().map(decide));
+    decisions.extend(entity.doubts.iter().map(|doubt| Decision {
+        change: doubt.alternatives.clone(),
+        ..Decision::new(&doubt.rule, &format!("in doubt: {}", doubt.because))
+    }));
+    Explanation {
+        subject: entity.address(),
+        summary: match (entity.mode, entity.confidence()) {
+            (_, Some(confidence)) => format!("resource, {} confidence", confidence.as_str()),
+            (Mode::Action, _) => "action".to_owned(),
+            (Mode::EphemeralResource, _) => "ephemeral resource".to_owned(),
+            _ => "data source".to_owned(),
+        },
+        under: entry.under,
+        decisions,
+        attributes: entity.attributes().into_iter().map(Summary::of).collect(),
+    }
+}

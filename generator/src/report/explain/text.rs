@@ -1,0 +1,41 @@
+//! An explanation for a terminal.
+
+use super::{Explanation, Location};
+use crate::report::one_line;
+use std::fmt;
+
+impl fmt::Display for Explanation {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        writeln!(out, "{}: {}\n", self.subject, self.summary)?;
+        for (number, decision) in (1..).zip(&self.decisions) {
+            writeln!(out, "{number:>2}. {}: {}", decision.rule, one_line(&decision.because))?;
+            for location in &decision.document {
+                writeln!(out, "    document  {location}")?;
+            }
+            if let Some(location) = &decision.mapping {
+                writeln!(out, "    mapping   {location}")?;
+            }
+            for (index, line) in decision.change.iter().enumerate() {
+                let label = if index == 0 { "change" } else { "or" };
+                writeln!(out, "    {label:<8}  {}", one_line(line))?;
+            }
+        }
+        if let Some(width) = self.attributes.iter().map(|attribute| attribute.name.len().min(40)).max() {
+            writeln!(out, "\nAttributes:")?;
+            for attribute in &self.attributes {
+                writeln!(out, "  {:width$}  {}", attribute.name, attribute.words())?;
+            }
+        }
+        writeln!(out, "\nChanges go into the mapping under `{}:`.", self.under.join(": "))
+    }
+}
+
+impl fmt::Display for Location {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(out, "{}:{}:{}", one_line(&self.file), self.line, self.column)?;
+        match self.role.as_str() {
+            "" => Ok(()),
+            role => write!(out, " ({})", one_line(role)),
+        }
+    }
+}

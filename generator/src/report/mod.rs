@@ -1,0 +1,57 @@
+//! What became of a document, and why: the data behind `gen explain` and `gen coverage`.
+
+mod coverage;
+mod entity;
+mod explain;
+mod summary;
+
+pub use coverage::{Coverage, Status};
+pub use explain::{Explanation, Unknown, explain};
+
+use crate::diagnostic::harmless;
+use crate::mapping::Mapping;
+use crate::model::{self, Provider};
+use crate::openapi::{self, Api};
+use std::collections::BTreeMap;
+
+/// The model together with what it was made of.
+#[derive(Debug)]
+pub struct Analysis {
+    pub api: Api,
+    pub mapping: Mapping,
+    pub model: Provider,
+    /// Indexes of the document's operations, by method and path as the model spells them.
+    operations: BTreeMap<(model::Method, String), Vec<usize>>,
+}
+
+impl Analysis {
+    pub fn new(api: Api, mapping: Mapping, model: Provider) -> Self {
+        let mut operations = BTreeMap::<_, Vec<usize>>::new();
+        for (index, operation) in api.operations.iter().enumerate() {
+            operations.entry(crate::lower::spelled(operation)).or_default().push(index);
+        }
+        Self { api, mapping, model, operations }
+    }
+
+    /// Several where paths differ only in a `#variant` suffix.
+    fn indexes(&self, call: &model::Operation) -> &[usize] {
+        let found = self.operations.get(&(call.method, call.path.clone()));
+        found.map_or(&[], Vec::as_slice)
+    }
+
+    /// The operation of the document that `call` stands for.
+    pub fn documented(&self, call: &model::Operation) -> Option<&openapi::Operation> {
+        self.indexes(call).first().map(|index| &self.api.operations[*index])
+    }
+
+    /// A type name without the provider's prefix, as the mapping has it.
+    pub fn short<'a>(&self, type_name: &'a str) -> &'a str {
+        let rest = type_name.strip_prefix(&self.model.name);
+        rest.and_then(|rest| rest.strip_prefix('_')).unwrap_or(type_name)
+    }
+}
+
+/// Text of a document on one line that cannot steer a terminal.
+pub fn one_line(text: &str) -> String {
+    harmless(&text.split_whitespace().collect::<Vec<_>>().join(" "))
+}

@@ -1,0 +1,91 @@
+//! The commands that help to write a mapping, run as a user runs them.
+
+mod coverage;
+mod explain;
+mod init;
+mod watch;
+
+use serde_json::Value;
+use std::process::{Command, Output};
+use tests::build;
+
+/// A folder with an `openapi.yaml`.
+struct Project(tempfile::TempDir);
+
+const GARDEN: &str = include_str!("commands/garden.yaml");
+
+impl Project {
+    fn new(document: &str) -> Self {
+        let project = Self(tempfile::tempdir().expect("a folder"));
+        project.write("openapi.yaml", document);
+        project
+    }
+
+    fn write(&self, file: &str, text: &str) {
+        std::fs::write(self.0.path().join(file), text).expect("written");
+    }
+
+    fn read(&self, file: &str) -> String {
+        std::fs::read_to_string(self.0.path().join(file)).expect(file)
+    }
+
+    fn command(&self, words: &str) -> Command {
+        let mut command = Command::new(build::program("gen"));
+        command.args(words.split(' ')).args(["--spec", "openapi.yaml"]).current_dir(self.0.path());
+        command
+    }
+
+    fn output(&self, words: &str, code: i32) -> Output {
+        let output = self.command(words).output().expect("gen runs");
+        assert_eq!(output.status.code(), Some(code), "gen {words}: {}", String::from_utf8_lossy(&output.stderr));
+        output
+    }
+
+    fn text(&self, words: &str) -> String {
+        String::from_utf8(self.output(words, 0).stdout).expect("UTF-8")
+    }
+
+    fn error(&self, words: &str) -> String {
+        String::from_utf8(self.output(words, 1).stderr).expect("UTF-8")
+    }
+
+    fn json(&self, words: &str) -> Value {
+        serde_json::from_str(&self.text(&format!("{words} --format json"))).expect("JSON")
+    }
+
+    /// The model without the reasons for it.
+    fn decided(&self) -> Value {
+        fn strip(value: &mut Value) {
+            if let Value::Object(members) = value {
+                members.remove("reasons");
+                members.values_mut().for_each(strip);
+            }
+        }
+        let mut model = self.json("model");
+        strip(&mut model);
+        model
+    }
+}
+
+#[track_caller]
+fn assert_has(text: &str, parts: &[&str]) {
+    for part in parts {
+        assert!(text.contains(part), "no `{part}` in:\n{text}");
+    }
+}
+
+fn elements(value: &Value) -> &[Value] {
+    value.as_array().expect("a list")
+}
+
+#[test]
+fn every_command_has_a_man_page_with_an_example() {
+    let folder = tempfile::tempdir().expect("a folder");
+    let status = Command::new(build::program("gen")).args(["man", "--out"]).arg(folder.path()).status();
+    assert!(status.expect("gen runs").success());
+    assert!(folder.path().join("gen-explain.1").is_file());
+    for page in folder.path().read_dir().expect("a folder") {
+        let page = std::fs::read_to_string(page.expect("an entry").path()).expect("text");
+        assert_has(&page, &[".TH gen", "Example"]);
+    }
+}
