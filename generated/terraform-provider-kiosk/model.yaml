@@ -7124,6 +7124,11 @@ ephemeral:
     reasons:
     - rule: ephemeral.mapping
       because: the mapping lists it
+pages:
+  kiosk_stand:
+    category: Stands
+  kiosk_stands:
+    category: Stands
 custom:
   resources:
   - kiosk_blend

@@ -54,11 +54,14 @@ pub fn understand(
     }
     let mut documents = vec![inputs.document];
     documents.extend(&inputs.more_documents);
+    let prefixes = mapping::add_specs(&sources, &mapping, &mut documents, sink);
     let mut overlays = mapping::overlays(&sources, &mapping, sink);
     overlays.extend(&inputs.overlays);
     let families = mapping.extensions.clone();
     openapi::overlay(&sources, &documents, &overlays, sink);
-    let Some(mut api) = openapi::load_all(sources.clone(), &documents, families, sink) else {
+    let Some(mut api) =
+        openapi::load_prefixed(sources.clone(), &documents, &prefixes, families, sink)
+    else {
         return (sources, Err(Stopped));
     };
     // The API has its own, with all files that references led to.

@@ -17,6 +17,7 @@ mod element;
 mod identity;
 mod method;
 mod operation;
+mod page;
 mod paging;
 mod parameter;
 mod path_parameter;
@@ -49,6 +50,7 @@ pub use element::Element;
 pub use identity::{OnConflict, Told};
 pub use method::Method;
 pub use operation::Operation;
+pub use page::Page;
 pub use paging::{Pages, Paging, Size};
 pub use parameter::{Argument, Part, Style, Whole};
 pub use path_parameter::PathParameter;
@@ -108,6 +110,15 @@ pub struct Provider {
     /// By type name.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub ephemeral: BTreeMap<String, Ephemeral>,
+    /// Additions to registry pages, by type name.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub pages: BTreeMap<String, Page>,
+    /// Whether `docs/` and `examples/` are generated.
+    #[serde(default = "yes", skip_serializing_if = "is_true")]
+    pub docs: bool,
+    /// Whether tests against a mock API are wanted.
+    #[serde(default = "yes", skip_serializing_if = "is_true")]
+    pub tests: bool,
     /// What is written by hand.
     #[serde(default, skip_serializing_if = "Custom::is_empty")]
     pub custom: Custom,
@@ -261,6 +272,14 @@ impl Attribute {
     pub fn is_form(&self) -> bool {
         self.whole || self.inline && matches!(self.kind, Kind::Object(_))
     }
+}
+
+fn yes() -> bool {
+    true
+}
+
+fn is_true(value: &bool) -> bool {
+    *value
 }
 
 fn is_false(value: &bool) -> bool {

@@ -56,7 +56,7 @@ pub fn render(
     sdk: &Sdk,
     destination: &mut impl Destination,
 ) -> Result<(), Problem> {
-    let mut printer = Printer::new(destination)?;
+    let mut printer = Printer::new(destination, model.docs)?;
     // First: the longest text comes while there is no other.
     printer.print_model(model)?;
     let whole = Crate::new(model, sdk);
@@ -151,10 +151,12 @@ fn page_path(folder: &str, page: &PageView) -> String {
 struct Printer<'a, To> {
     templates: Handlebars<'static>,
     destination: &'a mut To,
+    /// Whether pages and examples are printed.
+    docs: bool,
 }
 
 impl<'a, To: Destination> Printer<'a, To> {
-    fn new(destination: &'a mut To) -> Result<Self, Problem> {
+    fn new(destination: &'a mut To, docs: bool) -> Result<Self, Problem> {
         let mut templates = Handlebars::new();
         templates.set_strict_mode(true);
         templates.register_escape_fn(no_escape);
@@ -166,6 +168,7 @@ impl<'a, To: Destination> Printer<'a, To> {
         Ok(Self {
             templates,
             destination,
+            docs,
         })
     }
 
@@ -182,6 +185,9 @@ impl<'a, To: Destination> Printer<'a, To> {
         template: &str,
         view: &View,
     ) -> Result<(), Problem> {
+        if !self.docs && (path.starts_with("docs/") || path.starts_with("examples/")) {
+            return Ok(());
+        }
         let text = self.text(template, view)?;
         self.destination.put(path, text)
     }

@@ -28,6 +28,7 @@ ignore: [board]
 resources:
   stand:
     at: /stands
+    docs: {category: Stands}
     delete:
       call: DELETE /stands/{standCode}
       query: {force: "true"}

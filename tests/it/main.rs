@@ -7,6 +7,7 @@ mod golden;
 mod hostile_crate;
 mod lifecycle;
 mod lives;
+mod mapping;
 mod model;
 mod names;
 mod parameters;

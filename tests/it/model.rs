@@ -1,7 +1,7 @@
 //! What small documents become: one folder of `tests/cases/` a trap, with its model as the golden.
 //! `wanted.txt`, where there is one, was written by hand and holds whatever the golden says.
 
-mod surface;
+pub mod surface;
 
 use generator::diagnostic::{Sink, Style, render};
 use generator::source::{Sources, to_yaml};

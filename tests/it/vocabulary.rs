@@ -33,6 +33,11 @@ const EMPTY: &[(&str, &str)] = &[
         "data sources are not imported",
     ),
     ("actions[].page.imports[]", "actions are not imported"),
+    ("actions[].page.categories[]", "actions have no `docs`"),
+    (
+        "ephemeral[].page.categories[]",
+        "ephemeral resources have no `docs`",
+    ),
     ("lists[].imports[]", "lists are not imported"),
     (
         "ephemeral[].page.imports[]",

@@ -17,14 +17,16 @@ pub enum Command {
     Provider(ProviderArguments),
     /// Print what the provider would be: every resource, attribute and decision
     Model(ModelArguments),
+    /// Print the JSON Schema of the mapping file, for editors
+    Schema,
     /// Print the script that completes `gen` in a shell
     Completions(CompletionArguments),
 }
 
 #[derive(Debug, Args)]
 pub struct InputArguments {
-    /// The OpenAPI document, 2.0 to 3.2, YAML or JSON; several make one provider
-    #[arg(long, value_name = "FILE", required = true)]
+    /// The OpenAPI document, 2.0 to 3.2, YAML or JSON; several make one provider [default: `provider.specs` of the mapping]
+    #[arg(long, value_name = "FILE", required_unless_present = "mapping")]
     pub spec: Vec<PathBuf>,
 
     /// An OpenAPI Overlay to apply first; several are applied in their order

@@ -38,6 +38,12 @@ pub fn model(arguments: &ModelArguments) -> u8 {
     strictly(&arguments.input, complete, DONE)
 }
 
+/// `gen schema`
+pub fn schema() -> u8 {
+    report::out(&format!("{:#}\n", mapping::schema().as_value()));
+    DONE
+}
+
 /// `gen completions`
 pub fn completions(arguments: &CompletionArguments) -> u8 {
     let mut script = Vec::new();
@@ -222,10 +228,12 @@ fn read(input: &InputArguments) -> Option<Understood> {
             None
         }
     };
-    let documents: Vec<_> = input.spec.iter().map(|path| open(path)).collect();
+    let mut documents: Vec<_> = input.spec.iter().map(|path| open(path)).collect();
     let overlays: Vec<_> = input.overlay.iter().map(|path| open(path)).collect();
-    let first = input.spec.first()?;
-    let mapping_path = input.mapping.clone().or_else(|| mapping_beside(first));
+    let mapping_path = input
+        .mapping
+        .clone()
+        .or_else(|| mapping_beside(input.spec.first()?));
     let mapping = mapping_path.as_deref().map(|path| {
         sources.read(path).map_or_else(
             |message| {
@@ -238,6 +246,9 @@ fn read(input: &InputArguments) -> Option<Understood> {
             Some,
         )
     });
+    if let (true, Some(Some(number))) = (documents.is_empty(), mapping) {
+        documents.push(mapping::first_spec(&sources, number, &mut sink));
+    }
     let opened = documents.into_iter().collect::<Option<Vec<usize>>>();
     let overlays = overlays.into_iter().collect::<Option<Vec<usize>>>();
     let (Some(documents), Some(overlays), None | Some(Some(_))) = (opened, overlays, mapping)

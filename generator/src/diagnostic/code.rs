@@ -46,6 +46,12 @@ codes! {
     MappingUnmatched = "G202",
     /// Two words of a mapping that cannot both be meant.
     MappingContradiction = "G203",
+    /// A file that the mapping names is missing, outside its folder, or repeats another.
+    MappingFile = "G204",
+    /// A rule without effect.
+    RuleUnmatched = "G205",
+    /// A finding that the mapping's `lint` asks for.
+    Lint = "G206",
     ResourceIncomplete = "G300",
     NameCollision = "G301",
     NothingToGenerate = "G302",

@@ -144,6 +144,17 @@ impl Sink {
         }
     }
 
+    /// Gives the messages with `code` another severity, or removes them.
+    pub fn regrade(&mut self, code: Code, severity: Option<Severity>) {
+        for one in std::mem::take(self).diagnostics {
+            match severity {
+                _ if one.code != code => self.push(one),
+                Some(severity) => self.push(Diagnostic { severity, ..one }),
+                None => {}
+            }
+        }
+    }
+
     pub fn has_errors(&self) -> bool {
         self.diagnostics
             .iter()

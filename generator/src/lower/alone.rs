@@ -1,14 +1,11 @@
 //! What the mapping says of the attributes of a call that stands alone. It has no later life, so some words
 //! mean nothing.
 
-use super::overrides;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::mapping::{AttributeMapping, ResourceMapping};
-use crate::model::AttributeMap;
 
-/// Applies the entries, and tells of what means nothing.
-pub fn decide(own: &ResourceMapping, name: &str, attributes: &mut AttributeMap, sink: &mut Sink) {
-    overrides::apply(attributes, name, own, sink);
+/// Reports the settings that do not apply.
+pub fn report(own: &ResourceMapping, name: &str, sink: &mut Sink) {
     for (address, entry) in &own.attributes {
         for key in said_of_later(entry) {
             let message =

@@ -9,7 +9,12 @@ use crate::model::Reason;
 pub fn propose(name: &str, own: &ResourceMapping) -> Option<Proposal> {
     let (create, read) = (own.create.as_ref()?, own.read.as_ref()?);
     let is_named = create.call.is_some() && (read.call.is_some() || read.list.is_some());
-    (own.at.is_none() && is_named).then(|| Proposal {
+    (own.at.is_none() && is_named).then(|| empty(name))
+}
+
+/// A proposal whose operations the mapping will name.
+pub fn empty(name: &str) -> Proposal {
+    Proposal {
         name: name.to_owned(),
         noun: name.to_owned(),
         create: None,
@@ -22,5 +27,5 @@ pub fn propose(name: &str, own: &ResourceMapping) -> Option<Proposal> {
             rule: "operations.mapping".to_owned(),
             because: "the mapping names each of its calls".to_owned(),
         }],
-    })
+    }
 }

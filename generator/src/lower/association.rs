@@ -3,9 +3,10 @@
 
 use super::reading;
 use super::required::Parameters;
+use super::rules::Owner;
 use super::{
-    Context, description, destroy, hooks, inapplicable, operation, overrides, owned, path,
-    renaming, safety, versions, waiting,
+    Context, description, destroy, hooks, inapplicable, operation, owned, path, renaming, safety,
+    versions, waiting,
 };
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, Proposal};
@@ -107,9 +108,12 @@ pub fn lower(
     parameters.report(&asked, sink);
     let calls = [Some(create), at(proposal.read).or(list), None, Some(delete)];
     parameters.bind_all(calls, &mut operations, &mut attributes, &mut import, sink);
+    let settings = context
+        .rules
+        .of(Owner::Resource, &[&proposal.name], &Default::default(), own);
+    reasons.extend(settings.apply(&mut attributes, sink));
     if let Some(own) = own {
         inapplicable::of_association(own, operations.read.is_some(), sink);
-        overrides::apply(&mut attributes, &proposal.name, own, sink);
         renaming::follow(&mut operations, None, &mut import, own);
     }
     destroy::settle((api, mapping), None, &mut operations, &attributes, own);

@@ -2,6 +2,7 @@
 
 use super::attributes::Sides;
 use super::kind::{Surroundings, Updatable};
+use super::rules::Owner;
 use super::{
     Context, alone, budget, collision, contradiction, data_source, envelope, filters, missing,
     operation, overrides, parameter, renaming, secrets, select, sendable,
@@ -156,8 +157,11 @@ pub fn lower(
         sink,
     );
     plain(&mut attributes);
+    let settings = context.rules.of(Owner::Call, &[name], &sides, about);
+    settings.settle_secrets(&attributes, &around);
+    settings.apply(&mut attributes, sink);
     if let Some(about) = about {
-        alone::decide(about, name, &mut attributes, sink);
+        alone::report(about, name, sink);
         renaming::follow_call(&mut lowered, about);
         bound.clone_from(&lowered.path_parameters);
     }

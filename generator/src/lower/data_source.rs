@@ -2,6 +2,7 @@
 
 use super::attributes::Sides;
 use super::kind::Surroundings;
+use super::rules::Owner;
 use super::whole::{self, Asked};
 use super::{
     Context, budget, collision, contradiction, description, filters, hooks, identity, kind,
@@ -169,7 +170,8 @@ pub fn many(
     }
 }
 
-fn all(
+/// Adds the data source of a list, or says why there is none.
+pub fn all(
     context: Context<'_>,
     provider: &mut Provider,
     proposal: &Proposal,
@@ -189,6 +191,7 @@ fn all(
         return Err(format!("`{}` is the only one of its kind", proposal.name));
     }
     let name = match naming::plural(&proposal.name) {
+        _ if own.is_some_and(|own| own.is_data_source) => proposal.name.clone(),
         // Uncountable: the one and the many must not share a name.
         same if same == proposal.name => format!("{same}_list"),
         plural => plural,
@@ -239,9 +242,11 @@ fn all(
         ),
         false => budget::lower(api, &sides, &mut around, &proposal.name, sink),
     };
-    if let Some(own) = own {
-        overrides::answered(&mut attributes, own);
-    }
+    let settings = context
+        .rules
+        .of(Owner::DataSource, &[&proposal.name, &name], &sides, own);
+    settings.settle_secrets(&attributes, &around);
+    settings.apply(&mut attributes, sink);
     match resource {
         Some(resource) => overrides::keep_secret(&mut attributes, &resource.attributes),
         None if proposal.read.is_none() => secrets::report(&around, &proposal.name, own, sink),

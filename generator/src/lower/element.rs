@@ -5,6 +5,7 @@ mod collection;
 use super::attributes::Sides;
 use super::kind::{Surroundings, Updatable};
 use super::required::Parameters;
+use super::rules::Owner;
 use super::{
     Context, budget, collision, contradiction, description, destroy, envelope, identity,
     inapplicable, operation, overrides, owned, path, renaming, secrets, shared_envelope, unrolled,
@@ -86,6 +87,10 @@ pub fn lower(
     collision::report(around.collisions.take(), Some(&proposal.name), sink);
     let impossible = contradiction::report(&around, &proposal.name, Some(own), sink);
     contradiction::leave_out(&mut attributes, &impossible)?;
+    let settings = context
+        .rules
+        .of(Owner::Resource, &[&proposal.name], &sides, Some(own));
+    settings.settle_secrets(&attributes, &around);
     secrets::report(&around, &proposal.name, Some(own), sink);
     unrolled::report(&around, &attributes, &proposal.name, Some(own), sink);
     if entries.is_some() {
@@ -124,7 +129,7 @@ pub fn lower(
     let calls = [write, read, write, write].map(Some);
     parameters.bind_all(calls, &mut operations, &mut attributes, &mut import, sink);
     path::unbound(&operations)?;
-    overrides::apply(&mut attributes, &proposal.name, own, sink);
+    settings.apply(&mut attributes, sink);
     renaming::follow(&mut operations, None, &mut import, own);
     let versions = versions::add(&mut attributes, Some(own), sink);
     refuse_moved(&attributes, own, sink);

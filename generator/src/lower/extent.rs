@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// Takes away what the mapping's `generate` leaves out. `of_forms` are resources for single forms of
 /// listed objects.
 pub fn apply(provider: &mut Provider, mapping: &Mapping, of_forms: &BTreeSet<String>) {
-    let listed: BTreeSet<String> = mapping
+    let mut listed: BTreeSet<String> = mapping
         .resources
         .keys()
         .chain(of_forms)
@@ -16,6 +16,16 @@ pub fn apply(provider: &mut Provider, mapping: &Mapping, of_forms: &BTreeSet<Str
         .map(|name| format!("{}_{name}", provider.name))
         .collect();
     let generate = mapping.generate;
+    for (name, resource) in &mut provider.resources {
+        if generate.list == Extent::None
+            || generate.list == Extent::Listed && !listed.contains(name)
+        {
+            resource.operations.list = None;
+            resource
+                .reasons
+                .retain(|reason| reason.rule != "list.resource");
+        }
+    }
     let skipped = &mut provider.skipped;
     keep(
         &mut provider.resources,
@@ -23,6 +33,12 @@ pub fn apply(provider: &mut Provider, mapping: &Mapping, of_forms: &BTreeSet<Str
         &listed,
         "resource",
         skipped,
+    );
+    listed.extend(
+        mapping
+            .data_sources
+            .keys()
+            .map(|name| format!("{}_{name}", provider.name)),
     );
     keep(
         &mut provider.data_sources,

@@ -13,6 +13,7 @@ mod call;
 mod calls;
 mod collision;
 mod connection;
+mod constraints;
 mod contradiction;
 mod custom;
 mod data_source;
@@ -29,7 +30,6 @@ mod fits;
 mod flat;
 mod form;
 mod formats;
-mod glob;
 mod hooks;
 mod identity;
 mod ignored;
@@ -37,17 +37,20 @@ mod import_id;
 mod inapplicable;
 mod json_text;
 mod kind;
+mod lint;
 mod listing;
 mod lock;
 mod methods;
 mod missing;
 mod moved;
+mod named_sources;
 mod notes;
 mod objects;
 mod one_each;
 mod operation;
 mod overrides;
 mod owned;
+mod pages;
 mod paging;
 mod parameter;
 mod path;
@@ -62,6 +65,8 @@ mod requests;
 mod required;
 mod resource;
 mod rest;
+mod retyped;
+mod rules;
 mod safety;
 mod search;
 mod secrets;
@@ -101,7 +106,7 @@ use crate::mapping::{Extent, Mapping};
 use crate::model::{AttributeMap, Attributes, Known, Provider, Skipped};
 use crate::naming;
 use crate::openapi::{self, Api, Shape};
-use crate::source::{Pointer, Position};
+use crate::source::{Pointer, Position, glob};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
@@ -114,6 +119,7 @@ struct Context<'a> {
     undeleted: &'a Undeleted,
     uncalled: &'a Uncalled,
     calls: &'a Calls,
+    rules: &'a rules::Rules<'a>,
     /// The different objects so far: each place is told at once, or there would be thousands alike.
     objects: &'a Rc<Objects>,
 }
@@ -142,6 +148,7 @@ pub fn lower(api: &Api, mapping: &Mapping, fallback: &str, sink: &mut Sink) -> (
     let uncalled = Uncalled::default();
     let calls = Calls::new(api);
     let objects = Rc::<Objects>::default();
+    let rules = rules::Rules::new(api, &mapping.rules);
     let context = Context {
         api,
         mapping,
@@ -149,6 +156,7 @@ pub fn lower(api: &Api, mapping: &Mapping, fallback: &str, sink: &mut Sink) -> (
         undeleted: &undeleted,
         uncalled: &uncalled,
         calls: &calls,
+        rules: &rules,
         objects: &objects,
     };
     required::report(api, mapping, sink);
@@ -173,6 +181,9 @@ pub fn lower(api: &Api, mapping: &Mapping, fallback: &str, sink: &mut Sink) -> (
         data_sources: BTreeMap::new(),
         actions: BTreeMap::new(),
         ephemeral: BTreeMap::new(),
+        pages: BTreeMap::new(),
+        docs: mapping.generate.docs,
+        tests: mapping.generate.tests,
         custom: Default::default(),
         objects: BTreeMap::new(),
         candidates: BTreeMap::new(),
@@ -183,7 +194,8 @@ pub fn lower(api: &Api, mapping: &Mapping, fallback: &str, sink: &mut Sink) -> (
     let proposals = entities::apply(api, infer::propose(api), sink);
     authentication::decide(api, mapping, &mut decided);
     let proposals = select::select(api, proposals, mapping, &mut decided, sink);
-    let proposals = call::without_claimed(api, proposals, mapping);
+    let mut proposals = call::without_claimed(api, proposals, mapping);
+    let named = named_sources::claim(context, &mut proposals, sink);
     let mut used = vec![false; api.operations.len()];
     let mut of_forms = BTreeSet::new();
     for proposal in &proposals {
@@ -272,6 +284,10 @@ pub fn lower(api: &Api, mapping: &Mapping, fallback: &str, sink: &mut Sink) -> (
             }
         }
     }
+    for (name, own) in &mapping.resources {
+        pages::add(&mut provider, name, own);
+    }
+    named_sources::add(context, &mut provider, &named, &mut used, sink);
     let is_ignored = |index: usize| {
         let mut entries = mapping.ignore.iter();
         entries.any(|entry| select::means(&entry.value, &api.operations[index]))
@@ -297,6 +313,11 @@ pub fn lower(api: &Api, mapping: &Mapping, fallback: &str, sink: &mut Sink) -> (
     provider.skipped.sort();
     provider.skipped.dedup();
     api.report(sink);
+    // After an error, what a rule was written for may be missing.
+    if !sink.has_errors() {
+        rules.report(&provider, sink);
+    }
+    lint::report(api, &provider, mapping.lint, sink);
     let empty = provider.resources.is_empty() && provider.data_sources.is_empty();
     let empty = empty && provider.actions.is_empty() && provider.ephemeral.is_empty();
     let empty = empty && provider.custom.is_empty();

@@ -209,7 +209,7 @@ fn is_called(property: &str, name: &str) -> bool {
 }
 
 /// The property at `path`, required if everything on the way is.
-fn property(api: &Api, schema: &Schema, path: &[String]) -> Option<Property> {
+pub fn property(api: &Api, schema: &Schema, path: &[String]) -> Option<Property> {
     let (first, rest) = path.split_first()?;
     let outer = schema.property(first)?;
     if rest.is_empty() {

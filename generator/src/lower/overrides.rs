@@ -2,25 +2,22 @@
 //! `recipe.steps`.
 
 use super::kind::Wishes;
+use super::retyped::{self, Around, retype};
+use super::rules::Entries;
 use super::select::unmatched;
-use super::{ignored, json_text, moved, relations, secrets};
+use super::{constraints, ignored, moved, relations, secrets};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::mapping::{AttributeMapping, Order, ResourceMapping, Typed};
 use crate::model::{
-    Attribute, AttributeMap, Change, Clear, Equality, Kind, Literal, PlanRule, Presence, Reason,
-    Returned, Scalar, Validator,
+    Attribute, AttributeMap, Change, Clear, Equality, Kind, Literal, PlanRule, Presence, Returned,
+    Sent, Validator,
 };
 use std::rc::Rc;
 
 /// Applies the entries of `attributes` of one resource.
-pub fn apply(
-    attributes: &mut AttributeMap,
-    resource: &str,
-    own: &ResourceMapping,
-    sink: &mut Sink,
-) {
+pub fn apply(attributes: &mut AttributeMap, resource: &str, entries: &Entries, sink: &mut Sink) {
     // What is inside comes first: its address has the old name of what is around it.
-    for (address, entry) in own.attributes.iter().rev() {
+    for (address, entry) in entries.iter().rev() {
         let segments: Vec<&str> = address.split('.').collect();
         if entry.ignore {
             ignored::report(attributes, (resource, address), &entry.position, sink);
@@ -34,6 +31,14 @@ pub fn apply(
                 )
                 .at(&entry.position.child("type"), "decided here")
                 .help("write `type: json`, or remove it"),
+            ),
+            Err(Refusal::Misfit(key, why)) => sink.push(
+                Diagnostic::error(
+                    Code::ModelInvariant,
+                    format!("`{key}` does not fit `{address}` of `{resource}`: {why}"),
+                )
+                .at(&entry.position.child(key), "decided here")
+                .help(format!("change or remove `{key}`")),
             ),
             Err(Refusal::Unknown(known)) => {
                 let message = format!("`{resource}` has no attribute `{address}`");
@@ -64,14 +69,15 @@ pub fn apply(
 
 /// Applies the same entries to what a data source of the resource answers. It has fewer attributes,
 /// and nobody sets them: what an entry says of requests and plans means nothing here.
-pub fn answered(attributes: &mut AttributeMap, own: &ResourceMapping) {
-    for (address, entry) in own.attributes.iter().rev() {
-        let segments: Vec<&str> = address.split('.').collect();
+pub fn answered(attributes: &mut AttributeMap, name: &str, entries: &Entries, sink: &mut Sink) {
+    let mut read = Entries::new();
+    for (address, entry) in entries.iter().filter(|(_, entry)| !entry.extra) {
         let entry = AttributeMapping {
             presence: None,
             replace: None,
             replace_when: Vec::new(),
             to: None,
+            validators: Vec::new(),
             stable: None,
             default: None,
             constant: None,
@@ -93,24 +99,49 @@ pub fn answered(attributes: &mut AttributeMap, own: &ResourceMapping) {
             },
             ..entry.clone()
         };
-        // The resource's own attributes tell what is unknown.
-        let _ = at(attributes, &segments, &entry, Around::Object);
+        read.insert(address.clone(), entry);
     }
+    apply(attributes, name, &read, sink);
 }
 
-/// Applies what the entries say of secrets to what can only be read.
-pub fn hide(attributes: &mut AttributeMap, own: &ResourceMapping) {
-    let entries = own.attributes.iter();
-    for (address, entry) in entries.filter(|(_, entry)| entry.sensitive.is_some()) {
-        let segments: Vec<&str> = address.split('.').collect();
-        let secret = AttributeMapping {
-            position: entry.position.clone(),
-            sensitive: entry.sensitive,
-            ..AttributeMapping::default()
-        };
-        // Another data source of the same entry may have what this one has not.
-        let _ = at(attributes, &segments, &secret, Around::Object);
+/// What an entry would make of the attribute.
+pub fn preview(attribute: &Attribute, entry: Option<&AttributeMapping>) -> Attribute {
+    let mut attribute = attribute.clone();
+    if let Some(entry) = entry {
+        // A refusal is reported when the entry is applied.
+        let _ = change(&mut attribute, entry, Around::Object);
     }
+    attribute
+}
+
+fn change(
+    attribute: &mut Attribute,
+    entry: &AttributeMapping,
+    around: Around,
+) -> Result<(), Refusal> {
+    // Before `const`, whose value has to pass the mapping's checks and not the replaced ones.
+    constraints::validate(attribute, entry);
+    set(attribute, entry);
+    if let Some(of) = entry.of {
+        retype(attribute, of, around).map_err(Refusal::NoType)?;
+        attribute.sensitive = entry.sensitive.unwrap_or(attribute.sensitive);
+        if !entry.validators.is_empty() {
+            constraints::validate(attribute, entry);
+        }
+    }
+    if let Some(equality) = &entry.equality {
+        attribute.equality = equality.clone();
+    }
+    match &entry.order {
+        // A map has no order to begin with.
+        Some(Order::Ignored) if matches!(attribute.kind, Kind::Map(_)) => {}
+        Some(Order::Kept) => attribute.equality = Equality::Exact,
+        Some(Order::Ignored) => attribute.equality = Equality::Unordered,
+        Some(Order::Key(key)) => attribute.equality = Equality::KeyedBy(key.clone()),
+        None => {}
+    }
+    constraints::misfit(attribute, &entry.validators)
+        .map_or(Ok(()), |why| Err(Refusal::Misfit("validate", why)))
 }
 
 /// What is a secret in the resource is one wherever it is read.
@@ -181,6 +212,8 @@ enum Refusal {
     NeverSent(&'static str),
     /// A type would not work, and this is why.
     NoType(&'static str),
+    /// This key does not fit the attribute, and this is why.
+    Misfit(&'static str, &'static str),
     /// The new name belongs to another attribute.
     Taken(String),
 }
@@ -209,7 +242,12 @@ fn at(
         return Err(Refusal::Unknown(known));
     };
     if rest.is_empty() {
-        let found = attributes.remove(*name);
+        if entry.extra && attributes.contains_key(*name) {
+            return Err(Refusal::Misfit("extra", "the API has this attribute"));
+        }
+        let found = attributes
+            .remove(*name)
+            .or_else(|| entry.extra.then(|| retyped::extra(name, entry.of)));
         if let Some(word) = moved::unmet(entry, found.as_ref()) {
             return Err(Refusal::Property(word, moved::known(attributes)));
         }
@@ -233,11 +271,7 @@ fn at(
             relations::follow(attributes, name, None);
             relations::follow_value(attributes, name, None);
         } else {
-            set(&mut attribute, entry);
-            if let Some(of) = entry.of {
-                retype(&mut attribute, of, around).map_err(Refusal::NoType)?;
-                attribute.equality = entry.equality.clone().unwrap_or(attribute.equality);
-            }
+            change(&mut attribute, entry, around)?;
             // Rules about what may be given together are about what may be left out.
             let still = was && optional(&attribute);
             let called = entry.rename.as_deref().unwrap_or(name);
@@ -263,74 +297,6 @@ fn at(
     match found.and_then(object) {
         Some(inner) => at(inner, rest, entry, around).map_err(|refusal| refusal.below(name)),
         None => Err(Refusal::Unknown(known)),
-    }
-}
-
-/// What an attribute is part of.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Around {
-    Object,
-    Collection,
-}
-
-/// Gives an attribute another type.
-fn retype(attribute: &mut Attribute, of: Typed, around: Around) -> Result<(), &'static str> {
-    match of {
-        Typed::Json => {
-            attribute.kind = Kind::Json;
-            attribute.equality = Equality::Json;
-            attribute.default = attribute.default.take().map(as_json);
-        }
-        Typed::Dynamic if around == Around::Collection => {
-            return Err("in collections, Terraform has no values of any type");
-        }
-        Typed::Dynamic => {
-            attribute.kind = Kind::Dynamic;
-            // What is configured as a value may be answered as its text all the same.
-            if attribute.equality != Equality::JsonText {
-                attribute.equality = Equality::Exact;
-            }
-            attribute.default = attribute.default.take().map(as_json);
-        }
-        Typed::Text if attribute.kind == Kind::Json && is_anything(attribute) => {
-            attribute.kind = Kind::String;
-            attribute.equality = json_text::CONFIGURED;
-        }
-        Typed::Text => match texts(&mut attribute.kind) {
-            true => return Ok(()),
-            false => return Err("the document allows no text there beside other single values"),
-        },
-    }
-    attribute.validators.clear();
-    attribute.example = None;
-    Ok(())
-}
-
-/// A default of the document that was of another type: a text is quoted in JSON.
-fn as_json(default: Literal) -> Literal {
-    Literal::Json(match default {
-        Literal::String(text) => serde_json::Value::from(text).to_string(),
-        Literal::Number(digits) => digits,
-        Literal::Boolean(value) => value.to_string(),
-        Literal::Json(text) => text,
-    })
-}
-
-/// Whether the document allows any value, and so any text.
-fn is_anything(attribute: &Attribute) -> bool {
-    let mut reasons = attribute.reasons.iter();
-    reasons.any(|reason| reason.because == super::kind::ANYTHING)
-}
-
-/// Lets text that may stand for other types be text. Whether there was any.
-fn texts(kind: &mut Kind) -> bool {
-    match kind {
-        Kind::Scalar(of) if *of != Scalar::NumberOrBoolean => {
-            *kind = Kind::String;
-            true
-        }
-        Kind::List(element) | Kind::Set(element) | Kind::Map(element) => texts(element),
-        _ => false,
     }
 }
 
@@ -378,6 +344,9 @@ pub fn keep_prior(attribute: &mut Attribute) {
 }
 
 fn set(attribute: &mut Attribute, entry: &AttributeMapping) {
+    if entry.presence == Some(Presence::Computed) {
+        make_computed(attribute);
+    }
     if let Some(presence) = entry.presence {
         attribute.presence = presence;
         if presence != Presence::OptionalComputed {
@@ -441,20 +410,29 @@ fn set(attribute: &mut Attribute, entry: &AttributeMapping) {
             Returned::Never
         };
     }
-    if let Some(equality) = &entry.equality {
-        attribute.equality = equality.clone();
-    }
-    match &entry.order {
-        Some(Order::Kept) => attribute.equality = Equality::Exact,
-        Some(Order::Ignored) => attribute.equality = Equality::Unordered,
-        Some(Order::Key(key)) => attribute.equality = Equality::KeyedBy(key.clone()),
-        None => {}
-    }
     if let Some(description) = &entry.description {
         attribute.description.clone_from(description);
     }
-    attribute.reasons.push(Reason {
-        rule: "mapping.attribute".to_owned(),
-        because: "the mapping says so".to_owned(),
-    });
+    if let Some(message) = &entry.deprecated {
+        attribute.deprecated.clone_from(message);
+    }
+    attribute.reasons.extend(entry.reasons.iter().cloned());
+}
+
+/// Leaves an attribute, and all that is in it, to the API.
+fn make_computed(attribute: &mut Attribute) {
+    if matches!(attribute.presence, Presence::Computed | Presence::Constant) {
+        return;
+    }
+    attribute.presence = Presence::Computed;
+    attribute.plan = PlanRule::KeepsPriorValue;
+    (attribute.replaces, attribute.default, attribute.example) = (false, None, None);
+    attribute.validators.clear();
+    if attribute.sent == Sent::OnUpdate {
+        attribute.sent = Sent::Never;
+    }
+    object(&mut attribute.kind)
+        .into_iter()
+        .flat_map(AttributeMap::values_mut)
+        .for_each(make_computed);
 }

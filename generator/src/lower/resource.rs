@@ -3,6 +3,7 @@
 use super::attributes::Sides;
 use super::kind::{Surroundings, Updatable};
 use super::required::Parameters;
+use super::rules::Owner;
 use super::{
     Context, association, budget, collision, contradiction, description, destroy, element,
     envelope, examples, form, hooks, identity, import_id, missing, operation, overrides, owned,
@@ -149,6 +150,14 @@ pub fn lower(
     let impossible = contradiction::report(&around, &proposal.name, own, sink);
     contradiction::leave_out(&mut attributes, &impossible)?;
     unrolled::report(&around, &attributes, &proposal.name, own, sink);
+    // A variant that is split off is also matched by the name of its entry.
+    let entry = own
+        .filter(|_| only.is_some())
+        .map_or(proposal.name.clone(), |own| own.position.pointer.last());
+    let settings = context
+        .rules
+        .of(Owner::Resource, &[&proposal.name, &entry], &sides, own);
+    settings.settle_secrets(&attributes, &around);
     secrets::report(&around, &proposal.name, own, sink);
     let mut reasons = proposal.reasons.clone();
     for address in impossible {
@@ -306,8 +315,8 @@ pub fn lower(
     };
     let (mut find, on_conflict) =
         known.settle(context, proposal, own, &mut operations, &mut reasons, sink);
+    reasons.extend(settings.apply(&mut attributes, sink));
     if let Some(own) = own {
-        overrides::apply(&mut attributes, &proposal.name, own, sink);
         renaming::follow(&mut operations, find.as_mut(), &mut import, own);
     }
     import_id::complete(&mut import, &operations, &attributes);

@@ -152,7 +152,12 @@ pub fn report(
     own: Option<&ResourceMapping>,
     sink: &mut Sink,
 ) {
-    report_under("resources", around, resource, own, sink);
+    let section = if own.is_some_and(|own| own.is_data_source) {
+        "data_sources"
+    } else {
+        "resources"
+    };
+    report_under(section, around, resource, own, sink);
 }
 
 /// The same for what stands under `section` of the mapping.

@@ -18,6 +18,19 @@ pub fn select(
     sink: &mut Sink,
 ) -> Vec<Proposal> {
     for ignored in &mapping.ignore {
+        if let Some(tag) = ignored.value.strip_prefix("tag:") {
+            if !ignore_paths(api, &mut proposals, &ignored.value) {
+                let known = api.operations.iter().flat_map(|one| one.tags.clone());
+                unmatched(
+                    sink,
+                    &ignored.position,
+                    lacks("tag", tag),
+                    tag,
+                    known.collect(),
+                );
+            }
+            continue;
+        }
         if ignored.value.contains('/') {
             if !ignore_paths(api, &mut proposals, &ignored.value) {
                 let known = api
@@ -182,6 +195,9 @@ fn skip(slot: &mut Option<usize>, decided: &mut [Option<&'static str>]) {
 
 /// Whether an entry of `ignore` means this operation.
 pub fn means(pattern: &str, operation: &openapi::Operation) -> bool {
+    if let Some(tag) = pattern.strip_prefix("tag:") {
+        return operation.tags.iter().any(|own| glob::text(tag.trim(), own));
+    }
     let (method, path) = match pattern.split_once(' ') {
         Some((method, path)) => (Some(method), path.trim()),
         None => (None, pattern),

@@ -76,6 +76,19 @@ pub fn lower(
             unmatched(sink, &entry.position, message, address, known);
         }
     }
+    for first in own.relations.iter().map(|one| &one.names[0].position) {
+        if !matched.contains(first.pointer.as_str()) {
+            let message = format!(
+                "no form of `{}` has all attributes of this relation",
+                proposal.name
+            );
+            sink.push(
+                Diagnostic::error(Code::MappingUnmatched, message)
+                    .at(first, "")
+                    .help("name attributes of one form"),
+            );
+        }
+    }
     data_source::many(context, provider, proposal, None, Some(own), sink);
     Some(made)
 }
@@ -121,6 +134,7 @@ fn add(
         sink,
     );
     provider.resources.insert(type_name, resource);
+    super::pages::add(provider, &proposal.name, own);
 }
 
 /// What the mapping says of the attributes that this form has.
@@ -132,7 +146,7 @@ fn of_form(
     matched: &mut BTreeSet<String>,
     addresses: &mut BTreeSet<String>,
 ) -> ResourceMapping {
-    if own.attributes.is_empty() {
+    if own.attributes.is_empty() && own.relations.is_empty() {
         return own.clone();
     }
     let plain = ResourceMapping {
@@ -155,11 +169,26 @@ fn of_form(
                 .values()
                 .any(|one| one.wire == *wire || steps.first() == Some(&one.wire))
         };
-        let has = attributes.contains_key(first) || entry.from.iter().chain(&entry.to).any(wire);
+        let has = entry.extra
+            || attributes.contains_key(first)
+            || entry.from.iter().chain(&entry.to).any(wire);
         if has {
             matched.insert(address.clone());
         }
         has
     });
+    let known = super::constraints::addresses(&attributes);
+    let known: Vec<_> = known
+        .iter()
+        .chain(own.attributes.keys())
+        .map(|name| super::renaming::followed(name, &own))
+        .collect();
+    own.relations
+        .retain(|one| one.names.iter().all(|name| known.contains(&name.value)));
+    matched.extend(
+        own.relations
+            .iter()
+            .map(|one| one.names[0].position.pointer.to_string()),
+    );
     own
 }

@@ -3,6 +3,7 @@
 use super::attributes::Sides;
 use super::data_source::{left_out, path_argument, unnamed};
 use super::kind::{self, Surroundings};
+use super::rules::Owner;
 use super::{
     Context, budget, description, envelope, filters, missing, operation, overrides, secrets,
     sendable, variants,
@@ -66,9 +67,9 @@ pub fn add(
     let name = type_name.strip_prefix(&provider.name).unwrap_or(type_name);
     let name = name.trim_start_matches('_');
     let mut attributes = budget::lower(api, &sides, &mut around, name, sink);
-    if let Some(own) = own {
-        overrides::hide(&mut attributes, own);
-    }
+    let settings = context.rules.of(Owner::DataSource, &[name], &sides, own);
+    settings.settle_secrets(&attributes, &around);
+    settings.apply(&mut attributes, sink);
     left_out(provider, type_name, &around, &mut attributes, sink)?;
     let forms = missing::forms(api, read, "answers", Some(&answer)).into_iter();
     provider.skipped.extend(forms.map(|reason| Skipped {
@@ -97,7 +98,7 @@ pub fn add(
         arguments.insert(name.clone(), value);
         bound.insert(parameter, name);
     }
-    let mut call = operation::lower(api, servers, read, &bound, None);
+    let mut call = operation::lower(api, servers, read, &bound, own_read);
     call.unwraps = unwraps;
     filters::add(context, read, noun, own, &mut call, &mut arguments, sink);
     for (name, value) in &arguments {

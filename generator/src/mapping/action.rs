@@ -1,5 +1,6 @@
 //! What the mapping says of `actions` and `ephemeral`.
 
+use super::keys;
 use super::read::Reader;
 use super::{OperationMapping, Placed, ResourceMapping};
 use crate::model::{LifeStep, Sign, Wait};
@@ -38,8 +39,12 @@ const CALL: &str = "a call such as `POST /drinks/{id}/stir`, or an object with `
 
 impl Reader<'_> {
     /// The entries of an object whose keys are names.
-    fn entries<'t>(&mut self, tree: &'t Tree, at: &Position) -> Vec<(String, &'t Tree, Position)> {
-        if !matches!(tree, Tree::Object(_)) {
+    pub(super) fn entries<'t>(
+        &mut self,
+        tree: &'t Tree,
+        at: &Position,
+    ) -> Vec<(String, &'t Tree, Position)> {
+        if !matches!(tree, Tree::Object(_) | Tree::Null) {
             self.wrong(at, tree, "an object with an entry for each");
         }
         let mut entries = Vec::new();
@@ -69,7 +74,7 @@ impl Reader<'_> {
     fn action(&mut self, tree: &Tree, at: &Position) -> Option<ActionMapping> {
         let (mut waits, mut timeout, mut tell) = (Vec::new(), None, None);
         let mut about = ResourceMapping::at(at);
-        let own = |name: &str| ["wait", "timeout", "tell", "attributes"].contains(&name);
+        let own = |name: &str| keys::ACTION.owns(name);
         for (name, value) in tree.members().iter().filter(|(name, _)| own(name)) {
             let place = at.child(name);
             match name.as_ref() {
@@ -91,9 +96,9 @@ impl Reader<'_> {
             }
         }
         let operation = match tree {
-            Tree::Object(members) => {
-                let rest = members.iter().filter(|(name, _)| !own(name)).cloned();
-                self.operation(&Tree::Object(rest.collect()), at)
+            Tree::Object(_) => {
+                self.members(tree, at, &keys::ACTION);
+                self.operation(&super::shape::part(tree, &keys::CALL), at)
             }
             other => self.operation(other, at),
         };
@@ -130,8 +135,7 @@ impl Reader<'_> {
         if tree.as_str().is_some() {
             open = Some(self.operation(tree, at));
         } else {
-            let keys = ["open", "renew", "close", "expires", "attributes"];
-            for (key, value, place) in self.members(tree, at, &keys) {
+            for (key, value, place) in self.members(tree, at, &keys::EPHEMERAL) {
                 if key == "attributes" {
                     about.attributes = self.attributes(value, &place);
                     continue;

@@ -1,7 +1,7 @@
 //! What the mapping says of one attribute.
 
-use crate::model::{Change, Clear, Equality, Literal, Presence};
-use crate::source::Position;
+use crate::model::{Change, Clear, Equality, Literal, Presence, Reason, Validator};
+use crate::source::{Position, Text, Tree};
 use std::collections::BTreeMap;
 
 /// The order of an array's elements.
@@ -22,6 +22,54 @@ pub enum Typed {
     Dynamic,
     /// Text that travels as text.
     Text,
+    /// A number or a boolean.
+    Single(Primitive),
+    /// A collection; without an element type, it keeps its elements.
+    Many(Container, Option<Primitive>),
+}
+
+/// The type of a single value.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Primitive {
+    String,
+    Number,
+    Integer,
+    Boolean,
+}
+
+/// The type of a collection.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Container {
+    List,
+    Set,
+    Map,
+}
+
+impl Typed {
+    /// `json`, `bool`, `set`, `map(string)`
+    pub(super) fn parse(text: &str) -> Option<Self> {
+        let primitive = |word: &str| match word.trim() {
+            "string" => Some(Primitive::String),
+            "number" => Some(Primitive::Number),
+            "integer" => Some(Primitive::Integer),
+            "bool" => Some(Primitive::Boolean),
+            _ => None,
+        };
+        let (outer, element) = match text.split_once('(') {
+            Some((outer, rest)) => (outer, Some(primitive(rest.strip_suffix(')')?)?)),
+            None => (text, None),
+        };
+        Some(match outer {
+            "list" => Self::Many(Container::List, element),
+            "set" => Self::Many(Container::Set, element),
+            "map" => Self::Many(Container::Map, element),
+            _ if element.is_some() => return None,
+            "json" => Self::Json,
+            "dynamic" => Self::Dynamic,
+            "string" => Self::Text,
+            word => Self::Single(primitive(word)?),
+        })
+    }
 }
 
 /// How an object of several forms is spelled.
@@ -73,4 +121,15 @@ pub struct AttributeMapping {
     /// So many times a schema that contains itself is spelled out.
     pub max_depth: Option<usize>,
     pub description: Option<String>,
+    /// Empty to remove the document's deprecation.
+    pub deprecated: Option<String>,
+    pub validators: Vec<Validator>,
+    /// Whether the document's checks are dropped.
+    pub unchecked: bool,
+    /// Whether it is added although the API does not have it.
+    pub extra: bool,
+    /// The keys as written, to combine them with those of rules.
+    pub written: Vec<(Text, Tree)>,
+    /// Where the settings come from.
+    pub reasons: Vec<Reason>,
 }

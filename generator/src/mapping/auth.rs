@@ -2,6 +2,7 @@
 
 use super::Placed;
 use super::contradiction::Words;
+use super::keys;
 use super::read::Reader;
 use crate::model::Flow;
 use crate::source::{Position, Tree};
@@ -54,23 +55,6 @@ pub enum Variables {
     Several(BTreeMap<String, Placed<String>>),
 }
 
-const KEYS: [&str; 14] = [
-    "scheme",
-    "flow",
-    "env",
-    "scopes",
-    "token_url",
-    "fields",
-    "client_in",
-    "prefix",
-    "call",
-    "undocumented",
-    "token",
-    "names",
-    "from",
-    "ignore",
-];
-
 impl Reader<'_> {
     /// `auth: {token: {scheme: bearerAuth, env: KIOSK_TOKEN}}`
     pub(super) fn auth(&mut self, tree: &Tree, at: &Position) -> BTreeMap<String, AuthMapping> {
@@ -98,7 +82,7 @@ impl Reader<'_> {
         };
         self.contradictions(Words::SignIn, tree, at);
         self.needs(&["token", "names", "undocumented"], "call", tree, at);
-        for (key, value, place) in self.members(tree, at, &KEYS) {
+        for (key, value, place) in self.members(tree, at, &keys::AUTH) {
             match key {
                 "scheme" => entry.scheme = self.placed(value, place),
                 "flow" => {
@@ -126,9 +110,7 @@ impl Reader<'_> {
                 "undocumented" => entry.undocumented = self.flag(value, &place),
                 "token" => entry.token = self.text(value, &place),
                 "names" => {
-                    for (key, value, place) in
-                        self.members(value, &place, &["username", "password"])
-                    {
+                    for (key, value, place) in self.members(value, &place, &keys::LOGIN) {
                         if let Some(text) = self.text(value, &place) {
                             entry.names.insert(key.to_owned(), text);
                         }
@@ -152,7 +134,7 @@ impl Reader<'_> {
         entry
     }
 
-    fn placed(&mut self, tree: &Tree, position: Position) -> Option<Placed<String>> {
+    pub(super) fn placed(&mut self, tree: &Tree, position: Position) -> Option<Placed<String>> {
         let value = self.text(tree, &position)?;
         Some(Placed { value, position })
     }

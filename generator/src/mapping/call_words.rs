@@ -21,6 +21,7 @@ impl Reader<'_> {
         let segments: Vec<String> = at.pointer.segments().collect();
         let verb = match segments.as_slice() {
             [block, _, verb] if block == "resources" => verb.as_str(),
+            [block, _] if block == "data_sources" => "list",
             _ => "",
         };
         for (word, owners) in OWNERS {

@@ -1,10 +1,10 @@
 //! How the provider talks to the API, as the mapping says it.
 
 use super::ConnectionMapping;
+use super::keys;
 use super::read::Reader;
 use crate::source::{Position, Tree};
 
-const KEYS: [&str; 4] = ["retry", "timeout", "rate_limit", "concurrency"];
 const RATE: &str = "a number of calls and the time for them, such as `10/s`, `300/m` or `5000/h`, at most \
                     100000 calls";
 const WORDS: &str = "one of `ca_certificate`, `client_certificate`, `insecure`";
@@ -27,7 +27,7 @@ impl Reader<'_> {
 
     /// `http: {retry: {codes: [429, 503], max: 5}, timeout: 30s, rate_limit: 10/s, concurrency: 4}`
     pub(super) fn http(&mut self, tree: &Tree, at: &Position, connection: &mut ConnectionMapping) {
-        for (key, value, place) in self.members(tree, at, &KEYS) {
+        for (key, value, place) in self.members(tree, at, &keys::HTTP) {
             match key {
                 "timeout" => {
                     connection.timeout = value.as_str().and_then(seconds);
@@ -53,7 +53,7 @@ impl Reader<'_> {
     }
 
     fn retry(&mut self, tree: &Tree, at: &Position, connection: &mut ConnectionMapping) {
-        for (key, value, place) in self.members(tree, at, &["codes", "max"]) {
+        for (key, value, place) in self.members(tree, at, &keys::RETRY) {
             match (key, value) {
                 ("max", Tree::Number(digits)) if matches!(digits.parse(), Ok(0..=20)) => {
                     connection.retries = digits.parse().ok();

@@ -24,8 +24,25 @@ type Rule = (&'static [(&'static str, Says)], &'static str);
 const FIXED: &str = "what is constant has one value, and requests always have it";
 const STORED: &str = "a write-only value is not stored, so nothing is kept or compared";
 const TEXT: &str = "what is one text has neither elements nor forms";
+const SINGLE: Says = One(&["json", "dynamic", "string", "number", "integer", "bool"]);
+const EXTRA: &str = "the API does not have an extra attribute";
 
 const ATTRIBUTE: &[Rule] = &[
+    (
+        &[("rename_from", Anything), ("from", Anything)],
+        "both name the property",
+    ),
+    (
+        &[("rename_from", Anything), ("rename", Anything)],
+        "the entry's key is the new name",
+    ),
+    (&[("extra", True), ("from", Anything)], EXTRA),
+    (&[("extra", True), ("to", Anything)], EXTRA),
+    (&[("extra", True), ("rename_from", Anything)], EXTRA),
+    (&[("extra", True), ("computed", True)], EXTRA),
+    (&[("extra", True), ("read", Anything)], EXTRA),
+    (&[("extra", True), ("clear", Anything)], EXTRA),
+    (&[("extra", True), ("default", One(&["server"]))], EXTRA),
     (&[("const", Anything), ("default", Anything)], FIXED),
     (&[("const", Anything), ("required", True)], FIXED),
     (
@@ -100,10 +117,10 @@ const ATTRIBUTE: &[Rule] = &[
         &[("write_only", True), ("replace", True)],
         "a write-only value is not stored, so no change of it is seen; `version` makes them visible",
     ),
-    (&[("type", Anything), ("order", Anything)], TEXT),
-    (&[("type", Anything), ("own", One(&["listed"]))], TEXT),
-    (&[("type", Anything), ("variants", Anything)], TEXT),
-    (&[("type", Anything), ("max_depth", Anything)], TEXT),
+    (&[("type", SINGLE), ("order", Anything)], TEXT),
+    (&[("type", SINGLE), ("own", One(&["listed"]))], TEXT),
+    (&[("type", SINGLE), ("variants", Anything)], TEXT),
+    (&[("type", SINGLE), ("max_depth", Anything)], TEXT),
 ];
 
 const RESOURCE: &[Rule] = &[
@@ -257,6 +274,13 @@ impl Words {
     fn is_attribute(self) -> bool {
         matches!(self, Words::Attribute)
     }
+}
+
+/// Whether the settings of an attribute can all be meant.
+pub(super) fn is_consistent(tree: &Tree) -> bool {
+    !ATTRIBUTE
+        .iter()
+        .any(|(said, _)| said.iter().all(|(key, says)| holds(tree.get(key), *says)))
 }
 
 fn holds(value: Option<&Tree>, says: Says) -> bool {

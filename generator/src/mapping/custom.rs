@@ -1,6 +1,7 @@
 //! What the author writes by hand: `custom: {resources: [blend]}`.
 
 use super::Placed;
+use super::keys;
 use super::read::Reader;
 use crate::source::{Position, Tree};
 
@@ -17,8 +18,7 @@ const NAME: &str = "a name of lower-case letters, digits and underscores";
 impl Reader<'_> {
     pub(super) fn custom(&mut self, tree: &Tree, at: &Position) -> CustomMapping {
         let mut custom = CustomMapping::default();
-        let keys = ["resources", "data_sources", "functions"];
-        for (key, value, place) in self.members(tree, at, &keys) {
+        for (key, value, place) in self.members(tree, at, &keys::CUSTOM) {
             let mut names = self.places(value, &place, NAME);
             names.retain(|name| {
                 let is_legal = crate::naming::is_legal(&name.value);

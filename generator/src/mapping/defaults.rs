@@ -1,5 +1,6 @@
 //! What holds for all resources that say nothing else: `defaults`.
 
+use super::keys;
 use super::read::Reader;
 use super::{EnvelopeMapping, Mapping, Placed};
 use crate::model::{Gone, LifeStep};
@@ -61,7 +62,7 @@ impl Reader<'_> {
     /// `{arrays: list, unique: set}`
     fn collections(&mut self, tree: &Tree, at: &Position) -> Collections {
         let mut collections = Collections::default();
-        for (key, value, place) in self.members(tree, at, &["arrays", "unique"]) {
+        for (key, value, place) in self.members(tree, at, &keys::COLLECTIONS) {
             let slot = match key {
                 "arrays" => &mut collections.arrays,
                 _ => &mut collections.unique,
@@ -79,16 +80,8 @@ impl Reader<'_> {
     /// `defaults: {timeouts: {create: 20m}, gone: [404], server_defaults: never}`
     pub(super) fn defaults(&mut self, tree: &Tree, at: &Position, mapping: &mut Mapping) {
         let defaults = &mut mapping.defaults;
-        let keys = [
-            "timeouts",
-            "gone",
-            "server_defaults",
-            "unwrap",
-            "undocumented",
-            "order",
-        ];
         defaults.envelope = self.envelope(tree, at);
-        for (key, value, place) in self.members(tree, at, &keys) {
+        for (key, value, place) in self.members(tree, at, &keys::DEFAULTS) {
             match key {
                 "timeouts" => defaults.timeouts = self.timeouts(value, &place),
                 "unwrap" | "undocumented" => {}

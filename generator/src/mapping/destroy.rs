@@ -1,6 +1,7 @@
 //! What the mapping says of destroying objects, and of those that are gone.
 
 use super::Placed;
+use super::keys;
 use super::read::Reader;
 use crate::model::{Gone, Literal, OnDestroy, SoftDelete};
 use crate::source::{Position, Tree};
@@ -24,7 +25,7 @@ impl Reader<'_> {
             return None;
         }
         let mut values = BTreeMap::new();
-        for (_, value, place) in self.members(tree, at, &["reset"]) {
+        for (_, value, place) in self.members(tree, at, &keys::RESET) {
             if value.members().is_empty() {
                 self.wrong(&place, value, "an object with the values by attribute");
             }
@@ -49,7 +50,7 @@ impl Reader<'_> {
             match element {
                 Tree::Object(_) => {
                     let mut stated = None;
-                    for (key, value, place) in self.members(element, &place, &["status", "body"]) {
+                    for (key, value, place) in self.members(element, &place, &keys::GONE) {
                         match key {
                             "status" => stated = Some((value, place)),
                             _ => found.body = value.to_json(),
@@ -95,7 +96,7 @@ impl Reader<'_> {
             values: Vec::new(),
         };
         if sign.field.is_empty() {
-            for (key, value, place) in self.members(tree, at, &["field", "values"]) {
+            for (key, value, place) in self.members(tree, at, &keys::SOFT_DELETE) {
                 match key {
                     "field" => sign.field = self.text(value, &place)?,
                     _ => {

@@ -1,6 +1,7 @@
 //! What the mapping says of objects that are elements of another one: `element`.
 
 use super::Placed;
+use super::keys;
 use super::read::Reader;
 use crate::source::{Position, Tree};
 
@@ -18,19 +19,24 @@ pub struct ElementMapping {
     pub key: Placed<String>,
 }
 
-const KEYS: [&str; 4] = ["of", "write", "at", "key"];
-
 impl Reader<'_> {
     pub(super) fn element(&mut self, tree: &Tree, at: &Position) -> Option<ElementMapping> {
         const WANTED: &str =
             "an object: `{of: \"GET /…\", write: \"PUT /…\", at: PROPERTY, key: PROPERTY}`";
         let mut found = [None, None, None, None];
-        for (key, value, position) in self.members(tree, at, &KEYS) {
-            let index = KEYS.iter().position(|known| *known == key).unwrap_or(0);
+        for (key, value, position) in self.members(tree, at, &keys::ELEMENT) {
+            let index = keys::ELEMENT
+                .required
+                .iter()
+                .position(|known| *known == key)
+                .unwrap_or(0);
             let value = self.text(value, &position);
             found[index] = value.map(|value| Placed { value, position });
         }
-        let complete = KEYS.iter().all(|key| tree.get(key).is_some());
+        let complete = keys::ELEMENT
+            .required
+            .iter()
+            .all(|key| tree.get(key).is_some());
         if !complete {
             self.wrong(at, tree, WANTED);
         }

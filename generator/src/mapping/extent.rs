@@ -1,5 +1,6 @@
 //! What the mapping says of the whole provider: what is generated of it.
 
+use super::keys;
 use super::read::Reader;
 use super::{Extent, Mapping};
 use crate::source::{Position, Tree};
@@ -7,22 +8,32 @@ use crate::source::{Position, Tree};
 impl Reader<'_> {
     /// `generate: {resources: listed, data_sources: none, actions: auto}`
     pub(super) fn generate(&mut self, tree: &Tree, at: &Position, mapping: &mut Mapping) {
-        let keys = ["resources", "data_sources", "actions", "ephemeral"];
-        for (key, value, place) in self.members(tree, at, &keys) {
-            let extent = match value.as_str() {
-                Some("auto") => Extent::Auto,
-                Some("listed") => Extent::Listed,
-                Some("none") => Extent::None,
-                _ => {
-                    self.wrong(&place, value, "`auto`, `listed` or `none`");
-                    Extent::Auto
-                }
-            };
+        for (key, value, place) in self.members(tree, at, &keys::GENERATE) {
+            let generate = &mut mapping.generate;
             match key {
-                "resources" => mapping.generate.resources = extent,
-                "data_sources" => mapping.generate.data_sources = extent,
-                "actions" => mapping.generate.actions = extent,
-                _ => mapping.generate.ephemeral = extent,
+                "resources" => generate.resources = self.extent(value, &place),
+                "data_sources" => generate.data_sources = self.extent(value, &place),
+                "list" => generate.list = self.extent(value, &place),
+                "actions" => generate.actions = self.extent(value, &place),
+                "ephemeral" => generate.ephemeral = self.extent(value, &place),
+                "docs" => generate.docs = self.flag(value, &place),
+                "tests" => match value.as_str() {
+                    Some(word @ ("mock" | "none")) => generate.tests = word == "mock",
+                    _ => self.wrong(&place, value, "`mock` or `none`"),
+                },
+                _ => {}
+            }
+        }
+    }
+
+    fn extent(&mut self, tree: &Tree, at: &Position) -> Extent {
+        match tree.as_str() {
+            Some("auto") => Extent::Auto,
+            Some("listed") => Extent::Listed,
+            Some("none") => Extent::None,
+            _ => {
+                self.wrong(at, tree, "`auto`, `listed` or `none`");
+                Extent::Auto
             }
         }
     }

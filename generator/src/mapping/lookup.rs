@@ -1,7 +1,8 @@
 //! The data sources of a resource, as the mapping wants them.
 
-use super::Placed;
+use super::keys;
 use super::read::Reader;
+use super::{Placed, ResourceMapping, shape};
 use crate::source::{Position, Tree};
 
 /// Those of one object and of all.
@@ -23,28 +24,56 @@ pub enum Lookups {
 }
 
 impl Reader<'_> {
+    /// An entry of the top-level `data_sources`. The document decides whether its call is a list.
+    pub(super) fn data_source(&mut self, tree: &Tree, at: &Position) -> ResourceMapping {
+        let mut source = ResourceMapping::at(at);
+        source.is_data_source = true;
+        let call = if tree.as_str().is_some() {
+            self.operation(tree, at)
+        } else {
+            self.members(tree, at, &keys::DATA_SOURCE);
+            self.operation(&shape::part(tree, &keys::CALL), at)
+        };
+        if call.call.is_none() {
+            self.wrong(
+                at,
+                tree,
+                "a call such as `GET /weather`, or an object with `call`",
+            );
+        }
+        if let Some(attributes) = tree.get("attributes") {
+            source.attributes = self.attributes(attributes, &at.child("attributes"));
+        }
+        source.page = self.page(tree, at);
+        (source.read, source.list) = (Some(call.clone()), Some(call));
+        source
+    }
+
     /// `false`, or `{one: {by: [id, name]}, many: {filters: [kind]}}` with `false` for either.
     pub(super) fn data_sources(&mut self, tree: &Tree, at: &Position) -> DataSourcesMapping {
         let mut sources = DataSourcesMapping::default();
+        if tree.as_str() == Some("auto") {
+            return sources;
+        }
         if *tree == Tree::Boolean(false) {
             (sources.one, sources.many) = (Lookups::None, Lookups::None);
             return sources;
         }
-        for (key, value, place) in self.members(tree, at, &["one", "many"]) {
+        for (key, value, place) in self.members(tree, at, &keys::LOOKUPS) {
             match key {
-                "one" => sources.one = self.lookups(value, &place, "by"),
-                _ => sources.many = self.lookups(value, &place, "filters"),
+                "one" => sources.one = self.lookups(value, &place, &keys::ONE),
+                _ => sources.many = self.lookups(value, &place, &keys::MANY),
             }
         }
         sources
     }
 
-    fn lookups(&mut self, tree: &Tree, at: &Position, key: &'static str) -> Lookups {
+    fn lookups(&mut self, tree: &Tree, at: &Position, block: &keys::Block) -> Lookups {
         if *tree == Tree::Boolean(false) {
             return Lookups::None;
         }
         let mut lookups = Lookups::Auto;
-        for (_, value, place) in self.members(tree, at, &[key]) {
+        for (key, value, place) in self.members(tree, at, block) {
             let mut names = Vec::new();
             let elements = self.elements_of(value, &place, "a list of names");
             for (index, element) in elements.iter().enumerate() {

@@ -8,24 +8,32 @@ mod attribute;
 mod auth;
 mod call_words;
 mod connection;
+mod constraint;
 mod contradiction;
 mod custom;
 mod defaults;
 mod destroy;
+mod documents;
 mod element;
 mod envelope;
 mod equality;
 mod extent;
 mod identity;
+mod include;
+mod keys;
+mod lint;
 mod lock;
 mod lookup;
 mod operation;
+mod page;
 mod paging;
 mod parameters;
 mod precondition;
 mod provider;
 mod read;
 mod replace;
+mod rule;
+mod schema;
 mod server;
 mod shape;
 mod spelling;
@@ -36,26 +44,31 @@ mod variants;
 mod waiting;
 
 pub use action::{ActionMapping, EphemeralMapping};
-pub use attribute::{AttributeMapping, Order, Typed, Variants};
+pub use attribute::{AttributeMapping, Container, Order, Primitive, Typed, Variants};
 pub use auth::{AuthMapping, FLOWS, Variables};
+pub use constraint::{Related, RelationMapping};
 pub use custom::CustomMapping;
 pub use defaults::{Collection, Collections, Defaults, ServerDefaults};
+pub use documents::{Spec, add_specs, first_spec, overlays};
 pub use element::ElementMapping;
 pub use envelope::EnvelopeMapping;
 pub use identity::{Id, IdentityMapping};
+pub use include::read;
+pub use lint::Lint;
 pub use lookup::{DataSourcesMapping, Lookups};
 pub use operation::OperationMapping;
+pub use page::PageMapping;
 pub use paging::{PagingMapping, Place};
 pub use precondition::Etag;
-pub use read::{NOTHING, read};
+pub use read::NOTHING;
+pub use rule::{Rule, combine};
+pub use schema::{reference, schema};
 pub use then::ThenMapping;
 pub use waiting::WaitingMapping;
 
-use crate::diagnostic::{Diagnostic, Sink};
 use crate::model::{Gone, OnDestroy, SoftDelete};
-use crate::source::{Destination, Position, Sources, destination, normal};
+use crate::source::Position;
 use std::collections::{BTreeMap, BTreeSet};
-use std::path::Path;
 
 /// The whole file.
 #[derive(Clone, Debug, Default)]
@@ -67,6 +80,11 @@ pub struct Mapping {
     pub actions: BTreeMap<String, ActionMapping>,
     /// By type name without the provider's prefix.
     pub ephemeral: BTreeMap<String, EphemeralMapping>,
+    /// Data sources without a resource, by type name without the provider's prefix.
+    pub data_sources: BTreeMap<String, ResourceMapping>,
+    /// In file order; those of included files first.
+    pub rules: Vec<Rule>,
+    pub lint: Lint,
     /// What is written by hand.
     pub custom: CustomMapping,
     /// What is not to be generated: a resource's name, `METHOD /path`, `/path`, or `/path/**`.
@@ -87,6 +105,9 @@ pub struct Mapping {
 pub struct Generate {
     pub resources: Extent,
     pub data_sources: Extent,
+    pub list: Extent,
+    pub docs: bool,
+    pub tests: bool,
     pub actions: Extent,
     pub ephemeral: Extent,
 }
@@ -96,6 +117,9 @@ impl Default for Generate {
         Self {
             resources: Extent::Auto,
             data_sources: Extent::Auto,
+            list: Extent::Auto,
+            docs: true,
+            tests: true,
             // Nothing in a document says that somebody wants to do it with Terraform.
             actions: Extent::Listed,
             ephemeral: Extent::Listed,
@@ -146,6 +170,7 @@ pub struct ParameterMapping {
 pub struct ProviderMapping {
     pub position: Position,
     pub name: Option<String>,
+    pub specs: Vec<Spec>,
     pub registry: Option<String>,
     pub endpoint: Option<String>,
     /// The environment variable that stands in for the endpoint.
@@ -188,6 +213,11 @@ pub struct ResourceMapping {
     /// Reads all objects.
     pub list: Option<OperationMapping>,
     pub data_sources: DataSourcesMapping,
+    /// Whether this is an entry of the top-level `data_sources`.
+    pub is_data_source: bool,
+    pub relations: Vec<RelationMapping>,
+    pub page: PageMapping,
+    pub deprecated: Option<String>,
     /// Calls that follow the making or changing of an object.
     pub then: Vec<ThenMapping>,
     pub on_destroy: Option<OnDestroy>,
@@ -226,6 +256,10 @@ impl ResourceMapping {
             delete: None,
             list: None,
             data_sources: DataSourcesMapping::default(),
+            is_data_source: false,
+            relations: Vec::new(),
+            page: PageMapping::default(),
+            deprecated: None,
             then: Vec::new(),
             on_destroy: None,
             protect: false,
@@ -243,26 +277,4 @@ impl ResourceMapping {
             hooks: Vec::new(),
         }
     }
-}
-
-/// Reads the overlays that the mapping names.
-pub fn overlays(sources: &Sources, mapping: &Mapping, sink: &mut Sink) -> Vec<usize> {
-    let mut read = Vec::new();
-    for overlay in &mapping.overlays {
-        let file = sources.file(overlay.position.file);
-        let folder = file.path.parent().unwrap_or(Path::new(""));
-        let found = match destination(&file, &overlay.value) {
-            Destination::Remote(url) => sources.fetch(&url, Some(overlay.position.file)),
-            _ => sources.read(&normal(&folder.join(&overlay.value))),
-        };
-        match found {
-            Ok(number) => read.push(number),
-            Err(message) if message.labels.is_empty() => {
-                let message = Diagnostic::clone(&message);
-                sink.push(message.at_value(&overlay.position, "named here"));
-            }
-            Err(message) => sink.push(*message),
-        }
-    }
-    read
 }

@@ -1,5 +1,6 @@
 //! How a list goes on, as the mapping says it.
 
+use super::keys;
 use super::read::Reader;
 use crate::model::Pages;
 use crate::source::{Position, Tree};
@@ -31,10 +32,6 @@ pub enum Place {
     Element(String),
 }
 
-const KEYS: [&str; 11] = [
-    "cursor", "next", "after", "property", "page", "first", "offset", "next_url", "size", "more",
-    "total",
-];
 const WANTED: &str = "`none`, `link_header`, or an object with one of `cursor`, `after`, `page`, \
                       `offset` and `next_url`";
 
@@ -55,11 +52,10 @@ impl Reader<'_> {
     }
 
     fn paging_object(&mut self, tree: &Tree, at: &Position, paging: &mut PagingMapping) {
-        let mut keys = KEYS.to_vec();
-        keys.push("max");
+        let keys = keys::PAGINATION.names();
         let (mut cursor, mut next, mut after, mut property) = (None, None, None, None);
         let (mut page, mut first, mut offset, mut address) = (None, None, None, None);
-        for (key, value, place) in self.members(tree, at, &keys) {
+        for (key, value, place) in self.members(tree, at, &keys::PAGINATION) {
             match key {
                 "cursor" => cursor = self.parameter(value, &place, paging),
                 "after" => after = self.parameter(value, &place, paging),
@@ -183,7 +179,7 @@ impl Reader<'_> {
         count
     }
 
-    fn whole_number(&mut self, tree: &Tree, at: &Position) -> Option<u64> {
+    pub(super) fn whole_number(&mut self, tree: &Tree, at: &Position) -> Option<u64> {
         let number = match tree {
             Tree::Number(digits) => digits.parse().ok(),
             _ => None,

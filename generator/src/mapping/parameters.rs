@@ -1,5 +1,6 @@
 //! Parts of paths that the provider block gives for all: `provider.parameters`.
 
+use super::keys;
 use super::read::Reader;
 use super::{ParameterMapping, Placed};
 use crate::source::{Position, Tree};
@@ -20,7 +21,7 @@ impl Reader<'_> {
             if let Tree::String(_) = value {
                 value_of.environment = self.environment(value, &position);
             } else {
-                for (_, value, place) in self.members(value, &position, &["default_env"]) {
+                for (_, value, place) in self.members(value, &position, &keys::PARAMETER) {
                     value_of.environment = self.environment(value, &place);
                 }
             }

@@ -1,6 +1,7 @@
 //! What the mapping says of versions of objects.
 
 use super::Placed;
+use super::keys;
 use super::read::Reader;
 use crate::source::{Position, Tree};
 
@@ -21,7 +22,7 @@ const ETAG: &str = "`auto`, `never`, `required` or `{field: ATTRIBUTE}`";
 impl Reader<'_> {
     /// `{field: revision}`
     fn field(&mut self, tree: &Tree, at: &Position) -> Option<String> {
-        let members = self.members(tree, at, &["field"]);
+        let members = self.members(tree, at, &keys::ETAG);
         let Some((_, value, place)) = members.into_iter().next() else {
             self.wrong(at, tree, ETAG);
             return None;

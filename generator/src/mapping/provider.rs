@@ -2,29 +2,24 @@
 
 use super::Mapping;
 use super::contradiction::Words;
+use super::keys;
 use super::read::Reader;
 use crate::source::{Position, Tree};
 
 impl Reader<'_> {
     pub(super) fn provider(&mut self, tree: &Tree, at: &Position, mapping: &mut Mapping) {
-        let keys = [
-            "name",
-            "registry",
-            "endpoint",
-            "server",
-            "parameters",
-            "headers",
-            "auth",
-            "tls",
-            "http",
-            "extra_headers",
-        ];
         self.contradictions(Words::Provider, tree, at);
         let provider = &mut mapping.provider;
         provider.position = at.clone();
-        for (key, value, place) in self.members(tree, at, &keys) {
+        for (key, value, place) in self.members(tree, at, &keys::PROVIDER) {
             match key {
                 "name" => provider.name = self.text(value, &place),
+                "specs" => provider.specs = self.specs(value, &place),
+                "overlays" => {
+                    mapping
+                        .overlays
+                        .extend(self.places(value, &place, "the path of a file"))
+                }
                 "registry" => provider.registry = self.source_address(value, &place),
                 "endpoint" => provider.endpoint = self.address(value, &place),
                 "server" => self.server(value, &place, provider),

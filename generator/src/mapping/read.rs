@@ -3,50 +3,20 @@
 use super::contradiction::Words;
 use super::destroy::literal;
 use super::equality::{EQUALITIES, equality};
+use super::keys::{self, Block, FAMILIES};
 use super::{AttributeMapping, Mapping, OperationMapping, Order, Placed};
 use super::{ResourceMapping, Step, Typed};
 use crate::diagnostic::{Code, Diagnostic, Sink, nearest};
-use crate::model::Presence;
-use crate::source::{Position, Sources, Tree};
+use crate::model::{Presence, Reason};
+use crate::source::{Position, Tree};
 use std::collections::BTreeMap;
-
-/// Vendor extensions that can be understood, by how their names begin.
-const FAMILIES: [&str; 7] = [
-    "x-enum",
-    "x-google",
-    "x-kubernetes",
-    "x-ms",
-    "x-speakeasy",
-    "x-terraform",
-    "x-xgen",
-];
 
 /// What helps when a mapping says nothing.
 pub const NOTHING: &str =
     "begin with `version: 1`, or remove the file: everything is generated without one";
 
-/// Reads the mapping in the file `number`.
-pub fn read(sources: &Sources, number: usize, sink: &mut Sink) -> Mapping {
-    let file = sources.file(number);
-    for message in sources.repeated(number, |key| {
-        Diagnostic::error(
-            Code::MappingKey,
-            format!("the key `{key}` stands twice in one object of the mapping"),
-        )
-        .help("put both entries together, or remove one")
-    }) {
-        sink.push(message);
-    }
-    let mut reader = Reader { sink };
-    reader.mapping(
-        &file.tree,
-        &Position {
-            file: number,
-            ..Position::default()
-        },
-    )
-}
-
+const TYPE: &str = "`json`, `dynamic`, `string`, `number`, `integer`, `bool`, or a collection such as \
+                    `set` or `map(string)`";
 const PARAMETER: &str = "the name of a parameter in a query, header or cookie";
 
 pub(super) struct Reader<'a> {
@@ -54,30 +24,27 @@ pub(super) struct Reader<'a> {
 }
 
 impl Reader<'_> {
-    fn mapping(&mut self, tree: &Tree, at: &Position) -> Mapping {
-        let mut mapping = Mapping::default();
-        let keys = [
-            "version",
-            "provider",
-            "generate",
-            "resources",
-            "parameters",
-            "ignore",
-            "overlays",
-            "extensions",
-            "defaults",
-            "actions",
-            "ephemeral",
-            "custom",
-        ];
-        for (key, value, place) in self.members(tree, at, &keys) {
+    /// Adds what one file says.
+    pub(super) fn mapping(&mut self, tree: &Tree, at: &Position, mapping: &mut Mapping) {
+        for (key, value, place) in self.members(tree, at, &keys::MAPPING) {
             match key {
                 "version" => match value {
                     Tree::Number(digits) if digits.as_ref() == "1" => {}
                     _ => self.wrong(&place, value, "`1`, the only version there is"),
                 },
-                "provider" => self.provider(value, &place, &mut mapping),
-                "generate" => self.generate(value, &place, &mut mapping),
+                "$schema" => drop(self.text(value, &place)),
+                "include" => {}
+                "rules" => mapping.rules.extend(self.rules(value, &place)),
+                "lint" => mapping.lint = self.lint(value, &place),
+                "data_sources" => {
+                    for (name, value, place) in self.entries(value, &place) {
+                        mapping
+                            .data_sources
+                            .insert(name, self.data_source(value, &place));
+                    }
+                }
+                "provider" => self.provider(value, &place, mapping),
+                "generate" => self.generate(value, &place, mapping),
                 "resources" => {
                     for (name, value) in
                         self.entries_of(value, &place, "an object with an entry for each resource")
@@ -95,12 +62,18 @@ impl Reader<'_> {
                         mapping.resources.insert(name.to_string(), resource);
                     }
                 }
-                "parameters" => mapping.parameters = self.places(value, &place, PARAMETER),
-                "defaults" => self.defaults(value, &place, &mut mapping),
-                "actions" => mapping.actions = self.actions(value, &place),
+                "parameters" => mapping
+                    .parameters
+                    .extend(self.places(value, &place, PARAMETER)),
+                "defaults" => self.defaults(value, &place, mapping),
+                "actions" => mapping.actions.extend(self.actions(value, &place)),
                 "custom" => mapping.custom = self.custom(value, &place),
-                "ephemeral" => mapping.ephemeral = self.ephemeral(value, &place),
-                "overlays" => mapping.overlays = self.places(value, &place, "the path of a file"),
+                "ephemeral" => mapping.ephemeral.extend(self.ephemeral(value, &place)),
+                "overlays" => {
+                    mapping
+                        .overlays
+                        .extend(self.places(value, &place, "the path of a file"))
+                }
                 "extensions" => {
                     let wanted = format!("one of `{}`", FAMILIES.join("`, `"));
                     for family in self.places(value, &place, &wanted) {
@@ -113,12 +86,11 @@ impl Reader<'_> {
                     }
                 }
                 _ => {
-                    let wanted = "the name of a resource, a path, or `METHOD /path`";
-                    mapping.ignore = self.places(value, &place, wanted);
+                    let wanted = "the name of a resource, a path, `METHOD /path` or `tag:NAME`";
+                    mapping.ignore.extend(self.places(value, &place, wanted));
                 }
             }
         }
-        mapping
     }
 
     fn resource(&mut self, tree: &Tree, at: &Position) -> ResourceMapping {
@@ -130,39 +102,10 @@ impl Reader<'_> {
             });
             return resource;
         }
-        let keys = [
-            "at",
-            "create",
-            "read",
-            "update",
-            "delete",
-            "list",
-            "data_sources",
-            "then",
-            "on_destroy",
-            "protect",
-            "gone",
-            "soft_delete",
-            "id",
-            "find",
-            "on_conflict",
-            "element",
-            "unwrap",
-            "undocumented",
-            "etag",
-            "lock",
-            "skip",
-            "parameters",
-            "variants",
-            "wait",
-            "timeouts",
-            "consistency",
-            "hooks",
-            "attributes",
-        ];
         self.contradictions(Words::Resource, tree, at);
+        resource.page = self.page(tree, at);
         resource.envelope = self.envelope(tree, at);
-        for (key, value, place) in self.members(tree, at, &keys) {
+        for (key, value, place) in self.members(tree, at, &keys::RESOURCE) {
             match key {
                 "at" => {
                     resource.at = self.text(value, &place).map(|value| Placed {
@@ -181,7 +124,6 @@ impl Reader<'_> {
                 "timeouts" => resource.waiting.timeouts = self.timeouts(value, &place),
                 "consistency" => resource.waiting.consistency = self.consistency(value, &place),
                 "lock" => resource.waiting.lock = self.lock(value, &place),
-                "unwrap" | "undocumented" => {}
                 "etag" => resource.etag = self.etag(value, &place),
                 "on_destroy" => resource.on_destroy = self.on_destroy(value, &place),
                 "element" => resource.element = self.element(value, &place),
@@ -209,7 +151,11 @@ impl Reader<'_> {
                         }
                     }
                 }
-                _ => resource.attributes = self.attributes(value, &place),
+                "attributes" => resource.attributes = self.attributes(value, &place),
+                "relations" => resource.relations = self.relations(value, &place),
+                "deprecated" => resource.deprecated = self.text(value, &place),
+                // Read above, several at a time.
+                _ => {}
             }
         }
         resource
@@ -235,27 +181,12 @@ impl Reader<'_> {
             operation.call = Some(call.to_owned());
             return operation;
         }
-        let keys = [
-            "call",
-            "list",
-            "where",
-            "query",
-            "headers",
-            "cookies",
-            "wrap",
-            "unwrap",
-            "undocumented",
-            "body",
-            "pagination",
-            "gone",
-            "mask",
-        ];
         self.astray(tree, at);
         if tree.get("wrap").is_none() {
             self.needs(&["undocumented"], "unwrap", tree, at);
         }
         self.contradictions(Words::Operation, tree, at);
-        for (key, value, place) in self.members(tree, at, &keys) {
+        for (key, value, place) in self.members(tree, at, &keys::CALL) {
             match key {
                 "call" => operation.call = self.text(value, &place),
                 "list" => {
@@ -280,44 +211,30 @@ impl Reader<'_> {
         operation
     }
 
-    fn attribute(&mut self, tree: &Tree, at: &Position) -> AttributeMapping {
+    pub(super) fn attribute(&mut self, tree: &Tree, at: &Position) -> AttributeMapping {
         let mut attribute = AttributeMapping {
             position: at.clone(),
+            written: tree.members().to_vec(),
+            reasons: vec![Reason {
+                rule: "mapping.attribute".to_owned(),
+                because: "the mapping says so".to_owned(),
+            }],
             ..Default::default()
         };
-        let keys = [
-            "ignore",
-            "from",
-            "to",
-            "rename",
-            "required",
-            "optional",
-            "computed",
-            "sensitive",
-            "replace",
-            "write_only",
-            "version",
-            "own",
-            "stable",
-            "volatile",
-            "read",
-            "default",
-            "clear",
-            "const",
-            "hide",
-            "equal",
-            "order",
-            "type",
-            "variants",
-            "max_depth",
-            "description",
-        ];
         self.contradictions(Words::Attribute, tree, at);
         let (mut optional, mut computed) = (false, false);
-        for (key, value, place) in self.members(tree, at, &keys) {
+        for (key, value, place) in self.members(tree, at, &keys::ATTRIBUTE) {
             match key {
                 "ignore" => attribute.ignore = self.flag(value, &place),
-                "from" => attribute.from = self.text(value, &place),
+                "extra" => attribute.extra = self.flag(value, &place),
+                "validate" if *value == Tree::Boolean(false) => attribute.unchecked = true,
+                "validate" => attribute.validators = self.validate(value, &place),
+                "deprecated" => match value {
+                    Tree::Boolean(false) => attribute.deprecated = Some(String::new()),
+                    Tree::String(text) => attribute.deprecated = Some(text.to_string()),
+                    _ => self.wrong(&place, value, "a message, or `false`"),
+                },
+                "from" | "rename_from" => attribute.from = self.text(value, &place),
                 "to" => attribute.to = self.text(value, &place),
                 "rename" => attribute.rename = self.text(value, &place),
                 "required" if self.flag(value, &place) => {
@@ -352,14 +269,15 @@ impl Reader<'_> {
                 "order" => match (value.as_str(), value.get("key").and_then(Tree::as_str)) {
                     (Some("ignore"), _) => attribute.order = Some(Order::Ignored),
                     (Some("keep"), _) => attribute.order = Some(Order::Kept),
-                    (_, Some(key)) => attribute.order = Some(Order::Key(key.to_owned())),
+                    (_, Some(key)) => {
+                        self.members(value, &place, &keys::ORDER);
+                        attribute.order = Some(Order::Key(key.to_owned()));
+                    }
                     _ => self.wrong(&place, value, "`keep`, `ignore` or `{key: PROPERTY}`"),
                 },
-                "type" => match value.as_str() {
-                    Some("json") => attribute.of = Some(Typed::Json),
-                    Some("dynamic") => attribute.of = Some(Typed::Dynamic),
-                    Some("string") => attribute.of = Some(Typed::Text),
-                    _ => self.wrong(&place, value, "`json`, `dynamic` or `string`"),
+                "type" => match value.as_str().and_then(Typed::parse) {
+                    Some(of) => attribute.of = Some(of),
+                    None => self.wrong(&place, value, TYPE),
                 },
                 "variants" => attribute.variants = self.variants_of_attribute(value, &place),
                 "clear" => attribute.clear = self.clear(value, &place),
@@ -389,8 +307,9 @@ impl Reader<'_> {
         &mut self,
         tree: &'t Tree,
         at: &Position,
-        keys: &[&'static str],
+        block: &Block,
     ) -> Vec<(&'static str, &'t Tree, Position)> {
+        let keys = block.names();
         if *tree == Tree::Null && at.pointer.as_str().is_empty() {
             self.sink.push(
                 Diagnostic::error(Code::MappingValue, "the mapping says nothing")
@@ -412,12 +331,16 @@ impl Reader<'_> {
                 known.push((*key, value, at.child(name)));
                 continue;
             }
+            // YAML 1.1 reads `on` as a boolean, so the language has other words for it.
+            let for_on = keys
+                .iter()
+                .find(|key| &**name == "on" && ["after", "codes", "when"].contains(key));
             self.sink.push(
                 Diagnostic::error(Code::MappingKey, format!("`{name}` is not known here"))
                     .at(&at.child(name), "")
                     .help(format!(
                         "did you mean `{}`? known are `{}`",
-                        nearest(keys, name).unwrap_or(&""),
+                        for_on.or(nearest(&keys, name)).unwrap_or(&""),
                         keys.join("`, `")
                     )),
             );
@@ -463,6 +386,15 @@ impl Reader<'_> {
 
     pub(super) fn wrong(&mut self, at: &Position, found: &Tree, wanted: &str) {
         let what = match found {
+            Tree::String(text) if ["yes", "no", "on", "off"].contains(&&*text.to_lowercase()) => {
+                format!("`{text}` is text in YAML 1.2, not a boolean")
+            }
+            Tree::Null if wanted.contains("send_null") => {
+                "a bare `null` means no value in YAML".to_owned()
+            }
+            Tree::Object(members) if matches!(members[..], [(_, Tree::Null)]) => {
+                "YAML reads this as an object; put text with braces in quotes".to_owned()
+            }
             Tree::String(text) => format!("found the text `{text}`"),
             other => format!("found {}", other.kind()),
         };

@@ -1,6 +1,7 @@
 //! Which changes of an attribute replace the object: `replace`.
 
 use super::AttributeMapping;
+use super::keys;
 use super::read::Reader;
 use crate::model::Change;
 use crate::source::{Position, Tree};
@@ -17,7 +18,7 @@ impl Reader<'_> {
         if tree.members().is_empty() {
             return self.wrong(at, tree, "`true`, `false` or `{when: CHANGES}`");
         }
-        for (_, value, place) in self.members(tree, at, &["when"]) {
+        for (_, value, place) in self.members(tree, at, &keys::REPLACE) {
             for (one, place) in one_or_more(value, &place) {
                 attribute.replace_when.extend(self.change(one, &place));
             }
@@ -40,7 +41,7 @@ impl Reader<'_> {
 
     fn between(&mut self, tree: &Tree, at: &Position) -> Change {
         let (mut from, mut to) = (Vec::new(), Vec::new());
-        for (key, value, place) in self.members(tree, at, &["from", "to"]) {
+        for (key, value, place) in self.members(tree, at, &keys::TRANSITION) {
             if value.as_str() == Some("any") {
                 continue;
             }

@@ -1,5 +1,6 @@
 //! Where the API is, as the mapping says it.
 
+use super::keys;
 use super::read::Reader;
 use super::{ProviderMapping, VariableMapping};
 use crate::source::{Position, Tree};
@@ -7,7 +8,7 @@ use crate::source::{Position, Tree};
 impl Reader<'_> {
     /// `server: {url: …, env: …, variables: {region: eu}}`
     pub(super) fn server(&mut self, tree: &Tree, at: &Position, provider: &mut ProviderMapping) {
-        for (key, value, place) in self.members(tree, at, &["url", "env", "variables"]) {
+        for (key, value, place) in self.members(tree, at, &keys::SERVER) {
             match key {
                 "url" => provider.endpoint = self.address(value, &place),
                 "env" => provider.endpoint_environment = self.environment(value, &place),
@@ -30,7 +31,7 @@ impl Reader<'_> {
             variable.default = Some(text.to_string());
             return variable;
         }
-        for (key, value, place) in self.members(tree, at, &["default", "env"]) {
+        for (key, value, place) in self.members(tree, at, &keys::VARIABLE) {
             match (key, value) {
                 ("default", Tree::Number(digits)) => variable.default = Some(digits.to_string()),
                 ("default", value) => variable.default = self.text(value, &place),

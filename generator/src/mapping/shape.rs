@@ -4,6 +4,17 @@ use super::Placed;
 use super::read::Reader;
 use crate::source::{Position, Text, Tree};
 
+/// The members of an object that belong to `block`.
+pub(super) fn part(tree: &Tree, block: &super::keys::Block) -> Tree {
+    let members = tree.members().iter();
+    Tree::Object(
+        members
+            .filter(|(key, _)| block.owns(key))
+            .cloned()
+            .collect(),
+    )
+}
+
 impl Reader<'_> {
     /// The entries of an object. A block that is left empty has none.
     pub(super) fn entries_of<'t>(

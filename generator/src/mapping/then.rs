@@ -1,7 +1,7 @@
 //! Calls that go with the making, changing or deleting of an object.
 
-use super::OperationMapping;
 use super::read::Reader;
+use super::{OperationMapping, keys, shape};
 use crate::model::{Body, When};
 use crate::source::{Position, Tree};
 
@@ -41,10 +41,11 @@ impl Reader<'_> {
                     }
                 },
             };
-            let rest = element.members().iter();
-            let rest = rest.filter(|(name, _)| name.as_ref() != "when").cloned();
             let operation = match element {
-                Tree::Object(_) => self.operation(&Tree::Object(rest.collect()), &place),
+                Tree::Object(_) => {
+                    self.members(element, &place, &keys::THEN);
+                    self.operation(&shape::part(element, &keys::CALL), &place)
+                }
                 other => self.operation(other, &place),
             };
             if operation.call.is_none() {

@@ -1,5 +1,6 @@
 //! How objects of several forms are spelled: `variants:` of a resource or of an attribute.
 
+use super::keys;
 use super::read::Reader;
 use super::{Placed, Variants};
 use crate::source::{Position, Tree};
@@ -30,7 +31,7 @@ impl Reader<'_> {
             (Some("split"), _) => Variants::Split(BTreeMap::new()),
             (None, Some(_)) => {
                 let mut names = BTreeMap::new();
-                for (_, split, place) in self.members(tree, at, &["split"]) {
+                for (_, split, place) in self.members(tree, at, &keys::SPLIT) {
                     let entries = self.entries_of(split, &place, "an object of forms and names");
                     for (form, name) in entries {
                         let place = place.child(form);

@@ -1,6 +1,7 @@
 //! What the mapping says of things that take their time: `wait`, `timeouts`, `consistency`.
 
 use super::Placed;
+use super::keys;
 use super::read::Reader;
 use crate::model::{Consistency, LifeStep, Sign, Wait};
 use crate::source::{Position, Tree};
@@ -19,7 +20,6 @@ pub struct WaitingMapping {
 }
 
 const DURATION: &str = "a duration such as `500ms`, `30s`, `20m` or `1h30m`";
-const STEPS: [&str; 4] = ["create", "read", "update", "delete"];
 
 impl Reader<'_> {
     /// One wait, several, or `none`.
@@ -62,18 +62,8 @@ impl Reader<'_> {
             every: None,
             delay: None,
         };
-        let keys = [
-            "after",
-            "field",
-            "done",
-            "fail",
-            "message",
-            "every",
-            "delay",
-            "operation",
-        ];
         let mut of_operation = false;
-        for (key, value, place) in self.members(tree, at, &keys) {
+        for (key, value, place) in self.members(tree, at, &keys::WAIT) {
             match key {
                 "after" => wait.after = self.steps(value, &place),
                 "field" => {
@@ -134,9 +124,8 @@ impl Reader<'_> {
     }
 
     fn operation_to_wait_for(&mut self, tree: &Tree, at: &Position, wait: &mut Wait) -> bool {
-        let keys = ["url", "field", "done", "fail", "message", "error", "result"];
         let mut found = false;
-        for (key, value, place) in self.members(tree, at, &keys) {
+        for (key, value, place) in self.members(tree, at, &keys::JOB) {
             match key {
                 "url" => {
                     let Some(text) = self.text(value, &place) else {
@@ -221,7 +210,7 @@ impl Reader<'_> {
     }
 
     /// States as texts, also those that look like something else: `[true]`, `[200]`.
-    fn states(&mut self, tree: &Tree, at: &Position) -> Vec<String> {
+    pub(super) fn states(&mut self, tree: &Tree, at: &Position) -> Vec<String> {
         let mut states = Vec::new();
         if !matches!(tree, Tree::Array(_)) {
             self.wrong(at, tree, "a list of states");
@@ -243,7 +232,7 @@ impl Reader<'_> {
         at: &Position,
     ) -> BTreeMap<LifeStep, Placed<u64>> {
         let mut limits = BTreeMap::new();
-        for (key, value, position) in self.members(tree, at, &STEPS) {
+        for (key, value, position) in self.members(tree, at, &keys::TIMEOUTS) {
             let Some(seconds) = self.seconds(value, &position) else {
                 continue;
             };
@@ -272,7 +261,7 @@ impl Reader<'_> {
             read_retry: 30_000,
             alike: 1,
         };
-        for (key, value, place) in self.members(tree, at, &["read_retry", "reads_alike"]) {
+        for (key, value, place) in self.members(tree, at, &keys::CONSISTENCY) {
             match (key, value) {
                 ("read_retry", value) => {
                     consistency.read_retry = self.milliseconds(value, &place)?;

@@ -16,6 +16,7 @@ mod doubtful;
 mod extension;
 mod form;
 mod heirs;
+mod keyword;
 mod listed;
 mod media;
 mod members;
@@ -59,6 +60,7 @@ pub use union::{Branch, Choice, Whole};
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::source::Sources;
+use std::collections::BTreeMap;
 
 /// Reads the document in `sources` that has the number `file`.
 pub fn load(sources: Sources, file: usize, sink: &mut Sink) -> Option<Api> {
@@ -71,6 +73,17 @@ pub fn load(sources: Sources, file: usize, sink: &mut Sink) -> Option<Api> {
 pub fn load_all(
     sources: Sources,
     files: &[usize],
+    families: Families,
+    sink: &mut Sink,
+) -> Option<Api> {
+    load_prefixed(sources, files, &BTreeMap::new(), families, sink)
+}
+
+/// The same, with a prefix before all paths of some documents.
+pub fn load_prefixed(
+    sources: Sources,
+    files: &[usize],
+    prefixes: &BTreeMap<usize, String>,
     families: Families,
     sink: &mut Sink,
 ) -> Option<Api> {
@@ -92,6 +105,11 @@ pub fn load_all(
         let schemes = security::read(&api, sink);
         let start = api.operations.len();
         operation::read(&mut api, sink);
+        if let Some(prefix) = prefixes.get(&file) {
+            for operation in &mut api.operations[start..] {
+                operation.path.insert_str(0, prefix);
+            }
+        }
         documents.push(several::Document {
             file,
             servers,

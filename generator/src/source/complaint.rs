@@ -31,6 +31,13 @@ impl SyntaxError {
                     .to_owned(),
             };
         }
+        if let Some(what) = unquoted(text, place, &words) {
+            return Self {
+                message: format!("this is not YAML: {what}"),
+                labels: vec![(place, "")],
+                help: "put the whole value between double quotes".to_owned(),
+            };
+        }
         let opened = opened(text, &words);
         let first = text[place..].chars().next().unwrap_or_default();
         let (what, help) = match () {
@@ -74,6 +81,18 @@ impl SyntaxError {
     pub fn is_of_an_escape(&self) -> bool {
         self.message.contains(ESCAPE) || self.message.contains("half of a character")
     }
+}
+
+/// The cause, if the parser stopped at a path template or a pattern without quotes.
+fn unquoted(text: &str, place: usize, words: &str) -> Option<&'static str> {
+    let (before, after) = text.split_at(place);
+    let opens = after.starts_with('{') && before.ends_with(['/', '.', '_', '-']);
+    if opens || before.ends_with('}') && after.starts_with('/') {
+        return Some("the braces in this value are read as an object");
+    }
+    words
+        .contains("while scanning an alias")
+        .then_some("a value that begins with `*` is read as an alias")
 }
 
 /// Whether the colon at `place` ends a key that is too long to be one.

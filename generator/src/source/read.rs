@@ -149,6 +149,14 @@ impl Sources {
         })
     }
 
+    /// Records a file that was read and not parsed.
+    pub(super) fn list(&self, path: &Path) {
+        self.files.borrow_mut().push(Rc::new(SourceFile {
+            path: path.to_owned(),
+            ..SourceFile::default()
+        }));
+    }
+
     /// How many files were read so far.
     pub fn count(&self) -> usize {
         self.files.borrow().len()

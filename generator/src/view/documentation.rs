@@ -26,7 +26,7 @@ pub fn resource(
     }
     description.push_str(&super::destroy::note(resource));
     let page = page(provider, type_name, file, "Resource", &resource.description);
-    PageView {
+    let page = PageView {
         descriptions: descriptions(description.trim()),
         example: example::text("resource", type_name, &resource.attributes),
         schema: schema::text(&schema::provided(all, &resource.from_provider)),
@@ -39,7 +39,26 @@ pub fn resource(
             }]
         },
         ..page
+    };
+    with_additions(page, provider.pages.get(type_name))
+}
+
+/// The page with the author's note and examples.
+fn with_additions(mut page: PageView, additions: Option<&model::Page>) -> PageView {
+    let Some(model::Page { note, examples, .. }) = additions else {
+        return page;
+    };
+    if !note.is_empty() {
+        page.descriptions
+            .push(format!("-> **Note** {}", line(note)));
     }
+    if !examples.is_empty() {
+        let all: Vec<_> = examples.iter().map(|text| text.trim_end()).collect();
+        page.example = all.join("\n\n").replace("\r\n", "\n");
+        let longest = page.example.split(|c| c != '`').map(str::len).max();
+        page.fence = "`".repeat(longest.unwrap_or(0).max(2) + 1);
+    }
+    page
 }
 
 /// The page of a data source.
@@ -66,7 +85,7 @@ pub fn data_source(
             all.insert(name, (&list, Shown::Answered));
         }
     }
-    PageView {
+    let page = PageView {
         example: example::data_source(type_name, source),
         schema: schema::text(&all),
         ..page(
@@ -76,7 +95,9 @@ pub fn data_source(
             "Data Source",
             &source.description,
         )
-    }
+    };
+    let alone = !provider.resources.contains_key(type_name);
+    with_additions(page, provider.pages.get(type_name).filter(|_| alone))
 }
 
 /// The page of an action.
@@ -177,7 +198,13 @@ pub fn page(
     description: &str,
 ) -> PageView {
     let summary = description.split("\n\n").next().unwrap_or_default();
+    let category = provider
+        .pages
+        .get(type_name)
+        .map(|page| page.category.as_str());
     PageView {
+        categories: Vec::from_iter(category.filter(|text| !text.is_empty()).map(quoted)),
+        fence: "```".to_owned(),
         file: file.to_owned(),
         page_title: quoted(&format!("{type_name} {what} - {}", provider.name)),
         summary: quoted(summary),

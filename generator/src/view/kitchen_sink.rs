@@ -2,6 +2,7 @@
 
 mod addresses;
 mod alone;
+mod paging;
 mod plain;
 mod signing;
 mod waiting;
@@ -10,6 +11,7 @@ pub use plain::{attribute, operation};
 
 use crate::model::*;
 use alone::{actions, ephemeral};
+use paging::pages;
 use signing::{connection, granted};
 use std::collections::BTreeMap;
 
@@ -437,6 +439,9 @@ doubts: Vec::new(),
         .collect(),
         actions: actions(text),
         ephemeral: ephemeral(text),
+        pages: BTreeMap::new(),
+        docs: true,
+        tests: true,
         objects: BTreeMap::new(),
         candidates: BTreeMap::new(),
         skipped: vec![Skipped {
@@ -447,45 +452,6 @@ doubts: Vec::new(),
     };
     provider.share(Known::default());
     provider
-}
-
-/// Every way through a list.
-fn pages(text: &str) -> Vec<Paging> {
-    let parameter = || text.to_owned();
-    let offset = |first| Pages::Offset {
-        parameter: parameter(),
-        first,
-    };
-    let pages = [
-        Pages::Cursor {
-            parameter: parameter(),
-            next: text.to_owned(),
-        },
-        Pages::AfterLast {
-            parameter: parameter(),
-            property: text.to_owned(),
-        },
-        Pages::PageNumber {
-            parameter: parameter(),
-            first: 0,
-        },
-        offset(0),
-        offset(1),
-        Pages::LinkHeader,
-        Pages::NextUrl(text.to_owned()),
-        Pages::OnePage,
-    ];
-    let all = pages.into_iter().map(|pages| Paging {
-        size: Some(Size {
-            parameter: parameter(),
-            length: 50,
-        }),
-        more: text.to_owned(),
-        total: text.to_owned(),
-        most: Some(1000),
-        ..Paging::of(pages)
-    });
-    all.collect()
 }
 
 fn key(location: KeyLocation, text: &str) -> Authentication {

@@ -221,6 +221,10 @@ pub struct IndexView {
 /// A page of the registry about a resource or data source.
 #[derive(Clone, Debug, Serialize)]
 pub struct PageView {
+    /// Of length 0 when there is none.
+    pub categories: Vec<String>,
+    /// The backticks around the example.
+    pub fence: String,
     pub file: String,
     pub page_title: String,
     pub summary: String,

@@ -384,7 +384,11 @@ impl Entry<'_> {
         let host = self.names.attribute("");
         let known: Vec<String> = attributes
             .map(|name| name.strip_prefix(&host).unwrap_or(name))
-            .map(|name| name.strip_prefix(&prefix).unwrap_or(name).to_owned())
+            .map(|name| match name {
+                // An entry called `client` or `token` is no prefix of these.
+                "client_id" | "client_secret" | "token_url" | "refresh_token" => name.to_owned(),
+                _ => name.strip_prefix(&prefix).unwrap_or(name).to_owned(),
+            })
             .chain([self.key.to_owned()])
             .collect();
         for (name, variable) in several {

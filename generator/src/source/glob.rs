@@ -1,4 +1,4 @@
-//! Patterns of `ignore`: `*` stands for any characters of a name or of one segment of a path, `**` for
+//! Patterns: `*` stands for any characters of a name or of one segment of a path, `**` for
 //! any number of segments.
 
 /// Whether a name is as the pattern says.
@@ -23,11 +23,33 @@ pub fn text(pattern: &str, name: &str) -> bool {
 
 /// Whether a path is as the pattern says, segment by segment.
 pub fn path(pattern: &str, path: &str) -> bool {
-    let segments: Vec<&str> = path.split('/').collect();
+    segments(pattern, path, '/')
+}
+
+/// The patterns that `{a,b}` stands for. `None` if braces are unbalanced, nested, or give too many.
+pub fn alternatives(pattern: &str) -> Option<Vec<String>> {
+    const MOST: usize = 1024;
+    let mut parts = pattern.split('{');
+    let mut all = vec![parts.next()?.to_owned()];
+    for part in parts {
+        let (choices, rest) = part.split_once('}')?;
+        let longer = all.iter().flat_map(|start| {
+            choices
+                .split(',')
+                .map(move |one| format!("{start}{}{rest}", one.trim()))
+        });
+        all = longer.take(MOST + 1).collect();
+    }
+    (all.len() <= MOST && !all[0].contains('}')).then_some(all)
+}
+
+/// Like [`path`], with any separator.
+pub fn segments(pattern: &str, path: &str, separator: char) -> bool {
+    let segments: Vec<&str> = path.split(separator).collect();
     // Whether what was read of the pattern can be the first so many segments.
     let mut reached = vec![false; segments.len() + 1];
     reached[0] = true;
-    for part in pattern.split('/') {
+    for part in pattern.split(separator) {
         let mut next = vec![false; reached.len()];
         if part == "**" {
             let mut any = false;

@@ -1,0 +1,40 @@
+//! What the mapping adds to registry pages: `description`, `docs`, `examples`.
+
+use super::read::Reader;
+use super::{Placed, keys};
+use crate::model::Page;
+use crate::source::{Position, Tree};
+
+/// Of one resource or data source.
+#[derive(Clone, Debug, Default)]
+pub struct PageMapping {
+    pub description: Option<String>,
+    pub example_files: Vec<Placed<String>>,
+    pub content: Page,
+}
+
+impl Reader<'_> {
+    /// Reads these keys of an entry that has others too.
+    pub(super) fn page(&mut self, tree: &Tree, at: &Position) -> PageMapping {
+        let mut page = PageMapping::default();
+        for (key, value, place) in
+            self.members(&super::shape::part(tree, &keys::PAGE), at, &keys::PAGE)
+        {
+            match key {
+                "description" => page.description = self.text(value, &place),
+                "examples" => page.example_files = self.places(value, &place, "the path of a file"),
+                _ => self.docs(value, &place, &mut page.content),
+            }
+        }
+        page
+    }
+
+    fn docs(&mut self, tree: &Tree, at: &Position, page: &mut Page) {
+        for (key, value, place) in self.members(tree, at, &keys::DOCS) {
+            match key {
+                "category" => page.category = self.line(value, &place).unwrap_or_default(),
+                _ => page.note = self.text(value, &place).unwrap_or_default(),
+            }
+        }
+    }
+}

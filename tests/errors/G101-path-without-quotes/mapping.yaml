@@ -1,0 +1,2 @@
+resources:
+  lamp: {read: GET /lamps/{lampId}}

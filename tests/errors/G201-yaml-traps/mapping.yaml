@@ -1,0 +1,6 @@
+resources:
+  lamp:
+    lock: {name}
+    protect: yes
+    wait: {on: [delete]}
+    attributes: {watts: {clear: null}}

@@ -1,0 +1,3 @@
+include: [parts/*.yaml, parts/a.yaml, more/*.yaml, ../other.yaml]
+resources:
+  lamp: {examples: [/etc/passwd, lamp.tf]}

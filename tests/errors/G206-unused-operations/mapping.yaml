@@ -1,0 +1,2 @@
+provider: {specs: [openapi.yaml]}
+lint: {unused_operations: error, unmarked_secrets: error}

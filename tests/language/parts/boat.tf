@@ -1,0 +1,3 @@
+resource "harbour_boat" "ferry" {
+  name = "Ferry"
+}
