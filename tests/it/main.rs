@@ -8,6 +8,7 @@ mod golden;
 mod hostile_crate;
 mod lifecycle;
 mod lives;
+mod mapping;
 mod model;
 mod names;
 mod parameters;

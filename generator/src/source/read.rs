@@ -152,6 +152,14 @@ impl Sources {
     /// Every path that was asked for, also those that could not be read.
     pub fn paths(&self) -> Vec<PathBuf> {
         self.known.borrow().keys().map(PathBuf::from).collect()
+}
+
+    /// Records a file that was read and not parsed.
+    pub(super) fn list(&self, path: &Path) {
+        self.files.borrow_mut().push(Rc::new(SourceFile {
+            path: path.to_owned(),
+            ..SourceFile::default()
+        }));
     }
 
     /// How many files were read so far.
