@@ -2748,7 +2748,34 @@ resources:
     import:
     - id
     on_destroy: error
-    schema_version: 0
+    schema_version: 2
+    state:
+      import_formats:
+      - '{id}'
+      - safes/{id}
+      identity:
+      - id
+      - label
+      upgrades:
+      - version: 1
+        stated:
+        - to_integer: shelves
+        - to_number: weight
+        - to_boolean: open
+        - wrap: key
+      - version: 2
+        stated:
+        - move:
+            from: labels
+            to: label
+        - unwrap: label
+        - to_string: id
+        - drop: shelves
+        - drop: weight
+        - drop: open
+        - drop: key
+      moved_from:
+      - kiosk_strongbox
     reasons:
     - rule: create.post_collection
       because: a POST on the collection makes one

@@ -1,11 +1,13 @@
 //! Turns an OpenAPI document, and a mapping file if there is one, into a Terraform provider.
 //!
 //! Modules in order; each may use only what stands to its left:
-//! source, diagnostic, naming ▸ model ▸ openapi | mapping ▸ infer ▸ lower ▸ check ▸ view ▸ files ▸ render ▸ cli
+//! source, diagnostic, naming ▸ model ▸ openapi | mapping ▸ infer ▸ lower ▸ check ▸ replay | view ▸
+//! evolve ▸ files ▸ render ▸ cli
 
 pub mod check;
 pub mod cli;
 pub mod diagnostic;
+pub mod evolve;
 pub mod files;
 pub mod infer;
 pub mod lower;
@@ -14,6 +16,7 @@ pub mod model;
 pub mod naming;
 pub mod openapi;
 pub mod render;
+pub mod replay;
 pub mod source;
 pub mod view;
 
@@ -34,6 +37,8 @@ pub struct Inputs {
     pub fallback_name: String,
     /// Names the provider whatever the mapping and the document say.
     pub name: Option<String>,
+    /// The previous model, whose names are kept and whose states are upgraded.
+    pub lock: evolve::Lock,
 }
 
 /// From text to the model: what the provider is.
@@ -64,13 +69,22 @@ pub fn understand(
     // The API has its own, with all files that references led to.
     drop(sources);
     api.envelope = lower::default_envelope(&api, &mapping, sink);
+    let name = lower::name(&api, &mapping, &inputs.fallback_name, &mut Sink::default());
+    let previous = inputs.lock.open(&name, &api.sources, sink);
+    if let Some(previous) = previous {
+        mapping
+            .provider
+            .name
+            .get_or_insert_with(|| previous.name.clone());
+    }
     let lowered = sink
         .stop_if_errors()
-        .map(|()| lower::lower(&api, &mapping, &inputs.fallback_name, sink));
+        .map(|()| lower::lower_after(previous, &api, &mapping, &inputs.fallback_name, sink));
     let mut sources = api.into_sources();
     let model = lowered.and_then(|(mut model, known)| {
         sources.forget_trees(&documents);
         model.share(known);
+        evolve::record(&mut model, &mapping, &inputs.lock, sink);
         let origins = check::Origins {
             mapping: &mapping,
             document: inputs.document,

@@ -25,7 +25,9 @@ mod reasons;
 mod refused;
 mod search;
 mod server;
+mod setting;
 mod share;
+mod state;
 #[cfg(test)]
 mod tests;
 mod update;
@@ -56,7 +58,9 @@ pub use precondition::IfMatch;
 pub use reasons::Reasons;
 pub use search::Search;
 pub use server::{Endpoint, Server, Variable};
+pub use setting::Setting;
 pub use share::Known;
+pub use state::{LAST_VERSION, Migration, State, Upgrade, import_names};
 pub use update::{Body, Clear, Mask, Then, When, mentioned};
 pub use validator::{Form, Validator};
 pub use waiting::{Consistency, LifeStep, Sign, Wait, Waiting};
@@ -174,6 +178,8 @@ pub struct Resource {
     pub element: Option<Element>,
     #[serde(default)]
     pub schema_version: i64,
+    #[serde(default, skip_serializing_if = "State::is_empty")]
+    pub state: State,
     /// Places where code of the author's own steps in, sorted: `before_create`, `encode.size`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub hooks: Vec<String>,

@@ -91,6 +91,16 @@ resources:
     at: /safes
     then: [{when: update, call: renameSafe, body: {to: "{label}"}}]
     on_destroy: error
+    import: ["{id}", "safes/{id}"]
+    identity: [id, label]
+    moved_from: [strongbox]
+    upgrades:
+      "1": {convert: {shelves: string_to_int, weight: string_to_number, open: string_to_bool}, wrap: [key]}
+      "2":
+        rename: {labels: label}
+        unwrap: [label]
+        convert: {id: int_to_string}
+        drop: [shelves, weight, open, key]
   oven:
     at: /ovens
     update: {body: echo}

@@ -2,6 +2,7 @@
 
 mod awkward;
 mod diagnostics;
+mod evolve;
 mod examples;
 mod golden;
 mod hostile_crate;

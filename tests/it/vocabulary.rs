@@ -7,10 +7,6 @@ use std::collections::BTreeMap;
 
 /// Words that the kiosk does not use, and why.
 const UNUSED: &[(&str, &str)] = &[
-    (
-        "Resource::schema_version",
-        "a second version needs the mapping's `upgrades`, which do not exist yet",
-    ),
     ("Body::ByMethod", "the default, which is left out"),
     ("Equality::Exact", "the default, which is left out"),
     (
@@ -49,6 +45,7 @@ const NAMED: &[&str] = &[
     "Form",
     "IfMatch",
     "Mask",
+    "Migration",
     "OnConflict",
     "OnDestroy",
     "Placement",

@@ -2,6 +2,7 @@
 //! in memory until the test program ends.
 
 mod paging;
+mod state;
 mod waiting;
 
 use generator::model::{self, Kind, Literal};
@@ -13,7 +14,7 @@ pub fn provider(model: &model::Provider) -> &'static declared::Provider {
     let resources = model.resources.iter().map(|(name, resource)| {
         let attributes = attributes(&resource.attributes);
         let made = declared::Resource::new(text(name), attributes, leak(binding(resource)));
-        leak(made)
+        leak(state::history(made, resource))
     });
     let endpoint = declared::Endpoint {
         default: text(&model.endpoint.default),
@@ -64,11 +65,7 @@ fn binding(resource: &model::Resource) -> declared::Binding {
     let parameters: Vec<_> = parameters
         .map(|(from, to)| (text(from), text(to)))
         .collect();
-    let import: Vec<_> = resource
-        .import
-        .iter()
-        .map(|name| format!("{{{name}}}"))
-        .collect();
+    let imports = texts(&resource.import_formats());
     let made = declared::Binding {
         create: Some(operation(&operations.create)),
         read: optional(&operations.read),
@@ -89,7 +86,9 @@ fn binding(resource: &model::Resource) -> declared::Binding {
             leak(then.collect::<Vec<_>>())
         },
         path_parameters: leak(parameters),
-        import_id: text(&import.join("/")),
+        import_id: imports.first().copied().unwrap_or_default(),
+        other_import_ids: imports.get(1..).unwrap_or_default(),
+        identity: texts(resource.identity()),
         on_destroy: match &resource.on_destroy {
             model::OnDestroy::Delete => declared::OnDestroy::Delete,
             model::OnDestroy::Forget => declared::OnDestroy::Forget,

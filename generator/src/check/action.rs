@@ -7,14 +7,14 @@ use crate::model::{AttributeMap, Expires, Presence, Provider};
 
 pub(super) fn check(provider: &Provider, findings: &mut Findings) {
     for (name, action) in &provider.actions {
-        findings.about(&action.call);
+        findings.about("actions", &action.call);
         type_name(provider, name, findings);
         attribute::check(name, &action.arguments, Owner::Action, findings);
         settable(name, &action.arguments, findings);
         operation::check(name, "call", &action.call, &action.arguments, findings);
     }
     for (name, one) in &provider.ephemeral {
-        findings.about(&one.open);
+        findings.about("ephemeral", &one.open);
         type_name(provider, name, findings);
         roots(name, &one.attributes, findings);
         attribute::check(name, &one.attributes, Owner::DataSource, findings);

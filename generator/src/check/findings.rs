@@ -3,7 +3,7 @@
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::mapping::{AttributeMapping, Mapping, ResourceMapping};
 use crate::model::{Kind, Literal, Operation, Provider};
-use crate::source::{Pointer, Position};
+use crate::source::{Pointer, Position, Tree};
 use std::collections::BTreeSet;
 
 /// Where things were decided.
@@ -19,6 +19,10 @@ pub(super) struct Findings<'a> {
     sink: &'a mut Sink,
     origins: Origins<'a>,
     prefix: String,
+    /// The model file, when there is neither document nor mapping.
+    pub(super) file: Option<&'a Tree>,
+    /// The key of the model under which the subject is.
+    section: &'static str,
     /// The call that the resource or data source is made of.
     home: Option<Position>,
     /// One message for each subject and word is enough.
@@ -31,13 +35,16 @@ impl<'a> Findings<'a> {
             sink,
             origins,
             prefix: format!("{}_", provider.name),
+            file: None,
+            section: "name",
             home: None,
             told: BTreeSet::new(),
         }
     }
 
     /// What follows is about something that is made of this call.
-    pub(super) fn about(&mut self, operation: &Operation) {
+    pub(super) fn about(&mut self, section: &'static str, operation: &Operation) {
+        self.section = section;
         let pointer = Pointer::root()
             .child("paths")
             .child(&operation.path)
@@ -78,6 +85,15 @@ impl<'a> Findings<'a> {
             None => format!("`{own}`: {what}"),
         };
         let diagnostic = Diagnostic::error(Code::ModelInvariant, message);
+        if let Some(tree) = self.file {
+            let position = Position {
+                file: self.origins.document,
+                pointer: super::located::locate(tree, self.section, subject, key),
+            };
+            return self
+                .sink
+                .push(diagnostic.at(&position, "").help("correct the model here"));
+        }
         let resource = self.origins.mapping.resources.get(own);
         let entry = resource
             .zip(address)
@@ -142,6 +158,9 @@ fn advice(resource: &str, address: Option<&str>, key: &str) -> String {
             "say it in the mapping under `resources: {resource}: attributes: {address}: {key}:`, or \
              leave the attribute out with `ignore: true`"
         ),
+        None if ["import", "identity", "upgrades", "moved_from"].contains(&key) => {
+            format!("correct or remove `{key}`; docs/regeneration.md has examples")
+        }
         None => format!(
             "say it in the mapping under `resources: {resource}:`, or leave the resource out with \
              `ignore: [{resource}]`"

@@ -5,8 +5,10 @@ mod action;
 mod attribute;
 mod change;
 mod findings;
+mod located;
 mod operation;
 mod overlap;
+mod state;
 
 #[cfg(test)]
 mod tests;
@@ -16,11 +18,26 @@ pub use findings::Origins;
 use crate::diagnostic::Sink;
 use crate::model::{AttributeMap, DataSource, Lookup, Presence, Provider, Resource, Sent};
 use crate::naming;
+use crate::source::Tree;
 use findings::Findings;
 
 /// Checks the whole model.
 pub fn check(provider: &Provider, origins: Origins, sink: &mut Sink) {
+    check_all(provider, Findings::new(provider, origins, sink));
+}
+
+/// Checks a model that was read from the file `number`. Messages point into its `tree`.
+pub fn check_file(provider: &Provider, number: usize, tree: &Tree, sink: &mut Sink) {
+    let origins = Origins {
+        mapping: &Default::default(),
+        document: number,
+    };
     let mut findings = Findings::new(provider, origins, sink);
+    findings.file = Some(tree);
+    check_all(provider, findings);
+}
+
+fn check_all(provider: &Provider, mut findings: Findings) {
     if !naming::is_legal(&provider.name) {
         findings.add(
             &provider.name,
@@ -29,12 +46,13 @@ pub fn check(provider: &Provider, origins: Origins, sink: &mut Sink) {
         );
     }
     for (name, resource) in &provider.resources {
-        findings.about(&resource.operations.create);
+        findings.about("resources", &resource.operations.create);
         type_name(provider, name, &mut findings);
         check_resource(name, resource, &mut findings);
+        state::check(name, resource, &mut findings);
     }
     for (name, data_source) in &provider.data_sources {
-        findings.about(&data_source.read);
+        findings.about("data_sources", &data_source.read);
         type_name(provider, name, &mut findings);
         check_data_source(name, data_source, &mut findings);
     }

@@ -15,6 +15,8 @@ pub struct Arguments {
 pub enum Command {
     /// Write, compare or print a provider crate
     Provider(ProviderArguments),
+    /// Compare two generations of a provider and report breaking changes
+    Diff(super::diff::DiffArguments),
     /// Print what the provider would be: every resource, attribute and decision
     Model(ModelArguments),
     /// Print the script that completes `gen` in a shell
@@ -71,14 +73,24 @@ Examples:
   gen provider --spec petstore/openapi.yaml
   gen provider --spec openapi.json --mapping mapping.yaml --out terraform-provider-acme
   gen provider --spec openapi.yaml --check
+  gen provider --model terraform-provider-acme/model.yaml --out terraform-provider-acme
 
 Exit codes: 0 done, 1 the input has errors, 2 usage, 3 `--check` found differences";
 
 #[derive(Debug, Args)]
 #[command(after_help = EXAMPLES)]
+#[command(mut_arg("spec", |spec| spec.required(false).required_unless_present("model")))]
 pub struct ProviderArguments {
     #[command(flatten)]
     pub input: InputArguments,
+
+    /// Generate from a `model.yaml` instead of a document
+    #[arg(long, value_name = "FILE", conflicts_with_all = super::regenerate::OF_DOCUMENTS)]
+    pub model: Option<PathBuf>,
+
+    /// Ignore the crate's previous `model.yaml`: for a provider that is not released yet
+    #[arg(long)]
+    pub no_lock: bool,
 
     /// The folder of the crate [default: generated/terraform-provider-<name>]
     #[arg(long, value_name = "FOLDER")]

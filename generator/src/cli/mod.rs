@@ -1,6 +1,8 @@
 //! The command line.
 
 mod arguments;
+mod diff;
+mod regenerate;
 mod report;
 mod run;
 mod sdk;
@@ -29,6 +31,7 @@ pub fn main() -> ExitCode {
     };
     let code = match arguments.command {
         Command::Provider(arguments) => run::provider(&arguments),
+        Command::Diff(arguments) => diff::diff(&arguments),
         Command::Model(arguments) => run::model(&arguments),
         Command::Completions(arguments) => run::completions(&arguments),
     };

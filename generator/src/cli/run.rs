@@ -3,8 +3,9 @@
 use super::arguments::{
     Arguments, CompletionArguments, Format, InputArguments, ModelArguments, ProviderArguments,
 };
-use super::{DIFFERS, DONE, WRONG, report, sdk};
+use super::{DIFFERS, DONE, WRONG, regenerate, report, sdk};
 use crate::diagnostic::{Sink, harmless};
+use crate::evolve::{Change, Lock, changelog};
 use crate::files::{self, Comparison, FileSet, Problem, Writing};
 use crate::model::Provider;
 use crate::render::render;
@@ -49,11 +50,16 @@ pub fn completions(arguments: &CompletionArguments) -> u8 {
 
 /// `gen provider`
 pub fn provider(arguments: &ProviderArguments) -> u8 {
+    let lock = regenerate::lock(arguments);
+    let understood = match &arguments.model {
+        Some(path) => regenerate::replayed(path, &arguments.input, &lock),
+        None => read_locked(&arguments.input, &lock),
+    };
     let Some(Understood {
         model,
         complete,
         named,
-    }) = read(&arguments.input)
+    }) = understood
     else {
         return WRONG;
     };
@@ -63,14 +69,17 @@ pub fn provider(arguments: &ProviderArguments) -> u8 {
             model.name
         ));
     }
+    let Some(changes) = regenerate::changes(lock, &model, &arguments.input) else {
+        return WRONG;
+    };
     if strictly(&arguments.input, complete, DONE) != DONE {
         report::err(&report::summary(&model, usize::MAX));
         return WRONG;
     }
-    let default = || Path::new("generated").join(view::package(&model.name));
+    let default = || Path::new(regenerate::GENERATED).join(view::package(&model.name));
     let folder = arguments.out.clone().unwrap_or_else(default);
     let result = sdk::choose(&arguments.sdk, &folder)
-        .and_then(|sdk| deliver(arguments, &model, &folder, &sdk));
+        .and_then(|sdk| deliver(arguments, &model, &changes, &folder, &sdk));
     std::mem::forget(model);
     result.unwrap_or_else(|problem| {
         report::err(&match arguments.input.format {
@@ -91,6 +100,7 @@ pub fn provider(arguments: &ProviderArguments) -> u8 {
 fn deliver(
     arguments: &ProviderArguments,
     model: &Provider,
+    changes: &[Change],
     folder: &Path,
     sdk: &Sdk,
 ) -> Result<u8, Problem> {
@@ -99,10 +109,17 @@ fn deliver(
         print(&generate(model, sdk)?, format);
         return Ok(DONE);
     }
-    let summary = report::summary(model, report::shown(arguments.input.verbose));
+    let mut summary = report::summary(model, report::shown(arguments.input.verbose));
+    let noted = |old: Option<&str>| changelog::merged(old, changes);
+    if !changes.is_empty() {
+        summary += &format!("{}: {}\n", changelog::FILE, regenerate::tally(changes));
+    }
     if arguments.check {
         let mut comparison = Comparison::new(folder)?;
         render(model, sdk, &mut comparison)?;
+        if !changes.is_empty() {
+            comparison.amend(changelog::FILE, noted)?;
+        }
         let differences = comparison.finish()?;
         match format {
             Format::Text => {
@@ -122,6 +139,9 @@ fn deliver(
     }
     let mut writing = Writing::new(folder)?;
     render(model, sdk, &mut writing)?;
+    if !changes.is_empty() {
+        writing.amend(changelog::FILE, noted)?;
+    }
     let written = writing.finish()?;
     match format {
         Format::Text => {
@@ -143,6 +163,7 @@ fn deliver(
                 "ephemeral_resources": model.ephemeral.keys().collect::<Vec<_>>(),
                 "custom": model.custom,
                 "skipped": model.skipped,
+                "changes": changes,
                 "written": written.changed,
                 "removed": written.removed,
                 "unchanged": written.unchanged,
@@ -179,12 +200,12 @@ fn strictly(input: &InputArguments, complete: bool, code: u8) -> u8 {
 }
 
 /// What became of the input.
-struct Understood {
-    model: Provider,
+pub struct Understood {
+    pub model: Provider,
     /// Whether nothing is left out and nothing was warned of.
-    complete: bool,
+    pub complete: bool,
     /// What the provider's name was made of, when nobody gave it.
-    named: Option<String>,
+    pub named: Option<String>,
 }
 
 fn named(model: &Provider, inputs: &Inputs, sources: &Sources) -> Option<String> {
@@ -193,7 +214,7 @@ fn named(model: &Provider, inputs: &Inputs, sources: &Sources) -> Option<String>
         let provider = file.tree.get("provider");
         provider.and_then(|entry| entry.get("name")).is_some()
     });
-    if given || inputs.name.is_some() {
+    if given || inputs.name.is_some() || inputs.lock.previous().is_some() {
         return None;
     }
     let short = |text: &str| view::plain(text).chars().take(60).collect::<String>();
@@ -204,6 +225,11 @@ fn named(model: &Provider, inputs: &Inputs, sources: &Sources) -> Option<String>
 }
 
 fn read(input: &InputArguments) -> Option<Understood> {
+    read_locked(input, &Lock::default())
+}
+
+/// Reads the input as the successor of the model in `lock`.
+pub fn read_locked(input: &InputArguments, lock: &Lock) -> Option<Understood> {
     let mut sources = Sources::default().with_reference_root(input.ref_root.clone());
     if input.allow_remote {
         match Remote::new(Limits::default()) {
@@ -254,6 +280,7 @@ fn read(input: &InputArguments) -> Option<Understood> {
         mapping: mapping.flatten(),
         fallback_name: fallback_name(&sources.file(*document).path),
         name: input.name.clone(),
+        lock: lock.clone(),
     };
     let (sources, model) = understand(sources, &inputs, &mut sink);
     report::hosts(&sources, input);

@@ -68,4 +68,12 @@ codes! {
     /// An object of which nothing tells how to find it again.
     IdUntold = "G311",
     ModelInvariant = "G400",
+    /// A model file that is malformed, or refers to what it does not have.
+    ModelFile = "G401",
+    /// A change since the lock that users of the provider have to act on.
+    BreakingChange = "G402",
+    /// A change of the state for which the mapping has to state the upgrade.
+    UpgradeUnderivable = "G403",
+    /// A step of `upgrades` that does not fit the schema before or after it.
+    UpgradeMisfit = "G404",
 }

@@ -58,6 +58,25 @@ impl Comparison {
         })
     }
 
+    /// Amends a file that is the author's too: `amend` gets its text, if it exists.
+    ///
+    /// # Errors
+    /// What stands in the way, and what the file system says.
+    pub fn amend(
+        &mut self,
+        path: &str,
+        amend: impl FnOnce(Option<&str>) -> String,
+    ) -> Result<(), Problem> {
+        let old = self.present.text(path)?;
+        let new = amend(old.as_deref());
+        match old {
+            None => self.missing.push(path.to_owned()),
+            Some(old) if old == new => {}
+            Some(old) => self.changed.push(changed(path, &old, &new)),
+        }
+        Ok(())
+    }
+
     /// All differences.
     ///
     /// # Errors

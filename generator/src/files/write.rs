@@ -40,6 +40,23 @@ impl Writing {
         })
     }
 
+    /// Amends a file that is the author's too: `amend` gets its text, if it exists.
+    ///
+    /// # Errors
+    /// What stands in the way, and what the file system says.
+    pub fn amend(
+        &mut self,
+        path: &str,
+        amend: impl FnOnce(Option<&str>) -> String,
+    ) -> Result<(), Problem> {
+        let old = self.present.text(path)?;
+        let new = amend(old.as_deref());
+        if old.as_ref() != Some(&new) {
+            self.stage(path.to_owned(), &new)?;
+        }
+        Ok(())
+    }
+
     /// Puts all files in their places.
     ///
     /// # Errors

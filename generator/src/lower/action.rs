@@ -53,7 +53,8 @@ pub fn add(
         return;
     }
     let open = (0..api.operations.len()).filter(|index| !used[*index] && is_open(*index));
-    for (name, index) in infer::actions(api, open.collect()) {
+    let inferred = infer::actions(api, open.collect());
+    for (name, index) in context.objects.pinned.actions(api, inferred) {
         if context.mapping.actions.contains_key(&name) {
             continue;
         }

@@ -151,6 +151,7 @@ pub fn lower(
         operations,
         from_provider: BTreeMap::new(),
         import,
+        state: Default::default(),
         on_destroy: own
             .and_then(|own| own.on_destroy.clone())
             .unwrap_or(OnDestroy::Delete),

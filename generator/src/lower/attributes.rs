@@ -122,7 +122,14 @@ fn named(api: &Api, sides: &Sides, around: &Surroundings) -> AttributeMap {
             claims.sort_by_key(|(wire, _)| {
                 let is_given = given.is_some_and(|given| given == wire);
                 let odd = !wire.starts_with(|first: char| first.is_alphabetic());
-                (!is_given, weakness(api, sides, wire), *wire != name, odd)
+                let is_new = !around.objects.pinned.had(&around.address, wire);
+                (
+                    !is_given,
+                    is_new,
+                    weakness(api, sides, wire),
+                    *wire != name,
+                    odd,
+                )
             });
         }
         let mut kept: Option<Claim> = None;

@@ -2,6 +2,7 @@
 
 use super::attributes::Sides;
 use super::kind::{Surroundings, Updatable};
+use super::objects::Objects;
 use super::{
     Context, alone, budget, collision, contradiction, data_source, envelope, filters, missing,
     operation, overrides, parameter, renaming, secrets, select, sendable,
@@ -101,7 +102,12 @@ pub fn lower(
         ..Sides::default()
     };
     let first = sides.first().map(|schema| schema.position.clone());
+    let index = api
+        .operations
+        .iter()
+        .position(|one| one.position == call.position);
     let mut around = Surroundings {
+        objects: Objects::new(context.objects.pinned.of(index)).into(),
         open: first.into_iter().collect(),
         noun: name.to_owned(),
         updatable: Updatable::Yes,

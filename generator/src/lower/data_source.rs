@@ -280,6 +280,10 @@ fn all(
     if attributes.is_empty() {
         return Err("the schema of its elements names no property".to_owned());
     }
+    context
+        .objects
+        .pinned
+        .free_list_name(&type_name, &mut call, &mut arguments);
     let items = items(&proposal.noun, &arguments)
         .ok_or("its parameters have all names that the list could have")?;
     let attributes = context.united(attributes);

@@ -175,6 +175,7 @@ pub fn lower(
         operations,
         from_provider: BTreeMap::new(),
         import,
+        state: Default::default(),
         on_destroy,
         protected_by,
         soft_delete: None,

@@ -52,6 +52,8 @@ mod paging;
 mod parameter;
 mod path;
 mod pattern;
+mod pinned;
+mod pinned_id;
 mod place;
 mod presence;
 mod provided;
@@ -88,6 +90,7 @@ mod versions;
 mod waiting;
 mod whole;
 
+pub use self::pattern::is_safe_pattern;
 pub use self::shared_envelope::default_envelope;
 
 use self::calls::Calls;
@@ -130,6 +133,17 @@ impl Context<'_> {
 /// The provider, and the objects in it, which are to be shared once the API is gone: that needs room.
 /// `fallback` names it when neither mapping nor title does.
 pub fn lower(api: &Api, mapping: &Mapping, fallback: &str, sink: &mut Sink) -> (Provider, Known) {
+    lower_after(None, api, mapping, fallback, sink)
+}
+
+/// The same, keeping the names of the `previous` model.
+pub fn lower_after(
+    previous: Option<&Provider>,
+    api: &Api,
+    mapping: &Mapping,
+    fallback: &str,
+    sink: &mut Sink,
+) -> (Provider, Known) {
     let name = name(api, mapping, fallback, sink);
     let access = authentication::lower(api, mapping, &name, sink);
     let connection = connection::lower(api, mapping, &name);
@@ -141,7 +155,8 @@ pub fn lower(api: &Api, mapping: &Mapping, fallback: &str, sink: &mut Sink) -> (
     let undeleted = Undeleted::default();
     let uncalled = Uncalled::default();
     let calls = Calls::new(api);
-    let objects = Rc::<Objects>::default();
+    let pinned = previous.map(|previous| pinned::Pinned::new(api, previous));
+    let objects = Rc::new(Objects::new(pinned.unwrap_or_default()));
     let context = Context {
         api,
         mapping,
@@ -182,11 +197,13 @@ pub fn lower(api: &Api, mapping: &Mapping, fallback: &str, sink: &mut Sink) -> (
     let mut decided = vec![None; api.operations.len()];
     let proposals = entities::apply(api, infer::propose(api), sink);
     authentication::decide(api, mapping, &mut decided);
+    let proposals = objects.pinned.proposals(api, mapping, proposals);
     let proposals = select::select(api, proposals, mapping, &mut decided, sink);
     let proposals = call::without_claimed(api, proposals, mapping);
     let mut used = vec![false; api.operations.len()];
     let mut of_forms = BTreeSet::new();
     for proposal in &proposals {
+        objects.pinned.enter(proposal.operations());
         for index in proposal.operations() {
             used[index] = true;
         }
@@ -325,7 +342,7 @@ fn nothing(mapping: &Mapping) -> Diagnostic {
 }
 
 /// The provider's name: the mapping's, else of the title, else of the document's file or folder.
-fn name(api: &Api, mapping: &Mapping, fallback: &str, sink: &mut Sink) -> String {
+pub fn name(api: &Api, mapping: &Mapping, fallback: &str, sink: &mut Sink) -> String {
     let found = [
         mapping.provider.name.clone().unwrap_or_default(),
         naming::provider(&api.title),

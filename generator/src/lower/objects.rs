@@ -3,6 +3,7 @@
 
 use super::attributes::{self, Sides};
 use super::kind::{Surroundings, Updatable};
+use super::pinned::Pinned;
 use crate::mapping::{Collections, ServerDefaults};
 use crate::model::{Attributes, Known};
 use crate::openapi::{Api, Schema, Shape};
@@ -20,6 +21,8 @@ const USES: usize = 8;
 pub struct Objects {
     /// The different objects of the model so far.
     pub known: RefCell<Known>,
+    /// The names of the previous model.
+    pub pinned: Pinned,
     lowered: RefCell<HashMap<Position, Vec<Lowered>>>,
     /// For each object that is being lowered to be remembered, the schemas met in it.
     met: RefCell<Vec<BTreeSet<Position>>>,
@@ -44,6 +47,14 @@ struct Lowered {
 }
 
 impl Objects {
+    /// Nothing is lowered yet.
+    pub fn new(pinned: Pinned) -> Self {
+        Self {
+            pinned,
+            ..Self::default()
+        }
+    }
+
     /// Notes that the object being lowered has this schema.
     pub fn meet(&self, schema: &Schema) {
         let nests = matches!(

@@ -38,6 +38,11 @@ pub fn unfit(pattern: &str, longest: Option<u64>) -> Option<Unfit> {
     (is_long && walks.iter().any(is_slow)).then_some(Unfit::Slow)
 }
 
+/// Whether `pattern` is well formed, and matching a short text with it ends soon.
+pub fn is_safe_pattern(pattern: &str) -> bool {
+    unfit(pattern, Some(0)).is_none()
+}
+
 /// Whether it has syntax of Java, Python or POSIX, such as `\Z` or `[[:alpha:]]`. Annex B of ECMA-262 reads
 /// these as plain characters, so the check would refuse what the API takes.
 fn is_of_another_dialect(pattern: &str) -> bool {

@@ -177,7 +177,12 @@ pub fn lower(
     let calls = (create, reading.named, other_calls);
     let before = own.filter(|own| own.identity.id.is_some());
     let before = before.map(|_| attributes.clone());
+    let rivals = match (&marked, &before) {
+        (None, None) => super::pinned_id::rivals(context, proposal, reading.named, &mut attributes),
+        _ => None,
+    };
     let mut bound = path::bind(api, &mut attributes, calls, proposal, marked, sink);
+    attributes.extend(rivals.into_iter().flatten());
     let parameters = infer::parameters(&reading.named.path);
     if let Some(last) = parameters.last().filter(|_| before.is_none()) {
         identity::nested(last, noun, &mut attributes, &mut bound);
@@ -371,6 +376,7 @@ pub fn lower(
         operations,
         from_provider: BTreeMap::new(),
         import,
+        state: Default::default(),
         on_destroy: delete_policy,
         protected_by,
         versions,

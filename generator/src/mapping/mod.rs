@@ -29,6 +29,7 @@ mod replace;
 mod server;
 mod shape;
 mod spelling;
+mod state;
 mod then;
 mod update;
 mod values;
@@ -48,6 +49,7 @@ pub use operation::OperationMapping;
 pub use paging::{PagingMapping, Place};
 pub use precondition::Etag;
 pub use read::{NOTHING, read};
+pub use state::StateMapping;
 pub use then::ThenMapping;
 pub use waiting::WaitingMapping;
 
@@ -198,6 +200,8 @@ pub struct ResourceMapping {
     pub soft_delete: Option<Placed<SoftDelete>>,
     /// How one object is told from the others.
     pub identity: IdentityMapping,
+    /// Imports, versions and former names.
+    pub state: StateMapping,
     /// That it is part of another object.
     pub element: Option<ElementMapping>,
     /// Of the responses of all calls that name no other.
@@ -232,6 +236,7 @@ impl ResourceMapping {
             gone: Vec::new(),
             soft_delete: None,
             identity: IdentityMapping::default(),
+            state: StateMapping::default(),
             element: None,
             envelope: None,
             etag: None,

@@ -158,6 +158,11 @@ impl Reader<'_> {
             "timeouts",
             "consistency",
             "hooks",
+            "import",
+            "identity",
+            "schema_version",
+            "upgrades",
+            "moved_from",
             "attributes",
         ];
         self.contradictions(Words::Resource, tree, at);
@@ -191,6 +196,9 @@ impl Reader<'_> {
                 "soft_delete" => resource.soft_delete = self.soft_delete(value, &place),
                 "id" | "find" | "on_conflict" => {
                     self.identity(key, value, &place, &mut resource.identity);
+                }
+                "import" | "identity" | "schema_version" | "upgrades" | "moved_from" => {
+                    self.state(key, value, &place, &mut resource.state);
                 }
                 "hooks" => resource.hooks = self.places(value, &place, "the place of a hook"),
                 "parameters" => resource.parameters = self.places(value, &place, PARAMETER),

@@ -66,3 +66,29 @@ pub fn from_yaml<T: serde::de::DeserializeOwned>(text: &str) -> Result<T, String
     serde_yaml::with::singleton_map_recursive::deserialize(deserializer)
         .map_err(|error| error.to_string())
 }
+
+/// A value from a file as [`to_yaml`] writes it, or what is wrong and at which bytes.
+pub fn typed<T: serde::de::DeserializeOwned>(
+    file: &SourceFile,
+) -> Result<T, (String, std::ops::Range<usize>)> {
+    // The tree is there already; the much slower YAML parser is only needed for positions.
+    if let Ok(value) = serde_json::from_str(&file.tree.to_json()) {
+        return Ok(value);
+    }
+    let deserializer = serde_yaml::Deserializer::from_str(&file.text);
+    serde_yaml::with::singleton_map_recursive::deserialize(deserializer).map_err(
+        |error: serde_yaml::Error| {
+            let start = file
+                .text
+                .floor_char_boundary(error.location().map_or(0, |at| at.index()));
+            let length = file.text[start..]
+                .find([':', ',', '}', '\r', '\n'])
+                .unwrap_or(0);
+            let message = error.to_string();
+            let message = message
+                .rsplit_once(" at line ")
+                .map_or(&*message, |(what, _)| what);
+            (message.to_owned(), start..start + length)
+        },
+    )
+}

@@ -17,8 +17,10 @@ pub fn resource(
 ) -> PageView {
     let all = waiting::shown(resource);
     let all = schema::shelf(&all, Shown::Configured);
-    let import = resource.import.iter().map(|name| format!("<{name}>"));
-    let id = import.collect::<Vec<_>>().join("/");
+    let ids = resource.import_formats().into_iter();
+    let ids: Vec<_> = ids
+        .map(|id| plain(&id.replace('{', "<").replace('}', ">")))
+        .collect();
     let mut description = block(&resource.description);
     if !resource.deprecated.is_empty() {
         let note = line(&resource.deprecated);
@@ -30,12 +32,14 @@ pub fn resource(
         descriptions: descriptions(description.trim()),
         example: example::text("resource", type_name, &resource.attributes),
         schema: schema::text(&schema::provided(all, &resource.from_provider)),
-        imports: if id.is_empty() {
+        imports: if ids.is_empty() {
             Vec::new()
         } else {
             vec![ImportView {
-                type_name: type_name.to_owned(),
-                id: plain(&id),
+                commands: ids
+                    .iter()
+                    .map(|id| format!("terraform import {type_name}.example \"{id}\""))
+                    .collect(),
             }]
         },
         ..page

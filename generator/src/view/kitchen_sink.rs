@@ -302,6 +302,7 @@ pub fn provider(text: &str) -> Provider {
         on_conflict: OnConflict::Adopt,
         element: None,
         schema_version: 0,
+        state: State::default(),
 doubts: Vec::new(),
         hooks: [
             "after_delete after_read before_create before_delete before_list before_read before_then",
@@ -330,7 +331,7 @@ doubts: Vec::new(),
             at: text.to_owned(),
         }),
         schema_version: 3,
-        doubts: Vec::new(),
+        state: plain::state(text),
         hooks: vec![
             "after_read".to_owned(),
             "decode.string".to_owned(),

@@ -29,6 +29,7 @@ mod provider;
 mod resource;
 mod sample;
 mod schema;
+mod state;
 #[cfg(test)]
 mod tests;
 mod waiting;
@@ -237,8 +238,8 @@ pub struct PageView {
 /// How an object is imported.
 #[derive(Clone, Debug, Serialize)]
 pub struct ImportView {
-    pub type_name: String,
-    pub id: String,
+    /// One for each format.
+    pub commands: Vec<String>,
 }
 
 /// An example configuration.

@@ -50,6 +50,7 @@ fn declaration(type_name: &str, resource: &model::Resource) -> Expression {
             [atom(resource.schema_version.to_string())],
         );
     }
+    words = super::state::history(words, resource);
     if !resource.hooks.is_empty() {
         words = words.method("hooks", [reference(atom("HOOKS"))]);
     }
@@ -99,9 +100,7 @@ fn binding(resource: &model::Resource) -> Expression {
         });
         words = words.method("then", [slice(calls.collect())]);
     }
-    if !resource.import.is_empty() {
-        words = words.method("import_id", [string(&import_id(resource))]);
-    }
+    words = super::state::imports(words, resource);
     if !resource.owns_listed.is_empty() {
         let names = resource.owns_listed.iter().map(|name| string(name));
         words = words.method("owns_listed", [slice(names.collect())]);
@@ -127,14 +126,4 @@ fn change(change: &model::Change) -> Expression {
         model::Change::Between { from, to } => call("Change::Between", [texts(from), texts(to)]),
         plain => atom(format!("Change::{plain:?}")),
     }
-}
-
-/// The text by which an object is imported: `{stand}/{id}`.
-pub fn import_id(resource: &model::Resource) -> String {
-    let parts: Vec<_> = resource
-        .import
-        .iter()
-        .map(|attribute| format!("{{{attribute}}}"))
-        .collect();
-    parts.join("/")
 }

@@ -4,14 +4,15 @@ use super::files;
 
 /// The generator's modules in the order of the pipeline; those of one row do not see each other,
 /// but for the first, whose messages need places and whose reading needs messages.
-const ROWS: [&[&str]; 10] = [
+const ROWS: [&[&str]; 11] = [
     &["source", "diagnostic", "naming"],
     &["model"],
     &["openapi", "mapping"],
     &["infer"],
     &["lower"],
     &["check"],
-    &["view"],
+    &["replay", "view"],
+    &["evolve"],
     &["files"],
     &["render"],
     &["cli"],

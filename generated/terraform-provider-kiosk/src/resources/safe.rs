@@ -4,7 +4,32 @@
 use tfsdk_rest::declaration::*;
 
 /// The resource as the provider offers it.
-pub static RESOURCE: Resource = Resource::new("kiosk_safe", ATTRIBUTES, &BINDING);
+pub static RESOURCE: Resource = Resource::new("kiosk_safe", ATTRIBUTES, &BINDING)
+    .schema_version(2)
+    .upgrades(&[
+        (
+            1,
+            &[
+                Migration::ToInteger("shelves"),
+                Migration::ToNumber("weight"),
+                Migration::ToBoolean("open"),
+                Migration::Wrap("key"),
+            ],
+        ),
+        (
+            2,
+            &[
+                Migration::Move("labels", "label"),
+                Migration::Unwrap("label"),
+                Migration::ToString("id"),
+                Migration::Drop("shelves"),
+                Migration::Drop("weight"),
+                Migration::Drop("open"),
+                Migration::Drop("key"),
+            ],
+        ),
+    ])
+    .moved_from(&["kiosk_strongbox"]);
 
 /// What a practitioner writes.
 pub static ATTRIBUTES: &[Attribute] = &[
@@ -29,4 +54,6 @@ static BINDING: Binding = Binding::new()
         post("/safes/{safeId}/rename").body(Body::Fixed("{\"to\":\"{label}\"}")),
     )])
     .import_id("{id}")
+    .other_import_ids(&["safes/{id}"])
+    .identity(&["id", "label"])
     .on_destroy(OnDestroy::Error);

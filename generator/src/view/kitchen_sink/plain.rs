@@ -59,3 +59,30 @@ pub fn operation(method: Method, path: &str) -> Operation {
         always: Vec::new(),
     }
 }
+
+/// Several import formats, an identity, a former name and every migration.
+pub fn state(text: &str) -> State {
+    let steps: [fn(String) -> Migration; 8] = [
+        |to| Migration::Move {
+            from: "old".to_owned(),
+            to,
+        },
+        Migration::Drop,
+        Migration::Wrap,
+        Migration::Unwrap,
+        Migration::ToString,
+        Migration::ToInteger,
+        Migration::ToNumber,
+        Migration::ToBoolean,
+    ];
+    State {
+        import_formats: vec!["{string}:{integer}".to_owned(), "{integer}".to_owned()],
+        identity: vec!["string".to_owned(), "integer".to_owned()],
+        upgrades: vec![Upgrade {
+            version: 2,
+            stated: steps.map(|step| step("string".to_owned())).into(),
+            derived: Vec::new(),
+        }],
+        moved_from: vec![text.to_owned()],
+    }
+}

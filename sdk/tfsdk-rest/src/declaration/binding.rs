@@ -36,6 +36,10 @@ pub struct Binding {
     pub from_provider: &'static [(&'static str, &'static str)],
     /// The text by which an object is imported: attributes in braces, `{stand}/{id}`.
     pub import_id: &'static str,
+    /// Further formats that an import accepts.
+    pub other_import_ids: &'static [&'static str],
+    /// The attributes of the identity; empty for those of `import_id`.
+    pub identity: &'static [&'static str],
     /// Calls that follow the making or changing of an object, in this order.
     pub then: &'static [Then],
     /// What destroying means.
@@ -79,6 +83,8 @@ impl Binding {
             path_parameters: &[],
             from_provider: &[],
             import_id: "",
+            other_import_ids: &[],
+            identity: &[],
             then: &[],
             on_destroy: OnDestroy::Delete,
             protected_by: "",
@@ -148,6 +154,18 @@ impl Binding {
     /// The text by which an object is imported.
     pub const fn import_id(mut self, template: &'static str) -> Self {
         self.import_id = template;
+        self
+    }
+
+    /// Further formats that an import accepts. Of those that fit, the one with most fixed text wins.
+    pub const fn other_import_ids(mut self, templates: &'static [&'static str]) -> Self {
+        self.other_import_ids = templates;
+        self
+    }
+
+    /// The attributes of the identity, when they are not those of the import id.
+    pub const fn identity(mut self, attributes: &'static [&'static str]) -> Self {
+        self.identity = attributes;
         self
     }
 

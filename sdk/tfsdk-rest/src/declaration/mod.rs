@@ -20,6 +20,7 @@ mod hooks;
 mod identity;
 mod kind;
 mod literal;
+mod migration;
 mod operation;
 mod paging;
 mod parameter;
@@ -62,6 +63,7 @@ pub use kind::{
     TEXT_OR_BOOLEAN, TEXT_OR_NUMBER, list_of, map_of, object_of, set_of,
 };
 pub use literal::{Literal, boolean_value, json_value, number_value, text};
+pub use migration::Migration;
 pub use operation::{Body, Method, Operation, delete, get, patch, post, put};
 pub use paging::{
     Pages, Paging, after_last, cursor, link_header, next_url, offset, offset_from, one_page,

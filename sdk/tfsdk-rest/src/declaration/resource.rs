@@ -1,6 +1,6 @@
 //! One kind of managed resource.
 
-use super::{Attribute, Binding, Hooks};
+use super::{Attribute, Binding, Hooks, Migration};
 
 /// A managed resource as it is declared.
 #[derive(Clone, Copy, Debug)]
@@ -13,6 +13,10 @@ pub struct Resource {
     pub binding: &'static Binding,
     /// The version of the stored state.
     pub schema_version: i64,
+    /// The steps that lead to each version, in ascending order. Other versions need no steps.
+    pub upgrades: &'static [(i64, &'static [Migration])],
+    /// Former type names, from which a `moved` block may come.
+    pub moved_from: &'static [&'static str],
     /// Markdown for documentation.
     pub doc: &'static str,
     /// What to use instead; empty when not deprecated.
@@ -33,6 +37,8 @@ impl Resource {
             attributes,
             binding,
             schema_version: 0,
+            upgrades: &[],
+            moved_from: &[],
             doc: "",
             deprecated: "",
             hooks: None,
@@ -60,6 +66,18 @@ impl Resource {
     /// The version of the stored state.
     pub const fn schema_version(mut self, version: i64) -> Self {
         self.schema_version = version;
+        self
+    }
+
+    /// The steps that lead to each version, in ascending order.
+    pub const fn upgrades(mut self, upgrades: &'static [(i64, &'static [Migration])]) -> Self {
+        self.upgrades = upgrades;
+        self
+    }
+
+    /// Former type names, from which a `moved` block may come.
+    pub const fn moved_from(mut self, type_names: &'static [&'static str]) -> Self {
+        self.moved_from = type_names;
         self
     }
 }

@@ -48,10 +48,11 @@ impl RestResource {
     /// The parts of an id, which may lack those that the provider gives.
     fn parsed(&self, id: &str) -> Result<Vec<(String, Value)>, Failure> {
         let resource = self.declaration;
-        let whole = parse(resource, resource.binding.import_id, id);
+        let whole = parse_any(resource, id);
         let short = shortened(resource);
+        let parts = names_in(resource.binding.import_id).count();
         match whole {
-            Err(_) if !short.is_empty() && short != resource.binding.import_id => {
+            Err(_) if (1..parts).contains(&names_in(&short).count()) => {
                 parse(resource, &short, id).or(whole)
             }
             whole => whole,
@@ -66,6 +67,31 @@ impl RestResource {
         }
         parameters::fill(self.client()?, self.declaration.attributes, from, state)
     }
+}
+
+/// The attributes that a template names.
+pub(super) fn names_in(template: &str) -> impl Iterator<Item = &str> {
+    std::iter::successors(next_parameter(template), |(_, _, rest)| {
+        next_parameter(rest)
+    })
+    .map(|(_, name, _)| name)
+}
+
+/// Tries the formats with most fixed text first, because `{id}` alone would fit any id.
+fn parse_any(resource: &Resource, id: &str) -> Result<Vec<(String, Value)>, Failure> {
+    let binding = resource.binding;
+    if binding.other_import_ids.is_empty() {
+        return parse(resource, binding.import_id, id);
+    }
+    let mut templates = [&[binding.import_id], binding.other_import_ids].concat();
+    templates.sort_by_key(|template| {
+        let variable: usize = names_in(template).map(|name| name.len() + 2).sum();
+        std::cmp::Reverse(template.len() - variable)
+    });
+    let fitting = templates
+        .iter()
+        .find_map(|template| parse(resource, template, id).ok());
+    fitting.ok_or_else(|| wrong_form(&templates.join(" or "), id))
 }
 
 /// The template of ids without what the provider gives.

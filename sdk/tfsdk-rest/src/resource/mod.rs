@@ -24,6 +24,7 @@ pub(crate) mod time_limits;
 mod turns;
 mod unreturned;
 mod update;
+mod upgrade;
 mod versions;
 pub(crate) mod waiting;
 
@@ -45,8 +46,9 @@ use std::time::Duration;
 use tfsdk::identity::IdentitySchema;
 use tfsdk::resource::{
     CreateRequest, CreateResponse, DeleteRequest, DeleteResponse, ImportRequest, ImportResponse,
-    ModifyPlanRequest, ModifyPlanResponse, ReadRequest, ReadResponse, Resource, ResourceType,
-    UpdateRequest, UpdateResponse,
+    ModifyPlanRequest, ModifyPlanResponse, MoveStateRequest, MoveStateResponse, ReadRequest,
+    ReadResponse, Resource, ResourceType, UpdateRequest, UpdateResponse, UpgradeIdentityRequest,
+    UpgradeIdentityResponse, UpgradeStateRequest, UpgradeStateResponse,
 };
 use tfsdk::schema::Schema;
 use tfsdk::timeouts::Operation;
@@ -240,6 +242,38 @@ impl Resource for RestResource {
         match self.remove(request, response).await {
             Ok(()) => hooks::deleted(self.declaration, known, &mut response.diagnostics),
             Err(failure) => failure.report(self.cannot("delete"), &mut response.diagnostics),
+        }
+    }
+
+    async fn upgrade_state(
+        &self,
+        request: UpgradeStateRequest<'_>,
+        response: &mut UpgradeStateResponse,
+    ) {
+        let from = request.version;
+        let next = |stored| upgrade::between(self.declaration, stored, from, from + 1);
+        match request.tree().and_then(next) {
+            Ok(json) => response.json = Some(json),
+            Err(diagnostics) => response.diagnostics.extend(diagnostics),
+        }
+    }
+
+    async fn upgrade_identity(
+        &self,
+        request: UpgradeIdentityRequest<'_>,
+        response: &mut UpgradeIdentityResponse,
+    ) {
+        let from = request.version;
+        let next = |stored| upgrade::between(self.declaration, stored, from, from + 1);
+        match request.tree().and_then(next) {
+            Ok(json) => response.json = Some(json),
+            Err(diagnostics) => response.diagnostics.extend(diagnostics),
+        }
+    }
+
+    async fn move_state(&self, request: MoveStateRequest<'_>, response: &mut MoveStateResponse) {
+        if let Err(diagnostics) = upgrade::take_over(self.declaration, &request, response) {
+            response.diagnostics.extend(diagnostics);
         }
     }
 

@@ -1,8 +1,8 @@
 //! The identity that Terraform keeps beside the state: the parts of the import id. Pure, no IO.
 
 use super::identity::put_into;
+use super::import::names_in;
 use crate::declaration::{Attribute, Kind, Plan, Presence, Resource};
-use crate::request::path::next_parameter;
 use crate::request::{declared, look_up};
 use std::borrow::Cow;
 use tfsdk::Value;
@@ -22,8 +22,11 @@ struct Part {
 /// may be shown.
 fn parts(resource: &Resource) -> Option<Vec<Part>> {
     let mut parts = Vec::<Part>::new();
-    let mut rest = resource.binding.import_id;
-    while let Some((_, place, after)) = next_parameter(rest) {
+    let places = match resource.binding.identity {
+        [] => names_in(resource.binding.import_id).collect(),
+        stated => stated.to_vec(),
+    };
+    for place in places {
         let attribute = declared(resource.attributes, place)?;
         let single = matches!(
             attribute.kind,
@@ -46,7 +49,6 @@ fn parts(resource: &Resource) -> Option<Vec<Part>> {
             place,
             attribute,
         });
-        rest = after;
     }
     (!parts.is_empty()).then_some(parts)
 }
@@ -61,7 +63,11 @@ fn may_change(attribute: &Attribute) -> bool {
 
 /// What identifies an object of `resource` in imports, lists and beside its state.
 pub(super) fn schema(resource: &Resource) -> Option<IdentitySchema> {
-    let mut schema = IdentitySchema::new();
+    let mut schema = IdentitySchema::new().version(resource.schema_version);
+    if resource.schema_version > 0 {
+        // An upgraded identity may lack parts, which the next read fills in.
+        schema = schema.mutable();
+    }
     for part in parts(resource)? {
         let own = match part.attribute.kind {
             Kind::Integer | Kind::Number => IdentityAttribute::number(),
@@ -69,7 +75,8 @@ pub(super) fn schema(resource: &Resource) -> Option<IdentitySchema> {
             _ => IdentityAttribute::string(),
         };
         let mut provided = resource.binding.from_provider.iter();
-        let own = match provided.any(|(name, _)| *name == part.place) {
+        let needed = names_in(resource.binding.import_id).any(|name| name == part.place);
+        let own = match !needed || provided.any(|(name, _)| *name == part.place) {
             true => own.optional_for_import(),
             false => own,
         };

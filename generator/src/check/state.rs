@@ -1,0 +1,102 @@
+//! Import formats, identities, upgrades and former names.
+
+use super::findings::Findings;
+use super::{attribute, operation};
+use crate::diagnostic::nearest;
+use crate::model::{LAST_VERSION, Presence, Resource, import_names};
+use crate::naming;
+
+pub(super) fn check(name: &str, resource: &Resource, findings: &mut Findings) {
+    let state = &resource.state;
+    for format in &state.import_formats {
+        let names = import_names(format).map_err(str::to_owned);
+        if let Err(why) = names.and_then(|names| identifies(&names, resource)) {
+            findings.add(
+                name,
+                "import",
+                &format!("`{format}` cannot be an import format: {why}"),
+            );
+        }
+    }
+    if let Err(why) = identity(resource) {
+        findings.add(
+            name,
+            "identity",
+            &format!("this cannot be its identity: {why}"),
+        );
+    }
+    if !(0..=LAST_VERSION).contains(&resource.schema_version) {
+        findings.add(
+            name,
+            "schema_version",
+            &format!("versions go from 0 to {LAST_VERSION}"),
+        );
+    }
+    let mut before = 0;
+    for upgrade in &state.upgrades {
+        if upgrade.version <= before || upgrade.version > resource.schema_version {
+            findings.add(
+                name,
+                "upgrades",
+                "upgrades must ascend from 1 to `schema_version`",
+            );
+        }
+        before = upgrade.version;
+        if let Some(step) = upgrade.steps().find(|step| !step.is_well_formed()) {
+            let what = format!(
+                "the step for `{}` needs paths of attribute names, and cannot leave a map",
+                step.source()
+            );
+            findings.add(name, "upgrades", &what);
+        }
+    }
+    for former in &state.moved_from {
+        if former == name || !naming::is_legal(former) {
+            findings.add(
+                name,
+                "moved_from",
+                &format!("`{former}` cannot be its former name"),
+            );
+        }
+    }
+}
+
+fn identity(resource: &Resource) -> Result<(), String> {
+    let names: Vec<&str> = resource.state.identity.iter().map(String::as_str).collect();
+    for (index, name) in names.iter().enumerate() {
+        match operation::at(name, &resource.attributes) {
+            _ if names[..index].contains(name) => return Err(format!("it names `{name}` twice")),
+            Some(one) if one.sensitive => return Err(format!("`{name}` is sensitive")),
+            Some(one) if one.presence == Presence::Optional => {
+                return Err(format!("`{name}` may be null"));
+            }
+            _ => {}
+        }
+    }
+    if names.is_empty() {
+        Ok(())
+    } else {
+        identifies(&names, resource)
+    }
+}
+
+/// Whether an object can be read when these attributes are known.
+fn identifies(names: &[&str], resource: &Resource) -> Result<(), String> {
+    for name in names {
+        let Some(one) = operation::at(name, &resource.attributes) else {
+            let near = nearest(resource.attributes.keys(), name).map_or("", String::as_str);
+            return Err(format!(
+                "there is no attribute `{name}`; did you mean `{near}`?"
+            ));
+        };
+        if !attribute::is_single(&one.kind) || one.write_only || one.presence == Presence::Constant
+        {
+            return Err(format!("`{name}` is not a single value of the state"));
+        }
+    }
+    let is_known = |name: &str| names.contains(&name) || resource.from_provider.contains_key(name);
+    match resource.import.iter().find(|name| !is_known(name)) {
+        Some(name) => Err(format!("reading the object needs `{name}`")),
+        None => Ok(()),
+    }
+}

@@ -1,0 +1,99 @@
+//! What `gen provider` does with models on disk: the one it replays, and the one it replaces.
+
+use super::arguments::{InputArguments, ProviderArguments};
+use super::report;
+use super::run::Understood;
+use crate::diagnostic::{Code, Diagnostic, Sink};
+use crate::evolve::{self, AFRESH, Change, Lock};
+use crate::model::Provider;
+use crate::replay;
+use crate::source::Sources;
+use std::path::Path;
+
+/// The arguments that mean nothing when a model is given.
+pub const OF_DOCUMENTS: [&str; 6] = [
+    "spec",
+    "overlay",
+    "mapping",
+    "name",
+    "ref_root",
+    "allow_remote",
+];
+
+/// Where crates go without `--out`.
+pub const GENERATED: &str = "generated";
+
+/// The lock in the output folder.
+pub fn lock(arguments: &ProviderArguments) -> Lock {
+    match &arguments.out {
+        _ if arguments.no_lock => Lock::default(),
+        Some(folder) => Lock::in_crate(folder),
+        None => Lock::below(Path::new(GENERATED)),
+    }
+}
+
+/// Opens a model file, or the one in a crate's folder.
+pub fn open(path: &Path, sources: &Sources, sink: &mut Sink) -> Option<usize> {
+    let file = if path.is_dir() {
+        path.join("model.yaml")
+    } else {
+        path.to_owned()
+    };
+    sources.read(&file).map_err(|fault| sink.push(*fault)).ok()
+}
+
+/// The model of `--model`, exactly as it is written. The lock is opened only for comparison.
+pub fn replayed(path: &Path, input: &InputArguments, lock: &Lock) -> Option<Understood> {
+    let (sources, mut sink) = (Sources::default(), Sink::default());
+    let number = open(path, &sources, &mut sink);
+    let model = number.and_then(|number| replay::checked(&sources, number, &mut sink).ok());
+    if let Some(model) = &model {
+        lock.open(&model.name, &sources, &mut sink);
+    }
+    report::diagnostics(&sink, &sources, input);
+    let model = model.filter(|_| !sink.has_errors())?;
+    let complete = report::is_complete(&sink, &model);
+    Some(Understood {
+        model,
+        complete,
+        named: None,
+    })
+}
+
+/// The changes since the lock. Breaking ones are reported; with `--strict` they end the run.
+pub fn changes(lock: Lock, model: &Provider, input: &InputArguments) -> Option<Vec<Change>> {
+    let changes = lock
+        .previous()
+        .map(|old| evolve::diff(old, model))
+        .unwrap_or_default();
+    let mut sink = Sink::default();
+    for change in changes.iter().filter(|change| change.breaking) {
+        let message = format!("breaking change: {}", change.sentence());
+        let (message, accept) = match input.strict {
+            true => (
+                Diagnostic::error(Code::BreakingChange, message),
+                "run once without `--strict`",
+            ),
+            false => (
+                Diagnostic::warning(Code::BreakingChange, message),
+                "release a major version",
+            ),
+        };
+        let mut help = format!("For users: {}", change.advice);
+        if sink.diagnostics().is_empty() {
+            help += &format!(" For you: undo it in the mapping, or {accept}; {AFRESH}.");
+        }
+        sink.push(message.help(help));
+    }
+    report::diagnostics(&sink, &Sources::default(), input);
+    (!sink.has_errors()).then_some(changes)
+}
+
+/// `3 changes, 1 breaking`
+pub fn tally(changes: &[Change]) -> String {
+    let breaking = changes.iter().filter(|change| change.breaking).count();
+    format!(
+        "{}, {breaking} breaking",
+        report::count(changes.len(), "change")
+    )
+}

@@ -1,0 +1,115 @@
+//! Changes as a section in the style of Keep a Changelog. Lines are only ever added to a changelog.
+
+use super::{Change, Rule};
+
+/// The file in the crate. It has no marker: it is the author's too.
+pub const FILE: &str = "CHANGELOG.md";
+
+const UNRELEASED: &str = "## [Unreleased]";
+const HEAD: &str =
+    "# Changelog\n\nThe format follows [Keep a Changelog](https://keepachangelog.com/en/1.1.0/).\n";
+const HEADINGS: [&str; 6] = [
+    "### Added",
+    "### Changed",
+    "### Deprecated",
+    "### Removed",
+    "### Fixed",
+    "### Security",
+];
+
+/// The section alone.
+pub fn section(changes: &[Change]) -> String {
+    merged(Some(UNRELEASED), changes)
+}
+
+/// `changelog`, or a new one, with the entries that its unreleased section lacks.
+pub fn merged(changelog: Option<&str>, changes: &[Change]) -> String {
+    let text = changelog.unwrap_or(HEAD);
+    let mut lines: Vec<String> = text.lines().map(str::to_owned).collect();
+    let is_unreleased =
+        |line: &str| line.starts_with("## ") && line.to_lowercase().contains("unreleased");
+    let mut start = next(&lines, 0, is_unreleased);
+    if start == lines.len() {
+        let first = next(&lines, 0, ends_release);
+        start = paragraph(&mut lines, first, vec![UNRELEASED.to_owned()]);
+    }
+    for (rank, heading) in HEADINGS.into_iter().enumerate() {
+        let release = &lines[..next(&lines, start + 1, ends_release)];
+        let own = changes
+            .iter()
+            .filter(|change| heading_of(change.rule) == heading);
+        let entries: Vec<_> = own
+            .map(entry)
+            .filter(|entry| !release[start..].contains(entry))
+            .collect();
+        if entries.is_empty() {
+            continue;
+        }
+        let found = next(release, start, |line| line.trim_end() == heading);
+        if found == release.len() {
+            let at = next(release, start, |line| {
+                HEADINGS[rank..].contains(&line.trim_end())
+            });
+            let head = [heading.to_owned(), String::new()];
+            paragraph(&mut lines, at, head.into_iter().chain(entries).collect());
+        } else {
+            let group = &release[..next(release, found + 1, |line| line.starts_with("### "))];
+            let at = group
+                .iter()
+                .rposition(|line| !line.trim().is_empty())
+                .unwrap_or(found)
+                + 1;
+            lines.splice(at..at, entries);
+        }
+    }
+    let ending = if text.contains("\r\n") { "\r\n" } else { "\n" };
+    lines.join(ending) + ending
+}
+
+/// Another release, or the link definitions at the end of the file.
+fn ends_release(line: &str) -> bool {
+    line.starts_with("## ") || line.starts_with('[') && line.contains("]: ")
+}
+
+/// The first wanted line from `from` on that is not in a code block, or the end.
+fn next(lines: &[String], from: usize, wanted: impl Fn(&str) -> bool) -> usize {
+    let mut fenced = false;
+    let found = lines[from..].iter().position(|line| {
+        fenced ^= line.starts_with("```");
+        !fenced && wanted(line)
+    });
+    found.map_or(lines.len(), |offset| from + offset)
+}
+
+/// Inserts lines with a blank one on either side, and returns where they begin.
+fn paragraph(lines: &mut Vec<String>, mut at: usize, mut new: Vec<String>) -> usize {
+    if at < lines.len() {
+        new.push(String::new());
+    }
+    if lines[..at].last().is_some_and(|line| !line.is_empty()) {
+        lines.insert(at, String::new());
+        at += 1;
+    }
+    lines.splice(at..at, new);
+    at
+}
+
+fn heading_of(rule: Rule) -> &'static str {
+    match rule {
+        Rule::Added => "### Added",
+        Rule::Deprecated => "### Deprecated",
+        Rule::Removed => "### Removed",
+        _ => "### Changed",
+    }
+}
+
+fn entry(change: &Change) -> String {
+    let mut sentence = change.sentence();
+    if let Some(first) = sentence.get_mut(..1) {
+        first.make_ascii_uppercase();
+    }
+    match change.breaking {
+        true => format!("- **Breaking:** {sentence}. {}", change.advice),
+        false => format!("- {sentence}."),
+    }
+}

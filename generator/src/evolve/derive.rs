@@ -1,0 +1,212 @@
+//! The migrations that follow from two schemas of one resource.
+
+use super::{pairs, simulate, type_name};
+use crate::model::{Attribute, Attributes, Kind, Migration, Presence, Resource, Returned};
+
+/// Begins the name under which a value waits while two attributes exchange their names.
+pub(super) const PARKED: &str = "_renaming_";
+
+/// What a state of the old schema needs.
+#[derive(Debug, Default)]
+pub(super) struct Derived {
+    pub(super) steps: Vec<Migration>,
+    /// A list became a set or the reverse: both are stored alike, but the schema is another.
+    pub(super) retyped: bool,
+    pub(super) obstacles: Vec<Obstacle>,
+}
+
+/// A change for which no step can be derived.
+#[derive(Debug)]
+pub(super) struct Obstacle {
+    pub(super) what: String,
+    /// Steps of the mapping that would settle it.
+    pub(super) remedy: String,
+}
+
+/// The steps from `stored`, which are the attributes of `old` after the stated steps, to `new`.
+pub(super) fn derive(old: &Resource, stored: &Attributes, new: &Resource) -> Derived {
+    let mut derived = Derived::default();
+    let mut stored = stored.clone();
+    let has = |attributes: &Attributes, path: &str| simulate::find(attributes, path).is_ok();
+    let read = |resource: &Resource| resource.operations.read.as_ref().map(pairs::call);
+    if read(old) == read(new) && old.import.len() == new.import.len() {
+        // What fills the same segment of the same path is the same value.
+        for (from, to) in old.import.iter().zip(&new.import) {
+            let is_nested = from.contains('.') || to.contains('.');
+            if !is_nested && !has(&new.attributes, from) && !has(&stored, to) {
+                derived.relocate(&mut stored, "", from, to);
+            }
+        }
+    }
+    let done = derived.steps.len();
+    derived.object(&stored, &new.attributes, "", "");
+    for step in &derived.steps[done..] {
+        stored = simulate::after(&stored, step).unwrap_or(stored);
+    }
+    let is_known = |name: &str| has(&stored, name) || new.from_provider.contains_key(name);
+    for name in new
+        .import
+        .iter()
+        .filter(|name| !is_known(name) && has(&new.attributes, name))
+    {
+        let former = old.import.iter().find(|one| !new.import.contains(one));
+        derived.obstacles.push(Obstacle {
+            what: format!("objects are now read by `{name}`, which old states do not have"),
+            remedy: former.map_or_else(String::new, |former| format!("move: {{{former}: {name}}}")),
+        });
+    }
+    derived
+}
+
+impl Derived {
+    /// `at` is the path of the object in the new schema, `was` in the old; both end with a dot.
+    fn object(&mut self, old: &Attributes, new: &Attributes, at: &str, was: &str) {
+        if old == new {
+            return;
+        }
+        let old = self.across_levels(old, new, at);
+        let pairs = pairs::attributes(&old, new);
+        for name in pairs.removed.keys() {
+            self.steps.push(Migration::Drop(format!("{at}{name}")));
+        }
+        let names = pairs.kept.iter().map(|((from, _), (to, _))| (*from, *to));
+        self.rename(
+            &names.filter(|(from, to)| from != to).collect::<Vec<_>>(),
+            at,
+        );
+        for ((from, old), (to, new)) in pairs.kept {
+            self.attribute(old, new, &format!("{at}{to}"), &format!("{was}{from}"));
+        }
+    }
+
+    fn rename(&mut self, names: &[(&str, &str)], at: &str) {
+        let mut parked = Vec::new();
+        for (from, to) in names {
+            let is_occupied = names.iter().any(|(other, _)| other == to);
+            let mut target = format!("{at}{to}");
+            if is_occupied {
+                let to = std::mem::replace(&mut target, format!("{at}{PARKED}{to}"));
+                parked.push(Migration::Move {
+                    from: target.clone(),
+                    to,
+                });
+            }
+            self.steps.push(Migration::Move {
+                from: format!("{at}{from}"),
+                to: target,
+            });
+        }
+        self.steps.extend(parked);
+    }
+
+    /// Follows properties that the mapping lifts out of a nested object, or no longer does.
+    fn across_levels(&mut self, old: &Attributes, new: &Attributes, at: &str) -> Attributes {
+        let mut moved = old.clone();
+        let pairs = pairs::attributes(old, new);
+        for (name, one) in pairs
+            .added
+            .iter()
+            .filter(|(name, _)| !old.contains_key(**name))
+        {
+            if let (Some(from), None) = (nested(old, &one.wire), nested(new, &one.wire)) {
+                self.relocate(&mut moved, at, &from, name);
+            }
+        }
+        for (name, one) in &pairs.removed {
+            if let (None, Some(to)) = (nested(old, &one.wire), nested(new, &one.wire)) {
+                self.relocate(&mut moved, at, name, &to);
+            }
+        }
+        moved
+    }
+
+    fn relocate(&mut self, object: &mut Attributes, at: &str, from: &str, to: &str) {
+        let step = |at: &str| Migration::Move {
+            from: format!("{at}{from}"),
+            to: format!("{at}{to}"),
+        };
+        if let Ok(moved) = simulate::after(object, &step("")) {
+            *object = moved;
+            self.steps.push(step(at));
+        }
+    }
+
+    fn attribute(&mut self, old: &Attribute, new: &Attribute, at: &str, was: &str) {
+        let before = self.steps.len();
+        let (mut from, mut to) = (&old.kind, &new.kind);
+        match (element(from), element(to)) {
+            (None, Some(inner)) => {
+                self.steps.push(Migration::Wrap(at.to_owned()));
+                to = inner;
+            }
+            (Some(inner), None) => {
+                self.steps.push(Migration::Unwrap(at.to_owned()));
+                from = inner;
+            }
+            _ => {}
+        }
+        // JSON text may hold a whole list, so it is not the single element of one.
+        let is_ambiguous = self.steps.len() > before && *from == Kind::Json;
+        if !is_ambiguous && self.kind(from, to, at, was) {
+            return;
+        }
+        self.steps.truncate(before);
+        if old.write_only || new.presence == Presence::Computed && new.returned == Returned::Always
+        {
+            // Nothing is lost: it was never stored, or the next refresh reads it again.
+            return self.steps.push(Migration::Drop(at.to_owned()));
+        }
+        let (from, to) = (type_name(&old.kind), type_name(&new.kind));
+        self.obstacles.push(Obstacle {
+            what: format!("`{was}` changes from {from} to {to}"),
+            remedy: format!("drop: [{was}]"),
+        });
+    }
+
+    /// Whether stored values of one type can become values of the other.
+    fn kind(&mut self, old: &Kind, new: &Kind, at: &str, was: &str) -> bool {
+        use Kind::{Boolean, Integer, Json, List, Map, Number, Object, Scalar, Set};
+        let conversion: fn(String) -> Migration = match (old, new) {
+            (Object(old), Object(new)) => {
+                self.object(old, new, &format!("{at}."), &format!("{was}."));
+                return true;
+            }
+            (List(from) | Set(from), List(to) | Set(to)) => {
+                self.retyped |= matches!(old, List(_)) != matches!(new, List(_));
+                return self.kind(from, to, at, was);
+            }
+            (Map(from), Map(to)) => {
+                return self.kind(from, to, &format!("{at}.*"), &format!("{was}.*"));
+            }
+            (Kind::String | Scalar(_), Kind::String | Scalar(_))
+            | (Integer | Number, Integer | Number) => return true,
+            (Integer | Number | Boolean, Kind::String | Scalar(_)) => Migration::ToString,
+            (Kind::String | Scalar(_) | Json | Boolean, Integer) => Migration::ToInteger,
+            (Kind::String | Scalar(_) | Json | Boolean, Number) => Migration::ToNumber,
+            (Kind::String | Scalar(_) | Json | Integer, Boolean) => Migration::ToBoolean,
+            _ => return old == new,
+        };
+        self.steps
+            .push(conversion(at.trim_end_matches(".*").to_owned()));
+        true
+    }
+}
+
+fn element(kind: &Kind) -> Option<&Kind> {
+    match kind {
+        Kind::List(element) | Kind::Set(element) => Some(element),
+        _ => None,
+    }
+}
+
+/// The path of the attribute that a JSON pointer reaches through single objects.
+fn nested(attributes: &Attributes, pointer: &str) -> Option<String> {
+    let steps = pointer.strip_prefix('/')?;
+    let (first, rest) = steps.split_at(steps.find('/').unwrap_or(steps.len()));
+    let (name, found) = attributes.iter().find(|(_, one)| one.wire == first)?;
+    match &found.kind {
+        _ if rest.is_empty() => Some(name.clone()),
+        Kind::Object(inner) => Some(format!("{name}.{}", nested(inner, rest)?)),
+        _ => None,
+    }
+}

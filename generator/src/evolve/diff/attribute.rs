@@ -1,0 +1,195 @@
+//! Changes of attributes, at any depth.
+
+use super::{Log, Rule, code, validation};
+use crate::evolve::{pairs, type_name};
+use crate::model::{Attribute, AttributeMap, Literal, Presence};
+
+/// What users do with attributes.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Usage {
+    /// They are configured, and changes are planned.
+    Managed,
+    Input,
+    /// They are only read, whatever their presence says.
+    Output,
+}
+
+pub(super) fn compare(
+    old: &AttributeMap,
+    new: &AttributeMap,
+    at: &str,
+    usage: Usage,
+    log: &mut Log,
+) {
+    if old == new {
+        return;
+    }
+    let pairs = pairs::attributes(old, new);
+    for name in pairs.removed.keys() {
+        log.removed(&format!("{at}{name}"));
+    }
+    for (name, one) in pairs.added {
+        match one.presence {
+            Presence::Required if usage != Usage::Output => {
+                newly_required(&format!("{at}{name}"), log)
+            }
+            _ => log.added(&format!("{at}{name}")),
+        }
+    }
+    for ((from, old), (to, new)) in pairs.kept {
+        let path = format!("{at}{to}");
+        log.renamed(&format!("{at}{from}"), &path);
+        value(old, new, &path, log);
+        if usage != Usage::Output {
+            presence(old.presence, new.presence, &path, log);
+        }
+        let is_computed = [old.presence, new.presence].contains(&Presence::Computed);
+        let usage = if is_computed { Usage::Output } else { usage };
+        if usage != Usage::Output {
+            let is_required = [old.presence, new.presence].contains(&Presence::Required);
+            default(
+                [old, new].map(|one| one.default.as_ref().map(literal)),
+                is_required,
+                &path,
+                log,
+            );
+            validation::compare(&old.validators, &new.validators, &path, log);
+        }
+        if usage == Usage::Managed {
+            replacement(old, new, &path, log);
+        }
+        if let (Some(old), Some(new)) = (old.kind.object(), new.kind.object()) {
+            compare(old, new, &format!("{path}."), usage, log);
+        }
+    }
+}
+
+pub(super) fn newly_required(path: &str, log: &mut Log) {
+    log.breaking(
+        path,
+        Rule::Required,
+        "was added and is required",
+        "Set it in every configuration.",
+    );
+}
+
+/// What references to the attribute notice.
+fn value(old: &Attribute, new: &Attribute, path: &str, log: &mut Log) {
+    log.deprecation(path, &old.deprecated, &new.deprecated);
+    let (from, to) = (type_name(&old.kind), type_name(&new.kind));
+    let what = format!("changed its type from {from} to {to}");
+    match () {
+        () if from == to => {}
+        () if from.replace("integer", "number") == to => log.compatible(path, Rule::Type, &what),
+        () => log.breaking(
+            path,
+            Rule::Type,
+            &what,
+            "Adapt its values and references to the new type.",
+        ),
+    }
+    if old.sensitive != new.sensitive {
+        let (what, advice) = match new.sensitive {
+            true => (
+                "is now sensitive",
+                "Mark outputs that use it with `sensitive = true`.",
+            ),
+            false => (
+                "is no longer sensitive",
+                "Plans now show it: wrap secrets in `sensitive()`.",
+            ),
+        };
+        log.breaking(path, Rule::Sensitive, what, advice);
+    }
+    if old.write_only != new.write_only {
+        let (what, advice) = match new.write_only {
+            true => (
+                "is now write-only",
+                "Use Terraform 1.11 or later, and remove references to it.",
+            ),
+            false => (
+                "is now stored in the state",
+                "Stop giving it ephemeral values.",
+            ),
+        };
+        log.breaking(path, Rule::Sensitive, what, advice);
+    }
+}
+
+fn presence(old: Presence, new: Presence, path: &str, log: &mut Log) {
+    match (old, new) {
+        _ if old == new => {}
+        (_, Presence::Required) => {
+            log.breaking(
+                path,
+                Rule::Required,
+                "is now required",
+                "Set it in every configuration.",
+            );
+        }
+        (_, Presence::Computed) => {
+            log.breaking(
+                path,
+                Rule::Presence,
+                "is now read-only",
+                "Remove it from configurations.",
+            );
+        }
+        (Presence::Required, _) => log.compatible(path, Rule::Required, "is now optional"),
+        (_, Presence::Optional) => {
+            log.breaking(
+                path,
+                Rule::Presence,
+                "is now null unless it is set",
+                "Set it to keep its value.",
+            );
+        }
+        (Presence::Computed, _) => log.compatible(path, Rule::Presence, "can now be set"),
+        _ => log.compatible(path, Rule::Presence, "is now computed when it is not set"),
+    }
+}
+
+/// A default means nothing to users who must set the attribute anyway.
+pub(super) fn default([old, new]: [Option<String>; 2], is_set: bool, path: &str, log: &mut Log) {
+    let what = match (old, new) {
+        (Some(old), Some(new)) if old != new => format!("now defaults to {new} instead of {old}"),
+        (Some(old), None) => format!("no longer defaults to {old}"),
+        (None, Some(new)) => format!("now defaults to {new}"),
+        _ => return,
+    };
+    match is_set {
+        true => log.compatible(path, Rule::Default, &what),
+        false => log.breaking(path, Rule::Default, &what, "Set it to keep its value."),
+    }
+}
+
+fn literal(value: &Literal) -> String {
+    match value {
+        Literal::String(text) => code(&format!("\"{text}\"")),
+        Literal::Number(text) | Literal::Json(text) => code(text),
+        Literal::Boolean(value) => format!("`{value}`"),
+    }
+}
+
+fn replacement(old: &Attribute, new: &Attribute, path: &str, log: &mut Log) {
+    let more = |one: &Attribute, than: &Attribute| {
+        let mut changes = one.replaces_when.iter();
+        !than.replaces
+            && (one.replaces || changes.any(|change| !than.replaces_when.contains(change)))
+    };
+    if more(new, old) {
+        let what = "now replaces the object on changes that used to update it";
+        log.breaking(
+            path,
+            Rule::Replace,
+            what,
+            "Review plans that change it, or set `prevent_destroy`.",
+        );
+    } else if more(old, new) {
+        log.compatible(
+            path,
+            Rule::Replace,
+            "now updates the object on changes that used to replace it",
+        );
+    }
+}

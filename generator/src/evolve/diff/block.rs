@@ -1,0 +1,59 @@
+//! Changes of the provider block.
+
+use super::{Log, Rule, attribute, code, validation};
+use crate::evolve::pairs::Pairs;
+use crate::model::{Provider, Validator};
+
+pub(super) fn compare(old: &Provider, new: &Provider, log: &mut Log) {
+    if old.name != new.name {
+        let what = format!("was called `{}`", old.name);
+        log.breaking(
+            "",
+            Rule::Renamed,
+            &what,
+            "Use the new name in configurations.",
+        );
+    }
+    if old.registry != new.registry {
+        let what = format!(
+            "moved from {} to {}",
+            code(&old.registry),
+            code(&new.registry)
+        );
+        let advice = "Update `required_providers` and run `terraform state replace-provider`.";
+        log.breaking("", Rule::Renamed, &what, advice);
+    }
+    let (old, new) = (old.settings(), new.settings());
+    let [old, new] = [&old, &new].map(|all| all.iter().map(|one| (one.name, one)));
+    let pairs = Pairs::new(old, new)
+        .by(|name, _| name)
+        .by(|_, one| one.environment);
+    pairs.removed.keys().for_each(|name| log.removed(name));
+    for (name, one) in pairs.added {
+        match (one.section, one.default) {
+            ("variables", "") => attribute::newly_required(name, log),
+            _ => log.added(name),
+        }
+    }
+    for ((from, old), (name, new)) in pairs.kept {
+        log.renamed(from, name);
+        if old.environment != new.environment {
+            let what = format!(
+                "is read from {} instead of {}",
+                code(new.environment),
+                code(old.environment)
+            );
+            log.breaking(
+                name,
+                Rule::Renamed,
+                &what,
+                "Set the new environment variable.",
+            );
+        }
+        let defaults = [old, new].map(|one| (!one.default.is_empty()).then(|| code(one.default)));
+        attribute::default(defaults, old.default.is_empty(), name, log);
+        let [old, new] = [old, new]
+            .map(|one| (!one.values.is_empty()).then(|| Validator::OneOf(one.values.to_vec())));
+        validation::compare(old.as_slice(), new.as_slice(), name, log);
+    }
+}

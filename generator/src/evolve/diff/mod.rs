@@ -1,0 +1,240 @@
+//! What a user of the provider would notice between two models.
+
+mod attribute;
+mod block;
+mod resource;
+mod validation;
+
+use super::pairs::{self, Pairs, call};
+use crate::diagnostic::harmless;
+use crate::model::{DataSource, Lookup, Provider};
+use attribute::Usage;
+use serde::Serialize;
+
+/// What kind of change it is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Rule {
+    Removed,
+    Renamed,
+    Type,
+    Required,
+    Presence,
+    Replace,
+    Default,
+    Sensitive,
+    Validation,
+    Import,
+    Id,
+    Destroy,
+    State,
+    Deprecated,
+    Added,
+}
+
+/// One difference.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+pub struct Change {
+    /// `provider`, `resource`, `data source`, `action`, `ephemeral resource` or `function`.
+    pub kind: &'static str,
+    pub name: String,
+    /// The path of an attribute; empty when the change is about the whole.
+    pub attribute: String,
+    pub rule: Rule,
+    /// Whether a configuration or state that worked before may fail or plan a change.
+    pub breaking: bool,
+    /// The rest of a sentence whose subject is the type or attribute.
+    pub what: String,
+    /// What users of the provider have to do; empty for nothing.
+    pub advice: String,
+}
+
+impl Change {
+    /// The change as a sentence without a full stop.
+    pub fn sentence(&self) -> String {
+        let Self {
+            kind, name, what, ..
+        } = self;
+        match self.attribute.as_str() {
+            "" => format!("{kind} `{name}` {what}"),
+            attribute => format!("{kind} `{name}`: `{attribute}` {what}"),
+        }
+    }
+}
+
+/// All changes from `old` to `new`, the breaking ones first.
+pub fn diff(old: &Provider, new: &Provider) -> Vec<Change> {
+    let mut log = Log {
+        kind: "provider",
+        name: new.name.clone(),
+        changes: Vec::new(),
+    };
+    block::compare(old, new, &mut log);
+    log.types("resource", pairs::resources(old, new), resource::compare);
+    let sources = pairs::types(&old.data_sources, &new.data_sources);
+    log.types(
+        "data source",
+        sources.by(|_, one| call(&one.read)),
+        data_source,
+    );
+    let actions = pairs::types(&old.actions, &new.actions).by(|_, one| call(&one.call));
+    log.types("action", actions, |old, new, log| {
+        log.deprecation("", &old.deprecated, &new.deprecated);
+        log.members(
+            "",
+            old.limit.map(|_| "timeouts"),
+            new.limit.map(|_| "timeouts"),
+        );
+        attribute::compare(&old.arguments, &new.arguments, "", Usage::Input, log);
+    });
+    let ephemeral = pairs::types(&old.ephemeral, &new.ephemeral).by(|_, one| call(&one.open));
+    log.types("ephemeral resource", ephemeral, |old, new, log| {
+        log.deprecation("", &old.deprecated, &new.deprecated);
+        attribute::compare(&old.attributes, &new.attributes, "", Usage::Input, log);
+    });
+    for (kind, old, new) in [
+        ("resource", &old.custom.resources, &new.custom.resources),
+        (
+            "data source",
+            &old.custom.data_sources,
+            &new.custom.data_sources,
+        ),
+        ("function", &old.custom.functions, &new.custom.functions),
+    ] {
+        let [old, new] = [old, new].map(|names| names.iter().map(|name| (name.as_str(), &())));
+        log.types(kind, Pairs::new(old, new).by(|name, _| name), |_, _, _| {});
+    }
+    let mut changes = log.changes;
+    changes.sort_by(|one, other| (!one.breaking, one).cmp(&(!other.breaking, other)));
+    changes.dedup();
+    changes
+}
+
+fn data_source(old: &DataSource, new: &DataSource, log: &mut Log) {
+    attribute::compare(&old.arguments, &new.arguments, "", Usage::Input, log);
+    let at = match (&old.lookup, &new.lookup) {
+        (Lookup::One, Lookup::One) => String::new(),
+        (Lookup::Many(from), Lookup::Many(to)) => {
+            log.renamed(from, to);
+            format!("{to}.")
+        }
+        (_, lookup) => {
+            let result = if *lookup == Lookup::One {
+                "one object"
+            } else {
+                "a list"
+            };
+            return log.breaking(
+                "",
+                Rule::Type,
+                &format!("now returns {result}"),
+                "Update references to it.",
+            );
+        }
+    };
+    attribute::compare(&old.attributes, &new.attributes, &at, Usage::Output, log);
+}
+
+/// Collects changes about one type after the other.
+struct Log {
+    kind: &'static str,
+    name: String,
+    changes: Vec<Change>,
+}
+
+impl Log {
+    fn breaking(&mut self, attribute: &str, rule: Rule, what: &str, advice: &str) {
+        // Values come from documents, and end up in terminals and in one line of a changelog.
+        let line = |text: &str| harmless(text).replace('\n', "\\n");
+        self.changes.push(Change {
+            kind: self.kind,
+            name: line(&self.name),
+            attribute: line(attribute),
+            rule,
+            breaking: !advice.is_empty(),
+            what: line(what),
+            advice: line(advice),
+        });
+    }
+
+    fn compatible(&mut self, attribute: &str, rule: Rule, what: &str) {
+        self.breaking(attribute, rule, what, "");
+    }
+
+    fn removed(&mut self, attribute: &str) {
+        let advice = match (self.kind, attribute) {
+            ("resource", "") => {
+                "Before upgrading, destroy its objects or forget them with a `removed` block."
+            }
+            _ => "Remove it from configurations and references.",
+        };
+        self.breaking(attribute, Rule::Removed, "was removed", advice);
+    }
+
+    fn added(&mut self, attribute: &str) {
+        self.compatible(attribute, Rule::Added, "was added");
+    }
+
+    fn renamed(&mut self, from: &str, to: &str) {
+        if from != to {
+            let advice = "Use the new name in configurations and references.";
+            self.breaking(
+                from,
+                Rule::Renamed,
+                &format!("was renamed to `{to}`"),
+                advice,
+            );
+        }
+    }
+
+    fn deprecation(&mut self, attribute: &str, old: &str, new: &str) {
+        if old.is_empty() && !new.is_empty() {
+            self.compatible(attribute, Rule::Deprecated, "is deprecated");
+        }
+    }
+
+    /// Attributes of which only the names are known.
+    fn members<'a, I: IntoIterator<Item = &'a str>>(&mut self, at: &str, old: I, new: I) {
+        let [old, new] = [old, new].map(std::collections::BTreeSet::from_iter);
+        old.difference(&new)
+            .for_each(|name| self.removed(&format!("{at}{name}")));
+        new.difference(&old)
+            .for_each(|name| self.added(&format!("{at}{name}")));
+    }
+
+    fn types<T>(
+        &mut self,
+        kind: &'static str,
+        pairs: Pairs<'_, T>,
+        compare: impl Fn(&T, &T, &mut Self),
+    ) {
+        self.kind = kind;
+        for name in pairs.removed.into_keys() {
+            self.name = name.to_owned();
+            self.removed("");
+        }
+        for name in pairs.added.into_keys() {
+            self.name = name.to_owned();
+            self.added("");
+        }
+        for ((from, old), (to, new)) in pairs.kept {
+            self.name = from.to_owned();
+            if from != to {
+                let advice = match kind {
+                    "resource" => {
+                        "Use the new name, and add a `moved` block for each resource (Terraform 1.8 or later)."
+                    }
+                    _ => "Use the new name in configurations and references.",
+                };
+                self.breaking("", Rule::Renamed, &format!("was renamed to `{to}`"), advice);
+            }
+            self.name = to.to_owned();
+            compare(old, new, self);
+        }
+    }
+}
+
+/// A value from a document as inline code, which it cannot end.
+fn code(text: &str) -> String {
+    crate::diagnostic::brief(&format!("`{}`", text.replace('`', "'")))
+}

@@ -1,0 +1,132 @@
+//! Changes that only a managed resource has: imports, identity, destruction and stored states.
+
+use super::attribute::{self, Usage};
+use super::{Log, Rule, code};
+use crate::evolve::derive::{PARKED, derive};
+use crate::evolve::simulate;
+use crate::model::{LifeStep, Migration, OnDestroy, Resource, Upgrade};
+
+pub(super) fn compare(old: &Resource, new: &Resource, log: &mut Log) {
+    log.deprecation("", &old.deprecated, &new.deprecated);
+    // Upgrades know of renames that the API's property names do not show.
+    let mut renamed = old.attributes.clone();
+    let mut formats = old.import_formats();
+    for step in steps(old, new) {
+        if let Migration::Move { from, to } = step
+            && !to.contains(PARKED)
+            && let Ok(next) = simulate::after(&renamed, step)
+        {
+            renamed = next;
+            log.renamed(&from.replace(".*", ""), &to.replace(".*", ""));
+            for format in &mut formats {
+                *format = format.replace(&format!("{{{from}}}"), &format!("{{{to}}}"));
+            }
+        }
+    }
+    attribute::compare(&renamed, &new.attributes, "", Usage::Managed, log);
+    log.members("timeouts.", timeouts(old), timeouts(new));
+    imports(&formats, &new.import_formats(), log);
+    let [from, to] = [old, new].map(|one| {
+        let mut names = one.identity().to_vec();
+        names.sort();
+        if names.is_empty() {
+            "nothing".to_owned()
+        } else {
+            code(&names.join(", "))
+        }
+    });
+    if from != to {
+        let what = format!("is identified by {to} instead of {from}");
+        log.breaking("", Rule::Id, &what, "Update `identity` in `import` blocks.");
+    }
+    if old.on_destroy != new.on_destroy {
+        let what = match new.on_destroy {
+            OnDestroy::Delete => "now deletes the object on destroy",
+            OnDestroy::Forget => "now leaves the object in place on destroy",
+            OnDestroy::Error => "can no longer be destroyed",
+            OnDestroy::Reset(_) => "now resets the object to other values on destroy",
+        };
+        log.breaking(
+            "",
+            Rule::Destroy,
+            what,
+            "Review plans that destroy or replace it.",
+        );
+    }
+    state(old, new, log);
+}
+
+/// The steps that a state written by `old` goes through.
+fn steps<'a>(old: &'a Resource, new: &'a Resource) -> impl Iterator<Item = &'a Migration> {
+    let upgrades = new.state.upgrades.iter();
+    upgrades
+        .filter(|one| one.version > old.schema_version)
+        .flat_map(Upgrade::steps)
+}
+
+fn timeouts(resource: &Resource) -> Vec<&'static str> {
+    let names = resource.waiting.timeouts.keys().map(|step| match step {
+        LifeStep::Create => "create",
+        LifeStep::Read => "read",
+        LifeStep::Update => "update",
+        LifeStep::Delete => "delete",
+    });
+    names.collect()
+}
+
+fn imports(old: &[String], new: &[String], log: &mut Log) {
+    for format in old.iter().filter(|format| !new.contains(format)) {
+        let instead = new.first().map_or("any id".to_owned(), |first| code(first));
+        let what = format!("is no longer imported as {}", code(format));
+        log.breaking(
+            "",
+            Rule::Import,
+            &what,
+            &format!("Use {instead} in imports."),
+        );
+    }
+    for format in new.iter().filter(|format| !old.contains(format)) {
+        log.compatible(
+            "",
+            Rule::Added,
+            &format!("can be imported as {}", code(format)),
+        );
+    }
+}
+
+fn state(old: &Resource, new: &Resource, log: &mut Log) {
+    const AGAIN: &str = "Remove its objects from the state and import them again.";
+    let (from, to) = (old.schema_version, new.schema_version);
+    if to < from {
+        let what = format!("cannot read old states: its schema version fell from {from} to {to}");
+        return log.breaking("", Rule::State, &what, AGAIN);
+    }
+    let stored = steps(old, new).fold(old.attributes.clone(), |stored, step| {
+        simulate::after(&stored, step).unwrap_or(stored)
+    });
+    let left = derive(old, &stored, new);
+    // Attributes that the schema no longer has are skipped when a state is read.
+    let needed = left.steps.iter().filter(|step| {
+        let is_there = simulate::find(&new.attributes, step.source()).is_ok();
+        (is_there || step.target().is_some()) && !step.source().contains(PARKED)
+    });
+    let needed = needed.map(|step| format!("`{}` changes", step.source()));
+    let missing: Vec<_> = needed
+        .chain(left.obstacles.into_iter().map(|one| one.what))
+        .collect();
+    for what in &missing {
+        log.breaking(
+            "",
+            Rule::State,
+            &format!("has no state upgrade, although {what}"),
+            AGAIN,
+        );
+    }
+    if to > from && missing.is_empty() {
+        log.compatible(
+            "",
+            Rule::State,
+            &format!("upgrades existing states to schema version {to}"),
+        );
+    }
+}

@@ -1,0 +1,96 @@
+//! Whether validation became tighter. What cannot be shown to be as loose as before counts as tighter.
+
+use super::{Log, Rule, code};
+use crate::model::{Form, Validator};
+use std::cmp::Ordering;
+
+pub(super) fn compare(old: &[Validator], new: &[Validator], path: &str, log: &mut Log) {
+    let follows =
+        |check: &Validator, from: &[Validator]| from.iter().any(|one| implies(one, check));
+    let tighter: Vec<_> = new.iter().filter(|check| !follows(check, old)).collect();
+    for check in &tighter {
+        let what = format!("is validated more strictly: {}", code(&spelled(check)));
+        log.breaking(
+            path,
+            Rule::Validation,
+            &what,
+            "Run `terraform validate` and correct the values it rejects.",
+        );
+    }
+    if tighter.is_empty() && !old.iter().all(|check| follows(check, new)) {
+        log.compatible(path, Rule::Validation, "accepts more values");
+    }
+}
+
+/// As the model has it: `at_most: "10"`.
+fn spelled(check: &Validator) -> String {
+    let json = serde_json::to_value(check).unwrap_or_default();
+    match json.as_object().and_then(|members| members.iter().next()) {
+        Some((name, value)) => format!("{name}: {value}"),
+        None => json.as_str().unwrap_or_default().to_owned(),
+    }
+}
+
+/// Whether every value that passes `one` also passes `other`.
+fn implies(one: &Validator, other: &Validator) -> bool {
+    use Validator as V;
+    let within = |few: &[String], many: &[String]| few.iter().all(|one| many.contains(one));
+    match (one, other) {
+        _ if one == other => true,
+        (V::LengthAtLeast(a), V::LengthAtLeast(b)) | (V::SizeAtLeast(a), V::SizeAtLeast(b)) => {
+            a >= b
+        }
+        (V::LengthAtMost(a), V::LengthAtMost(b)) | (V::SizeAtMost(a), V::SizeAtMost(b)) => a <= b,
+        (V::AtLeast(a), V::GreaterThan(b)) | (V::AtMost(b), V::LessThan(a)) => {
+            order(a, b).is_some_and(Ordering::is_gt)
+        }
+        (V::AtLeast(a) | V::GreaterThan(a), V::AtLeast(b) | V::GreaterThan(b))
+        | (V::AtMost(b) | V::LessThan(b), V::AtMost(a) | V::LessThan(a)) => {
+            order(a, b).is_some_and(Ordering::is_ge)
+        }
+        (V::MultipleOf(a), V::MultipleOf(b)) => {
+            matches!((a.parse::<u128>(), b.parse()), (Ok(a), Ok(b)) if a.checked_rem(b) == Some(0))
+        }
+        (V::OneOf(a), V::OneOf(b))
+        | (V::AtLeastOneOf(a) | V::ExactlyOneOf(a), V::AtLeastOneOf(b))
+        | (V::Requires(b), V::Requires(a))
+        | (V::ConflictsWith(b), V::ConflictsWith(a)) => within(a, b),
+        (
+            V::OnlyWith {
+                attribute: x,
+                values: a,
+            },
+            V::OnlyWith {
+                attribute: y,
+                values: b,
+            },
+        )
+        | (
+            V::NeededWith {
+                attribute: x,
+                values: b,
+            },
+            V::NeededWith {
+                attribute: y,
+                values: a,
+            },
+        ) => x == y && within(a, b),
+        (V::Keys(a), V::Keys(b)) => implies(a, b),
+        (V::Form(a), V::Form(b)) => matches!(
+            (a, b),
+            (Form::Int32 | Form::Uint32, Form::Int64)
+                | (Form::Uint32, Form::Uint64)
+                | (Form::Float32, Form::Float64)
+                | (Form::Ipv4 | Form::Ipv6, Form::Ip)
+                | (Form::Ipv4Cidr | Form::Ipv6Cidr, Form::Cidr)
+        ),
+        _ => false,
+    }
+}
+
+fn order(one: &str, other: &str) -> Option<Ordering> {
+    match (one.parse::<i128>(), other.parse()) {
+        (Ok(one), Ok(other)) => Some(one.cmp(&other)),
+        _ => one.parse::<f64>().ok()?.partial_cmp(&other.parse().ok()?),
+    }
+}

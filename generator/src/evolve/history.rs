@@ -1,0 +1,174 @@
+//! Gives each resource its version, upgrades and former names: stated, carried along and derived.
+
+use super::derive::{Obstacle, derive};
+use super::{AFRESH, Lock, pairs, simulate};
+use crate::diagnostic::{Code, Diagnostic, Sink};
+use crate::mapping::{Mapping, Placed, StateMapping};
+use crate::model::{Migration, Provider, Resource, Upgrade};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// Completes `model` with what the mapping and the lock say about states.
+pub fn record(model: &mut Provider, mapping: &Mapping, lock: &Lock, sink: &mut Sink) {
+    let prefix = format!("{}_", model.name);
+    let nothing = StateMapping::default();
+    for (name, own) in mapping
+        .resources
+        .iter()
+        .filter(|(_, own)| own.state != nothing)
+    {
+        match model.resources.get_mut(&format!("{prefix}{name}")) {
+            Some(resource) => state(resource, &own.state, &prefix),
+            None if sink.has_errors() => {}
+            None => sink.push(
+                Diagnostic::error(
+                    Code::MappingUnmatched,
+                    format!("there is no resource `{name}` with a state"),
+                )
+                .at(&own.position, "described here")
+                .help("remove `import`, `identity`, `schema_version`, `upgrades` and `moved_from`"),
+            ),
+        }
+    }
+    let Some(previous) = lock.previous().filter(|_| !sink.has_errors()) else {
+        return;
+    };
+    let kept = pairs::resources(previous, model).kept.into_iter();
+    let formers: BTreeMap<_, _> = kept
+        .map(|(old, new)| (new.0.to_owned(), old.0.to_owned()))
+        .collect();
+    for (name, resource) in &mut model.resources {
+        let Some(former) = formers.get(name) else {
+            continue;
+        };
+        let old = &previous.resources[former];
+        let names = old
+            .state
+            .moved_from
+            .iter()
+            .chain(&resource.state.moved_from)
+            .chain([former]);
+        let names: BTreeSet<_> = names.filter(|one| *one != name).cloned().collect();
+        resource.state.moved_from = names.into_iter().collect();
+        let short = name.strip_prefix(&prefix).unwrap_or(name);
+        let own = mapping.resources.get(short);
+        let stated = own.map_or(&nothing, |own| &own.state);
+        let version = resource
+            .schema_version
+            .max(old.schema_version.saturating_add(1));
+        let obstacles = upgrade(old, resource, stated, version, sink);
+        for obstacle in obstacles.iter().filter(|_| !lock.is_preview) {
+            let error = underivable(short, version, obstacle);
+            sink.push(match own {
+                Some(own) => error.at(&own.position, "the upgrade belongs here"),
+                None => error,
+            });
+        }
+    }
+}
+
+fn state(resource: &mut Resource, own: &StateMapping, prefix: &str) {
+    let state = &mut resource.state;
+    state.import_formats.clone_from(&own.import);
+    state.identity.clone_from(&own.identity);
+    let formers: BTreeSet<_> = own
+        .moved_from
+        .iter()
+        .map(|name| format!("{prefix}{name}"))
+        .collect();
+    state.moved_from = formers.into_iter().collect();
+    for (version, steps) in own.upgrades.iter().filter(|(_, steps)| !steps.is_empty()) {
+        let stated = steps.iter().map(|step| step.value.clone()).collect();
+        state.upgrades.push(Upgrade {
+            version: *version,
+            stated,
+            derived: Vec::new(),
+        });
+    }
+    resource.schema_version = own
+        .upgrades
+        .keys()
+        .copied()
+        .fold(own.schema_version, i64::max);
+}
+
+/// Carries the upgrades of `old` along, and derives those that lead to `version`, if any are needed.
+fn upgrade(
+    old: &Resource,
+    new: &mut Resource,
+    own: &StateMapping,
+    version: i64,
+    sink: &mut Sink,
+) -> Vec<Obstacle> {
+    let fresh = own
+        .upgrades
+        .iter()
+        .filter(|(version, _)| **version > old.schema_version);
+    let is_stated = fresh.clone().next().is_some();
+    let steps: Vec<_> = fresh.flat_map(|(_, steps)| steps).collect();
+    let mut stored = old.attributes.clone();
+    for step in &steps {
+        match simulate::after(&stored, &step.value) {
+            Ok(next) => stored = next,
+            Err(why) => sink.push(misfit(step, "previous", &why)),
+        }
+    }
+    for step in steps {
+        // A misspelt target would be dropped by a derived step.
+        if let Migration::Move { to, .. } = &step.value
+            && simulate::find(&stored, to).is_ok()
+            && let Err(why) = simulate::find(&new.attributes, to)
+        {
+            sink.push(misfit(step, "new", &why));
+        }
+    }
+    let mut derived = derive(old, &stored, new);
+    // Where nothing could supply a value, writing the version down accepts that.
+    derived
+        .obstacles
+        .retain(|obstacle| !(is_stated && obstacle.remedy.is_empty()));
+
+    let earlier = old.state.upgrades.iter();
+    let mut all: BTreeMap<_, _> = earlier.map(|one| (one.version, one.clone())).collect();
+    for (version, steps) in &own.upgrades {
+        let upgrade = all.entry(*version).or_default();
+        upgrade.stated = steps.iter().map(|step| step.value.clone()).collect();
+        upgrade
+            .derived
+            .retain(|step| !upgrade.stated.contains(step));
+    }
+    new.schema_version = new.schema_version.max(old.schema_version);
+    let identity = |resource: &Resource| BTreeSet::from_iter(resource.identity().to_vec());
+    if derived.retyped || !derived.steps.is_empty() || identity(old) != identity(new) {
+        new.schema_version = version;
+        all.entry(version).or_default().derived = derived.steps;
+    }
+    let all = all
+        .into_iter()
+        .map(|(version, one)| Upgrade { version, ..one });
+    new.state.upgrades = all.filter(|one| one.steps().next().is_some()).collect();
+    derived.obstacles
+}
+
+fn misfit(step: &Placed<Migration>, schema: &str, why: &str) -> Diagnostic {
+    Diagnostic::error(
+        Code::UpgradeMisfit,
+        format!("this step does not fit the {schema} schema"),
+    )
+    .at(&step.position, why)
+    .help(format!(
+        "steps run in the order in which they are written; {AFRESH}"
+    ))
+}
+
+fn underivable(resource: &str, version: i64, obstacle: &Obstacle) -> Diagnostic {
+    let Obstacle { what, remedy } = obstacle;
+    let effect = match remedy.split(':').next() {
+        Some("drop") => "to discard the stored value, which the next refresh reads again",
+        Some("move") => "if both hold the same value",
+        _ => "to accept that users import their objects again",
+    };
+    let message = format!("no state upgrade can be derived for `{resource}`: {what}");
+    Diagnostic::error(Code::UpgradeUnderivable, message).help(format!(
+        "under `resources: {resource}:` write `upgrades: {{\"{version}\": {{{remedy}}}}}` {effect}; {AFRESH}"
+    ))
+}

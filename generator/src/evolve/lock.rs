@@ -1,0 +1,92 @@
+//! The lock: the `model.yaml` that the previous run wrote.
+
+use crate::diagnostic::Sink;
+use crate::model::Provider;
+use crate::source::Sources;
+use crate::{replay, view};
+use std::path::{Path, PathBuf};
+use std::sync::{Arc, OnceLock};
+
+/// The way out that every message about the lock offers.
+pub const AFRESH: &str = "if the provider is not released yet, `--no-lock` starts afresh";
+
+/// Where the previous model is. The default has none. Clones share the model once it is read.
+#[derive(Clone, Debug, Default)]
+pub struct Lock {
+    place: Option<Place>,
+    model: Arc<OnceLock<Option<Provider>>>,
+    /// Nothing will be generated, so a state that cannot be upgraded is no error.
+    pub(super) is_preview: bool,
+}
+
+#[derive(Clone, Debug)]
+enum Place {
+    Crate(PathBuf),
+    /// The crate is in this folder, under a name that follows from the provider's.
+    Below(PathBuf),
+}
+
+impl Lock {
+    /// A model that is in memory.
+    pub fn of(model: Provider) -> Self {
+        Self {
+            model: Arc::new(Some(model).into()),
+            ..Self::default()
+        }
+    }
+
+    /// The same, only to see what would change.
+    pub fn preview(model: Provider) -> Self {
+        Self {
+            is_preview: true,
+            ..Self::of(model)
+        }
+    }
+
+    /// The model of the crate in `folder`, if there is one.
+    pub fn in_crate(folder: &Path) -> Self {
+        Self {
+            place: Some(Place::Crate(folder.to_owned())),
+            ..Self::default()
+        }
+    }
+
+    /// The model of the crate `folder/terraform-provider-<name>`, if there is one.
+    pub fn below(folder: &Path) -> Self {
+        Self {
+            place: Some(Place::Below(folder.to_owned())),
+            ..Self::default()
+        }
+    }
+
+    /// Reads the model of the provider `name`, unless that was done.
+    pub fn open(&self, name: &str, sources: &Sources, sink: &mut Sink) -> Option<&Provider> {
+        let read = || {
+            let path = match self.place.as_ref()? {
+                Place::Crate(folder) => folder.join("model.yaml"),
+                Place::Below(folder) => folder.join(view::package(name)).join("model.yaml"),
+            };
+            // Writing refuses links and folders, and says so.
+            path.symlink_metadata()
+                .ok()
+                .filter(|entry| entry.is_file())?;
+            let mut faults = Sink::default();
+            let number = sources.read(&path).map_err(|fault| faults.push(*fault));
+            let model = number
+                .ok()
+                .and_then(|number| replay::read(sources, number, &mut faults).ok());
+            for fault in faults.diagnostics() {
+                let help =
+                    format!("this file is the lock: restore it from version control; {AFRESH}");
+                sink.push(fault.clone().help(help));
+            }
+            model
+        };
+        self.model.get_or_init(read).as_ref()
+    }
+
+    /// The previous model, once it is open.
+    pub fn previous(&self) -> Option<&Provider> {
+        self.model.get()?.as_ref()
+    }
+}

@@ -1,0 +1,31 @@
+//! From one generation of a provider to the next: the lock, state upgrades, and what changed.
+
+pub mod changelog;
+mod derive;
+mod diff;
+mod history;
+mod lock;
+mod pairs;
+mod simulate;
+
+pub use diff::{Change, Rule, diff};
+pub use history::record;
+pub use lock::{AFRESH, Lock};
+
+use crate::model::Kind;
+
+/// A type as the documentation would name it.
+fn type_name(kind: &Kind) -> String {
+    match kind {
+        Kind::String | Kind::Scalar(_) => "string".to_owned(),
+        Kind::Integer => "integer".to_owned(),
+        Kind::Number => "number".to_owned(),
+        Kind::Boolean => "boolean".to_owned(),
+        Kind::Json => "JSON text".to_owned(),
+        Kind::Dynamic => "dynamic".to_owned(),
+        Kind::Object(_) => "object".to_owned(),
+        Kind::List(element) => format!("list of {}", type_name(element)),
+        Kind::Set(element) => format!("set of {}", type_name(element)),
+        Kind::Map(element) => format!("map of {}", type_name(element)),
+    }
+}

@@ -1,0 +1,103 @@
+//! Which type or attribute of the old model became which one of the new model.
+
+use crate::infer;
+use crate::model::{Attribute, AttributeMap, Operation, Presence, Provider, Resource};
+use std::collections::BTreeMap;
+
+pub(super) type Named<'a, T> = (&'a str, &'a T);
+
+/// Old and new things, paired by one rule after the other. What no rule pairs is removed or added.
+pub(super) struct Pairs<'a, T> {
+    pub(super) kept: Vec<(Named<'a, T>, Named<'a, T>)>,
+    pub(super) removed: BTreeMap<&'a str, &'a T>,
+    pub(super) added: BTreeMap<&'a str, &'a T>,
+}
+
+impl<'a, T> Pairs<'a, T> {
+    pub(super) fn new(
+        old: impl Iterator<Item = Named<'a, T>>,
+        new: impl Iterator<Item = Named<'a, T>>,
+    ) -> Self {
+        Self {
+            kept: Vec::new(),
+            removed: old.collect(),
+            added: new.collect(),
+        }
+    }
+
+    fn pair(&mut self, old: &str, new: &str) {
+        if self.removed.contains_key(old) && self.added.contains_key(new) {
+            self.kept.extend(
+                self.removed
+                    .remove_entry(old)
+                    .zip(self.added.remove_entry(new)),
+            );
+        }
+    }
+
+    /// Pairs those whose key is found exactly once on each side.
+    pub(super) fn by<K: Ord>(mut self, key: impl Fn(&'a str, &'a T) -> K) -> Self {
+        let mut groups: BTreeMap<K, [Vec<&'a str>; 2]> = BTreeMap::new();
+        for (side, all) in [&self.removed, &self.added].into_iter().enumerate() {
+            for (&name, &one) in all {
+                groups.entry(key(name, one)).or_default()[side].push(name);
+            }
+        }
+        for [old, new] in groups.values() {
+            if let ([old], [new]) = (&old[..], &new[..]) {
+                self.pair(old, new);
+            }
+        }
+        self
+    }
+}
+
+/// An operation, whatever its path parameters are called.
+pub(super) fn call(operation: &Operation) -> String {
+    format!(
+        "{} {}",
+        operation.method.as_str(),
+        infer::key(&operation.path)
+    )
+}
+
+/// Types, paired by name.
+pub(super) fn types<'a, T>(
+    old: &'a BTreeMap<String, T>,
+    new: &'a BTreeMap<String, T>,
+) -> Pairs<'a, T> {
+    let named = |all: &'a BTreeMap<String, T>| all.iter().map(|(name, one)| (name.as_str(), one));
+    Pairs::new(named(old), named(new)).by(|name, _| name)
+}
+
+/// Resources, paired by name, then by `moved_from`, then by the call that creates them.
+pub(super) fn resources<'a>(old: &'a Provider, new: &'a Provider) -> Pairs<'a, Resource> {
+    let mut pairs = types(&old.resources, &new.resources);
+    for (name, resource) in &new.resources {
+        for former in &resource.state.moved_from {
+            pairs.pair(former, name);
+        }
+    }
+    pairs.by(|_, one| {
+        // The forms of a split resource share their calls and differ in constants.
+        let constants = one
+            .attributes
+            .values()
+            .filter(|one| one.presence == Presence::Constant);
+        let constants: Vec<_> = constants.map(|one| format!("{:?}", one.default)).collect();
+        let element = one.element.as_ref().map(|element| &element.at);
+        (call(&one.operations.create), element, constants)
+    })
+}
+
+/// The attributes that Terraform sees, paired by the API's property, then by name.
+pub(super) fn attributes<'a>(old: &'a AttributeMap, new: &'a AttributeMap) -> Pairs<'a, Attribute> {
+    let visible = |all: &'a AttributeMap| {
+        let all = all.iter().map(|(name, one)| (name.as_str(), one));
+        all.filter(|(_, one)| one.presence != Presence::Constant)
+    };
+    Pairs::new(visible(old), visible(new))
+        .by(|name, one| (name, &one.wire))
+        .by(|_, one| &one.wire)
+        .by(|name, _| name)
+}

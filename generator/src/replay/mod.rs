@@ -1,0 +1,99 @@
+//! Reads a `model.yaml` back. Anyone may have edited it, so nothing in it is trusted.
+
+mod nesting;
+mod references;
+mod values;
+
+use crate::check;
+use crate::diagnostic::{Code, Diagnostic, Sink, Stopped, nearest};
+use crate::model::Provider;
+use crate::naming;
+use crate::source::{self, Pointer, Position, Sources};
+
+/// A model to compare with: well formed, finite, and with legal names of types and attributes.
+/// Rules beyond that may have been different when it was written.
+///
+/// # Errors
+/// What is wrong is in the sink.
+pub fn read(sources: &Sources, number: usize, sink: &mut Sink) -> Result<Provider, Stopped> {
+    let file = sources.file(number);
+    let error = |message: String| Diagnostic::error(Code::ModelFile, message);
+    let twice = |key: &str| error(format!("the key `{key}` appears twice")).help("remove one");
+    for message in sources.repeated(number, twice) {
+        sink.push(message);
+    }
+    let mut model: Provider = source::typed(&file).map_err(|(message, bytes)| {
+        let help = "`gen model` prints a valid model; a document is given with `--spec`";
+        let message = error(format!("this is not a model: {message}"));
+        sink.push(message.at_bytes(number, bytes, "").help(help));
+        Stopped
+    })?;
+    let mut faults = Faults { file: number, sink };
+    nesting::check(&model, &mut faults);
+    sink.stop_if_errors()?;
+    if let Err(message) = model.link() {
+        sink.push(error(message));
+    }
+    sink.stop_if_errors().map(|()| model)
+}
+
+/// A model to generate from: it also passes every check that a model made of a document does.
+///
+/// # Errors
+/// What is wrong is in the sink.
+pub fn checked(sources: &Sources, number: usize, sink: &mut Sink) -> Result<Provider, Stopped> {
+    let model = read(sources, number, sink)?;
+    let mut faults = Faults { file: number, sink };
+    references::check(&model, &mut faults);
+    values::check(&model, &mut faults);
+    sink.stop_if_errors()?;
+    check::check_file(&model, number, &sources.file(number).tree, sink);
+    sink.stop_if_errors().map(|()| model)
+}
+
+/// Where errors about one model file go.
+struct Faults<'a> {
+    file: usize,
+    sink: &'a mut Sink,
+}
+
+impl Faults<'_> {
+    fn add(&mut self, at: &Pointer, message: impl Into<String>, help: &str) {
+        let position = Position {
+            file: self.file,
+            pointer: at.clone(),
+        };
+        let error = Diagnostic::error(Code::ModelFile, message);
+        self.sink.push(error.at(&position, "").help(help));
+    }
+
+    fn name(&mut self, at: &Pointer, name: &str) {
+        if !naming::is_legal(name) {
+            let help = "use lower-case letters, digits and underscores, and begin with a letter";
+            self.add(at, format!("`{name}` is not a legal name"), help);
+        }
+    }
+
+    /// `name` must be one of `known`, each of which is a `what`.
+    fn among<T: AsRef<str>>(
+        &mut self,
+        at: &Pointer,
+        what: &str,
+        name: &str,
+        known: impl IntoIterator<Item = T>,
+    ) {
+        let known: Vec<T> = known.into_iter().collect();
+        if known.iter().all(|one| one.as_ref() != name) {
+            let help = match nearest(known, name) {
+                Some(near) => format!("did you mean `{}`?", near.as_ref()),
+                None => "add it, or remove what refers to it".to_owned(),
+            };
+            self.add(at, format!("there is no {what} `{name}`"), &help);
+        }
+    }
+}
+
+/// The entry `name` of a top-level section.
+fn entry(section: &str, name: &str) -> Pointer {
+    Pointer::root().child(section).child(name)
+}

@@ -1,0 +1,190 @@
+//! Applies the declared migrations to states of older versions and former types. Pure, no IO.
+
+use crate::declaration::{Migration, Resource};
+use tfsdk::resource::{MoveStateRequest, MoveStateResponse};
+use tfsdk::value::json::Json;
+use tfsdk::{Diagnostics, Number};
+
+/// Why a value cannot be migrated. It never contains the value, which may be a secret.
+type Outcome = Result<(), &'static str>;
+
+/// The text of `state`, brought from version `from` to version `to`.
+pub(super) fn between(
+    resource: &Resource,
+    mut state: Json,
+    from: i64,
+    to: i64,
+) -> Result<String, Diagnostics> {
+    let upgrades = resource.upgrades.iter();
+    for (version, steps) in upgrades.filter(|(version, _)| from < *version && *version <= to) {
+        for step in *steps {
+            apply(*step, &mut state).map_err(|because| {
+                Diagnostics::from_error(
+                    format!("Cannot upgrade the state of {}", resource.type_name),
+                    format!(
+                        "`{}` cannot be brought to version {version} of the schema: {because}. The \
+                         state is unchanged. Correct the value with the previous release of the \
+                         provider, or remove the object from the state and import it again.",
+                        path_of(*step)
+                    ),
+                )
+            })?;
+        }
+    }
+    Ok(state.to_string())
+}
+
+/// Takes over the state of a former type, whose schema versions this type continues.
+pub(super) fn take_over(
+    resource: &Resource,
+    request: &MoveStateRequest<'_>,
+    response: &mut MoveStateResponse,
+) -> Result<(), Diagnostics> {
+    let (from, to) = (request.source_version, resource.schema_version);
+    if resource.moved_from.contains(&request.source_type_name) && from <= to {
+        response.json = Some(between(resource, request.tree()?, from, to)?);
+        // Private data that another framework wrote means nothing here.
+        response.private = request.private().unwrap_or_default();
+    }
+    Ok(())
+}
+
+fn path_of(step: Migration) -> &'static str {
+    match step {
+        Migration::Move(path, _)
+        | Migration::Drop(path)
+        | Migration::Wrap(path)
+        | Migration::Unwrap(path)
+        | Migration::ToString(path)
+        | Migration::ToInteger(path)
+        | Migration::ToNumber(path)
+        | Migration::ToBoolean(path) => path,
+    }
+}
+
+fn apply(step: Migration, state: &mut Json) -> Outcome {
+    let path: Vec<&str> = path_of(step).split('.').collect();
+    let change: fn(&mut Json) -> Outcome = match step {
+        Migration::Move(_, to) => {
+            return relocate(state, &path, &to.split('.').collect::<Vec<_>>());
+        }
+        Migration::Drop(_) => |value| {
+            *value = Json::Null;
+            Ok(())
+        },
+        Migration::Wrap(_) => |value| {
+            *value = Json::Array(vec![std::mem::take(value)]);
+            Ok(())
+        },
+        Migration::Unwrap(_) => only_element,
+        Migration::ToString(_) => |value| convert(value, |text| Ok(text.into())),
+        Migration::ToInteger(_) => |value| convert(value, integer),
+        Migration::ToNumber(_) => |value| convert(value, number),
+        Migration::ToBoolean(_) => |value| convert(value, boolean),
+    };
+    visit(state, &path, &change)
+}
+
+/// Calls `change` with every value at `path` that is not null.
+fn visit(value: &mut Json, path: &[&str], change: &dyn Fn(&mut Json) -> Outcome) -> Outcome {
+    match (value, path) {
+        (Json::Null, _) => Ok(()),
+        (value, []) => change(value),
+        (Json::Array(all), _) => all.iter_mut().try_for_each(|one| visit(one, path, change)),
+        (Json::Object(all), ["*", rest @ ..]) => all
+            .values_mut()
+            .try_for_each(|one| visit(one, rest, change)),
+        (Json::Object(all), [name, rest @ ..]) => all
+            .get_mut(*name)
+            .map_or(Ok(()), |one| visit(one, rest, change)),
+        _ => Ok(()),
+    }
+}
+
+/// Moves a value within each of the innermost objects that both paths pass through.
+fn relocate(value: &mut Json, from: &[&str], to: &[&str]) -> Outcome {
+    if let Json::Array(all) = value {
+        return all.iter_mut().try_for_each(|one| relocate(one, from, to));
+    }
+    if from.len() > 1 && to.len() > 1 && from[0] == to[0] {
+        return visit(value, &from[..1], &|inner| {
+            relocate(inner, &from[1..], &to[1..])
+        });
+    }
+    let moved = take(value, from)?;
+    if moved.is_null() {
+        return Ok(());
+    }
+    let mut place = value;
+    for name in to {
+        if place.is_null() {
+            *place = Json::object();
+        }
+        let members = place
+            .as_object_mut()
+            .ok_or("its new place is not in an object")?;
+        place = members.entry((*name).to_owned()).or_default();
+    }
+    *place = moved;
+    Ok(())
+}
+
+fn take(value: &mut Json, path: &[&str]) -> Result<Json, &'static str> {
+    match (value, path) {
+        (value, []) => Ok(std::mem::take(value)),
+        (Json::Null, _) => Ok(Json::Null),
+        (Json::Object(all), [name, rest @ ..]) => all
+            .get_mut(*name)
+            .map_or(Ok(Json::Null), |inner| take(inner, rest)),
+        _ => Err("it is not in a single object"),
+    }
+}
+
+fn only_element(value: &mut Json) -> Outcome {
+    match value {
+        Json::Array(all) if all.len() > 1 => return Err("it has more than one element"),
+        Json::Array(all) => *value = all.pop().unwrap_or_default(),
+        _ => {}
+    }
+    Ok(())
+}
+
+fn convert(value: &mut Json, parse: fn(&str) -> Result<Json, &'static str>) -> Outcome {
+    match value {
+        Json::Array(all) => all.iter_mut().try_for_each(|one| convert(one, parse)),
+        Json::Object(all) => all.values_mut().try_for_each(|one| convert(one, parse)),
+        scalar => {
+            if let Some(text) = scalar.scalar_text() {
+                *scalar = parse(&text)?;
+            }
+            Ok(())
+        }
+    }
+}
+
+fn number(text: &str) -> Result<Json, &'static str> {
+    match text.trim() {
+        "" => Ok(Json::Null),
+        "true" => Ok(Json::from(1)),
+        "false" => Ok(Json::from(0)),
+        text => Number::parse(text)
+            .map(Json::Number)
+            .or(Err("it is not a number")),
+    }
+}
+
+fn integer(text: &str) -> Result<Json, &'static str> {
+    match number(text)? {
+        Json::Number(number) if !number.is_integer() => Err("it is not a whole number"),
+        whole => Ok(whole),
+    }
+}
+
+fn boolean(text: &str) -> Result<Json, &'static str> {
+    match text.trim() {
+        "" => Ok(Json::Null),
+        "true" | "1" => Ok(Json::Bool(true)),
+        "false" | "0" => Ok(Json::Bool(false)),
+        _ => Err("it is neither true nor false"),
+    }
+}

@@ -1,0 +1,5 @@
+version: 1
+resources:
+  drink:
+    upgrades:
+      first: {convert: {size: to_int}, rename: {a: b.c}}

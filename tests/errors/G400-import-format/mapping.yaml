@@ -1,0 +1,5 @@
+version: 1
+resources:
+  drink:
+    import: "drinks/{size}"
+    identity: [id, sise]

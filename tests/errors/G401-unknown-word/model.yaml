@@ -1,0 +1,15 @@
+name: bar
+registry: acme/bar
+version: 0.1.0
+title: Café ☕☕
+endpoint: {default: "", environment: BAR_ENDPOINT}
+resources:
+  bar_drink:
+    attributes:
+      id: {wire: id, kind: string, presence: computed, plan: keeps_prior_value}
+      size: {wire: size, kind: string, presence: needed, replaces: true}
+    operations:
+      create: {method: POST, path: /drinks}
+      read: {method: GET, path: "/drinks/{id}", path_parameters: {id: id}}
+      delete: {method: DELETE, path: "/drinks/{id}", path_parameters: {id: id}}
+    import: [id]

@@ -1,0 +1,75 @@
+//! Regeneration as a user runs it.
+
+use super::api;
+use std::process::Command;
+
+#[test]
+fn a_breaking_change_is_reported_recorded_and_then_settled() {
+    let folder = tempfile::tempdir().expect("a folder");
+    let write = |name, text: &str| std::fs::write(folder.path().join(name), text).expect("written");
+    let read = |name| std::fs::read_to_string(folder.path().join(name)).unwrap_or_default();
+    let run = |arguments: &str, code, words: &str| {
+        let mut command = Command::new(tests::build::program("gen"));
+        let output = command
+            .args(arguments.split_whitespace())
+            .current_dir(&folder)
+            .output()
+            .expect("gen runs");
+        let text = String::from_utf8([output.stdout, output.stderr].concat()).expect("UTF-8");
+        assert!(
+            output.status.code() == Some(code) && text.contains(words),
+            "{arguments}: {text}"
+        );
+    };
+    let provider = |more: &str, code, words: &str| {
+        run(
+            &format!("provider --spec api.json --sdk 1 {more}"),
+            code,
+            words,
+        )
+    };
+    let out = "generated/terraform-provider-bar";
+    let (model, log) = (format!("{out}/model.yaml"), format!("{out}/CHANGELOG.md"));
+    write("api.json", &api(&["/drinks"], "size: {type: string}"));
+    provider("", 0, "");
+    assert_eq!(read(&log), "");
+    write("old.yaml", &read(&model));
+    write(&log, "# Mine\n");
+
+    write("api.json", &api(&["/drinks"], "size: {type: integer}"));
+    run(
+        &format!("diff {out} --spec api.json"),
+        3,
+        "from string to integer",
+    );
+    provider("--strict", 1, "error[G402]");
+    provider("--check", 3, "differs  CHANGELOG.md");
+    provider("", 0, "warning[G402]");
+    assert!(read(&log).starts_with("# Mine\n\n## [Unreleased]\n\n### Changed\n\n- **Breaking:**"));
+    assert!(read(&model).contains("schema_version: 1"));
+    provider("--strict", 0, "0 files written");
+    provider("--check", 0, "up to date");
+    run(
+        &format!("provider --model {model} --sdk 1 --check"),
+        0,
+        "up to date",
+    );
+    run(
+        &format!("diff old.yaml {out} --format json"),
+        3,
+        r#""rule":"type""#,
+    );
+    run(
+        &format!("diff old.yaml {out} --format markdown"),
+        3,
+        "### Changed",
+    );
+    run("diff old.yaml old.yaml", 0, "0 changes");
+    run("diff old.yaml", 2, "");
+    run("provider", 2, "--spec");
+
+    write(&model, &(read(&model) + "surprise: true\n"));
+    provider("", 1, "--no-lock");
+    provider("--no-lock", 0, "");
+    assert!(read(&model).contains("schema_version: 0"));
+}
