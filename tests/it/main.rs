@@ -3,6 +3,7 @@
 mod awkward;
 mod commands;
 mod diagnostics;
+mod evolve;
 mod examples;
 mod golden;
 mod hostile_crate;

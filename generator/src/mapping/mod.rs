@@ -37,6 +37,7 @@ mod schema;
 mod server;
 mod shape;
 mod spelling;
+mod state;
 mod then;
 mod update;
 mod values;
@@ -63,6 +64,7 @@ pub use precondition::Etag;
 pub use read::NOTHING;
 pub use rule::{Rule, combine};
 pub use schema::{reference, schema};
+pub use state::StateMapping;
 pub use then::ThenMapping;
 pub use waiting::WaitingMapping;
 
@@ -228,6 +230,8 @@ pub struct ResourceMapping {
     pub soft_delete: Option<Placed<SoftDelete>>,
     /// How one object is told from the others.
     pub identity: IdentityMapping,
+    /// Imports, versions and former names.
+    pub state: StateMapping,
     /// That it is part of another object.
     pub element: Option<ElementMapping>,
     /// Of the responses of all calls that name no other.
@@ -266,6 +270,7 @@ impl ResourceMapping {
             gone: Vec::new(),
             soft_delete: None,
             identity: IdentityMapping::default(),
+            state: StateMapping::default(),
             element: None,
             envelope: None,
             etag: None,

@@ -134,6 +134,9 @@ impl Reader<'_> {
                 "id" | "find" | "on_conflict" => {
                     self.identity(key, value, &place, &mut resource.identity);
                 }
+                "import" | "identity" | "schema_version" | "upgrades" | "moved_from" => {
+                    self.state(key, value, &place, &mut resource.state);
+                }
                 "hooks" => resource.hooks = self.places(value, &place, "the place of a hook"),
                 "parameters" => resource.parameters = self.places(value, &place, PARAMETER),
                 "skip" => {
