@@ -184,6 +184,7 @@ headers:
   X-Client: terraform
 resources:
   kiosk_card:
+    at: /cards
     attributes:
       id:
         wire: id
@@ -288,18 +289,41 @@ resources:
         name: name
     on_conflict: adopt
     schema_version: 0
+    doubts:
+    - rule: read.list
+      because: it counts as deleted whenever `GET /cards` does not show it
+      confidence: medium
+      alternatives:
+      - 'read: {list: "GET /cards"}'
     reasons:
+    - rule: group.item
+      because: '`/cards/{cardId}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /cards` scores 10: POST on the collection (10)'
     - rule: update.covers_create
-      because: '`PATCH /cards/{cardId}` takes 2 of the 2 fields that a create takes'
+      because: '`PATCH /cards/{cardId}` scores 9: PATCH on the item with 2 of the create''s 2 fields (9)'
+    - rule: delete.item
+      because: '`DELETE /cards/{cardId}` scores 10: DELETE on the item (10)'
+    - rule: list.collection
+      because: '`GET /cards` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`card` is the last noun of its path'
     - rule: read.list
       because: no call reads one, and `GET /cards` lists all of them
     - rule: identity.find
       because: the answer to a create need not tell the id, and `GET /cards` lists objects with their `name`
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{cardId}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
+    - rule: pagination.offset
+      because: '`startIndex` is the number of the page''s first object, and counting begins at 1'
     - rule: list.resource
       because: the elements of `GET /cards` tell which objects they are
   kiosk_coupon:
+    at: /coupons
     description: A price off.
     deprecated: The API's document marks it as deprecated.
     attributes:
@@ -401,15 +425,34 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
-    - rule: create.post_collection
-      because: a POST on the collection makes one
+    - rule: group.item
+      because: '`/coupons/{couponId}` is one item of a collection'
+    - rule: read.get_item
+      because: '`GET /coupons/{couponId}` scores 10: GET on the item (10); runner-up `GET /coupons` scores 6: a search of the list (6)'
     - rule: update.covers_create
-      because: '`PATCH /coupons/{couponId}` takes 2 of the 2 fields that a create takes'
+      because: '`PATCH /coupons/{couponId}` scores 9: PATCH on the item with 2 of the create''s 2 fields (9)'
+    - rule: delete.item
+      because: '`DELETE /coupons/{couponId}` scores 10: DELETE on the item (10)'
+    - rule: list.collection
+      because: '`GET /coupons` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`coupon` is the last noun of its path'
     - rule: call.if_match
       because: '`PATCH /coupons/{couponId}` takes `If-Match`'
+    - rule: create.mapping
+      because: the mapping names `POST /coupons`
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{couponId}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
+    - rule: pagination.cursor
+      because: '`page_token` takes what the answer has at `/next_page_token`'
     - rule: list.resource
       because: the elements of `GET /coupons` tell which objects they are
   kiosk_customer:
+    at: /customers
     description: Somebody who comes often.
     attributes:
       address:
@@ -547,13 +590,32 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/customers/{customerId}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /customers` scores 14: POST on the collection (10), returns what the read returns (+2), named as a create (+2); runner-up `POST /customers/{customerId}` scores 9: POST on the item (7), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /customers/{customerId}` scores 10: GET on the item (10); runner-up `GET /customers` scores 6: a search of the list (6)'
     - rule: update.covers_create
-      because: '`POST /customers/{customerId}` takes 4 of the 4 fields that a create takes'
+      because: '`POST /customers/{customerId}` scores 6: POST on the item with 4 of the create''s 4 fields (6)'
+    - rule: delete.item
+      because: '`DELETE /customers/{customerId}` scores 10: DELETE on the item (10)'
+    - rule: list.collection
+      because: '`GET /customers` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`customer` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{customerId}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
+    - rule: pagination.offset
+      because: '`offset` is the number of objects to leave out'
     - rule: list.resource
       because: the elements of `GET /customers` tell which objects they are
   kiosk_drink:
+    at: /stands/{standCode}/drinks
     description: Something to drink.
     attributes:
       colour:
@@ -1008,17 +1070,46 @@ resources:
       lock: stand/{stand_code}
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/stands/{standCode}/drinks/{drinkId}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /stands/{standCode}/drinks` scores 14: POST on the collection (10), returns what the read returns (+2), named as a create (+2)'
+    - rule: read.get_item
+      because: '`GET /stands/{standCode}/drinks/{drinkId}` scores 10: GET on the item (10); runner-up `GET /stands/{standCode}/drinks` scores 6: a search of the list (6)'
     - rule: update.covers_create
-      because: '`PATCH /stands/{standCode}/drinks/{drinkId}` takes 7 of the 11 fields that a create takes'
+      because: '`PATCH /stands/{standCode}/drinks/{drinkId}` scores 9: PATCH on the item with 7 of the create''s 11 fields (9)'
+    - rule: delete.item
+      because: '`DELETE /stands/{standCode}/drinks/{drinkId}` scores 10: DELETE on the item (10)'
+    - rule: list.collection
+      because: '`GET /stands/{standCode}/drinks` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`drink` is the last noun of its path'
     - rule: update.version_field
       because: the mapping says so
     - rule: mapping.lock
       because: the mapping says so
+    - rule: create.wrap
+      because: the request is an envelope around `drink`
+    - rule: create.unwrap
+      because: the response is an envelope around `/drink`
+    - rule: read.unwrap
+      because: the response is an envelope around `/drink`
+    - rule: update.wrap
+      because: the request is an envelope around `drink`
+    - rule: update.unwrap
+      because: the response is an envelope around `/drink`
+    - rule: parent.path_parameter
+      because: '`stand_code` fills `{standCode}`'
+    - rule: identity.path_parameter
+      because: '`id` fills `{drinkId}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
+    - rule: pagination.mapping
+      because: the mapping says how the list goes on
     - rule: list.resource
       because: the elements of `GET /stands/{standCode}/drinks` tell which objects they are
   kiosk_fridge:
+    at: /fridges
     description: Keeps cold, and says so on the network. It has a value of every format.
     attributes:
       address:
@@ -1575,13 +1666,32 @@ resources:
     hooks:
     - before_list
     reasons:
+    - rule: group.item
+      because: '`/fridges/{fridgeId}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /fridges` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /fridges/{fridgeId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /fridges/{fridgeId}` scores 10: GET on the item (10); runner-up `GET /fridges` scores 6: a search of the list (6)'
     - rule: update.covers_create
-      because: '`PUT /fridges/{fridgeId}` takes 29 of the 29 fields that a create takes'
+      because: '`PUT /fridges/{fridgeId}` scores 8: PUT on the item with 29 of the create''s 29 fields (8)'
+    - rule: delete.item
+      because: '`DELETE /fridges/{fridgeId}` scores 10: DELETE on the item (10)'
+    - rule: list.collection
+      because: '`GET /fridges` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`fridge` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{fridgeId}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
+    - rule: pagination.next_url
+      because: the answer has the next page's address at `/links/next`
     - rule: list.resource
       because: the elements of `GET /fridges` tell which objects they are
   kiosk_keg:
+    at: /kegs
     description: A keg. It is filled and emptied in its own time.
     attributes:
       drink:
@@ -1730,11 +1840,26 @@ resources:
         alike: 2
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/kegs/{kegId}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /kegs` scores 12: POST on the collection (10), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /kegs/{kegId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
-      because: '`PATCH /kegs/{kegId}` takes 2 of the 2 fields that a create takes'
+      because: '`PATCH /kegs/{kegId}` scores 9: PATCH on the item with 2 of the create''s 2 fields (9)'
+    - rule: delete.item
+      because: '`DELETE /kegs/{kegId}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`keg` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{kegId}`'
+    - rule: wait.mapping
+      because: the mapping says what to wait for
   kiosk_kettle:
+    at: /kettles
     attributes:
       deletion_protection:
         wire: deletion_protection
@@ -1911,11 +2036,26 @@ resources:
       field: /scrappedAt
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/kettles/{kettleId}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /kettles` scores 12: POST on the collection (10), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /kettles/{kettleId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
-      because: '`PATCH /kettles/{kettleId}` takes 5 of the 5 fields that a create takes'
+      because: '`PATCH /kettles/{kettleId}` scores 9: PATCH on the item with 5 of the create''s 5 fields (9)'
+    - rule: delete.item
+      because: '`DELETE /kettles/{kettleId}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`kettle` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{kettleId}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
   kiosk_menu:
+    at: /stands/{standCode}/menu
     description: What hangs on the wall.
     attributes:
       columns:
@@ -1997,12 +2137,33 @@ resources:
     - stand_code
     on_destroy: forget
     schema_version: 0
+    doubts:
+    - rule: delete.none
+      because: no operation deletes it
+      confidence: medium
+      alternatives:
+      - 'on_destroy: forget'
     reasons:
     - rule: singleton
-      because: the path has a GET and a PUT or PATCH, no POST, and nothing below it
+      because: one object is read and written at a fixed path
+    - rule: create.singleton
+      because: '`PUT /stands/{standCode}/menu` scores 8: PUT on the singleton (8)'
+    - rule: read.singleton
+      because: '`GET /stands/{standCode}/menu` scores 10: GET on the singleton (10)'
+    - rule: update.singleton
+      because: '`PUT /stands/{standCode}/menu` scores 8: PUT on the singleton (8)'
+    - rule: name.mapping
+      because: the mapping names it
     - rule: destroy.forget
       because: no operation deletes it
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: parent.path_parameter
+      because: '`stand_code` fills `{standCode}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
   kiosk_mill:
+    at: /mills
     attributes:
       beans:
         wire: beans
@@ -2120,15 +2281,30 @@ resources:
     - encode.beans
     - plan
     reasons:
+    - rule: group.item
+      because: '`/mills/{millId}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /mills` scores 12: POST on the collection (10), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /mills/{millId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
-      because: '`PATCH /mills/{millId}` takes 3 of the 3 fields that a create takes'
+      because: '`PATCH /mills/{millId}` scores 9: PATCH on the item with 3 of the create''s 3 fields (9)'
+    - rule: name.noun
+      because: '`mill` is the last noun of its path'
     - rule: call.if_match
       because: the mapping requires it
     - rule: call.if_match
       because: the mapping requires it
+    - rule: delete.mapping
+      because: the mapping names `POST /mills/{millId}:discard`
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{millId}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
   kiosk_notice:
+    at: /notices
     description: Anybody may read it.
     attributes:
       content:
@@ -2208,10 +2384,24 @@ resources:
     on_conflict: error
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/notices/{noticeId}` is one item of a collection'
     - rule: create.put_item
-      because: a PUT on the item makes it
+      because: '`PUT /notices/{noticeId}` scores 8: PUT on the item (8)'
+    - rule: read.get_item
+      because: '`GET /notices/{noticeId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
-      because: '`PUT /notices/{noticeId}` takes 1 of the 1 fields that a create takes'
+      because: '`PUT /notices/{noticeId}` scores 8: PUT on the item with 1 of the create''s 1 fields (8)'
+    - rule: delete.item
+      because: '`DELETE /notices/{noticeId}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`notice` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`notice_id` fills `{noticeId}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
   kiosk_offer:
     description: Something that is cheap today.
     attributes:
@@ -2299,7 +2489,18 @@ resources:
     reasons:
     - rule: element.mapping
       because: the mapping says that it is part of what `GET /boards/{boardId}` reads and `PUT /boards/{boardId}` writes
+    - rule: create.wrap
+      because: the request is an envelope around `board`
+    - rule: read.unwrap
+      because: the response is an envelope around `/board/offers`
+    - rule: update.wrap
+      because: the request is an envelope around `board`
+    - rule: parent.path_parameter
+      because: '`board_id` fills `{boardId}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
   kiosk_oven:
+    at: /ovens
     attributes:
       degrees:
         wire: degrees
@@ -2492,11 +2693,26 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/ovens/{ovenId}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /ovens` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /ovens/{ovenId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /ovens/{ovenId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
-      because: '`PUT /ovens/{ovenId}` takes 7 of the 7 fields that a create takes'
+      because: '`PUT /ovens/{ovenId}` scores 8: PUT on the item with 7 of the create''s 7 fields (8)'
+    - rule: delete.item
+      because: '`DELETE /ovens/{ovenId}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`oven` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{ovenId}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
   kiosk_picture:
+    at: /pictures
     description: A picture on the wall.
     attributes:
       caption:
@@ -2679,13 +2895,32 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
-    - rule: create.post_collection
-      because: a POST on the collection makes one
+    - rule: group.item
+      because: '`/pictures/{pictureId}` is one item of a collection'
+    - rule: read.get_item
+      because: '`GET /pictures/{pictureId}` scores 10: GET on the item (10); runner-up `GET /pictures` scores 6: a search of the list (6)'
     - rule: update.covers_create
-      because: '`PATCH /pictures/{pictureId}` takes 1 of the 5 fields that a create takes'
+      because: '`PATCH /pictures/{pictureId}` scores 9: PATCH on the item with 1 of the create''s 5 fields (9)'
+    - rule: delete.item
+      because: '`DELETE /pictures/{pictureId}` scores 10: DELETE on the item (10)'
+    - rule: list.collection
+      because: '`GET /pictures` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`picture` is the last noun of its path'
+    - rule: create.mapping
+      because: the mapping names `POST /pictures`
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{pictureId}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
+    - rule: pagination.link_header
+      because: the document names a header `Link` of the answer
     - rule: list.resource
       because: the elements of `GET /pictures` tell which objects they are
   kiosk_safe:
+    at: /safes
     attributes:
       id:
         wire: id
@@ -2750,11 +2985,24 @@ resources:
     on_destroy: error
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/safes/{safeId}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /safes` scores 12: POST on the collection (10), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /safes/{safeId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
-      because: '`PATCH /safes/{safeId}` takes 1 of the 1 fields that a create takes'
+      because: '`PATCH /safes/{safeId}` scores 9: PATCH on the item with 1 of the create''s 1 fields (9)'
+    - rule: name.noun
+      because: '`safe` is the last noun of its path'
+    - rule: update.wrap
+      because: the request is an envelope around `safe`
+    - rule: identity.path_parameter
+      because: '`id` fills `{safeId}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
   kiosk_shift:
+    at: /shifts
     attributes:
       hours:
         wire: hours
@@ -2827,10 +3075,24 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/shifts/{shiftId}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /shifts` scores 10: POST on the collection (10)'
+    - rule: read.get_item
+      because: '`GET /shifts/{shiftId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
-      because: '`PATCH /shifts/{shiftId}` takes 2 of the 2 fields that a create takes'
+      because: '`PATCH /shifts/{shiftId}` scores 9: PATCH on the item with 2 of the create''s 2 fields (9)'
+    - rule: delete.item
+      because: '`DELETE /shifts/{shiftId}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`shift` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{shiftId}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
   kiosk_slogan:
     attributes:
       board_id:
@@ -2916,7 +3178,18 @@ resources:
     reasons:
     - rule: element.mapping
       because: the mapping says that it is part of what `GET /boards/{boardId}` reads and `PUT /boards/{boardId}` writes
+    - rule: create.wrap
+      because: the request is an envelope around `board`
+    - rule: read.unwrap
+      because: the response is an envelope around `/board/slogans`
+    - rule: update.wrap
+      because: the request is an envelope around `board`
+    - rule: parent.path_parameter
+      because: '`board_id` fills `{boardId}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
   kiosk_stamp:
+    at: /stamps
     attributes:
       content:
         wire: content
@@ -2988,11 +3261,26 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/stamps/{stampId}` is one item of a collection'
     - rule: create.put_item
-      because: a PUT on the item makes it
+      because: '`PUT /stamps/{stampId}` scores 8: PUT on the item (8)'
+    - rule: read.get_item
+      because: '`GET /stamps/{stampId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
-      because: '`PUT /stamps/{stampId}` takes 1 of the 1 fields that a create takes'
+      because: '`PUT /stamps/{stampId}` scores 8: PUT on the item with 1 of the create''s 1 fields (8)'
+    - rule: delete.item
+      because: '`DELETE /stamps/{stampId}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`stamp` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`stamp_id` fills `{stampId}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
   kiosk_stand:
+    at: /stands
     description: A place that sells drinks.
     attributes:
       address:
@@ -3692,13 +3980,32 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/stands/{standCode}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /stands` scores 14: POST on the collection (10), returns what the read returns (+2), named as a create (+2); runner-up `PUT /stands/{standCode}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /stands/{standCode}` scores 10: GET on the item (10); runner-up `GET /stands` scores 6: a search of the list (6)'
     - rule: update.covers_create
-      because: '`PUT /stands/{standCode}` takes 25 of the 25 fields that a create takes'
+      because: '`PUT /stands/{standCode}` scores 8: PUT on the item with 25 of the create''s 25 fields (8)'
+    - rule: list.collection
+      because: '`GET /stands` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`stand` is the last noun of its path'
+    - rule: delete.mapping
+      because: the mapping names `DELETE /stands/{standCode}`
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`code` fills `{standCode}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
+    - rule: pagination.page_number
+      because: '`page` is the number of the page'
     - rule: list.resource
       because: the elements of `GET /stands` tell which objects they are
   kiosk_supplier:
+    at: /suppliers
     description: Who delivers.
     attributes:
       address:
@@ -3852,11 +4159,26 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/suppliers/{supplierId}` is one item of a collection'
     - rule: create.put_item
-      because: a PUT on the item makes it
+      because: '`PUT /suppliers/{supplierId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /suppliers/{supplierId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
-      because: '`PUT /suppliers/{supplierId}` takes 4 of the 4 fields that a create takes'
+      because: '`PUT /suppliers/{supplierId}` scores 8: PUT on the item with 4 of the create''s 4 fields (8)'
+    - rule: delete.item
+      because: '`DELETE /suppliers/{supplierId}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`supplier` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`supplier_id` fills `{supplierId}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
   kiosk_tally:
+    at: /tallies
     attributes:
       id:
         wire: id
@@ -3929,11 +4251,26 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/tallies/{tallyId}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /tallies` scores 10: POST on the collection (10)'
+    - rule: read.get_item
+      because: '`GET /tallies/{tallyId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
-      because: '`PATCH /tallies/{tallyId}` takes 2 of the 2 fields that a create takes'
+      because: '`PATCH /tallies/{tallyId}` scores 9: PATCH on the item with 2 of the create''s 2 fields (9)'
+    - rule: delete.item
+      because: '`DELETE /tallies/{tallyId}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`tally` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{tallyId}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
   kiosk_tap:
+    at: /taps
     attributes:
       beer:
         wire: beer
@@ -4035,11 +4372,24 @@ resources:
       - removed
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/taps/{tapId}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /taps` scores 12: POST on the collection (10), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /taps/{tapId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
-      because: '`PATCH /taps/{tapId}` takes 3 of the 3 fields that a create takes'
+      because: '`PATCH /taps/{tapId}` scores 9: PATCH on the item with 3 of the create''s 3 fields (9)'
+    - rule: name.noun
+      because: '`tap` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{tapId}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
   kiosk_ticket:
+    at: /tickets
     description: A place in the queue.
     attributes:
       guest:
@@ -4139,10 +4489,28 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
-    - rule: create.post_item
-      because: a POST on the item makes it
-    - rule: update.covers_create
-      because: '`POST /tickets/{ticketId}` takes 2 of the 2 fields that a create takes'
+    - rule: group.item
+      because: '`/tickets/{ticketId}` is one item of a collection'
+    - rule: read.get_item
+      because: '`GET /tickets/{ticketId}` scores 10: GET on the item (10); runner-up `GET /tickets` scores 6: a search of the list (6)'
+    - rule: delete.item
+      because: '`DELETE /tickets/{ticketId}` scores 10: DELETE on the item (10)'
+    - rule: list.collection
+      because: '`GET /tickets` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`ticket` is the last noun of its path'
+    - rule: create.mapping
+      because: the mapping names `POST /tickets`
+    - rule: update.mapping
+      because: the mapping names `POST /tickets/{ticketId}`
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{ticketId}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
+    - rule: pagination.after_last
+      because: '`starting_after` takes `/id` of the last object'
     - rule: list.resource
       because: the elements of `GET /tickets` tell which objects they are
 data_sources:

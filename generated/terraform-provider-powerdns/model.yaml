@@ -17,6 +17,7 @@ authentication:
   name: X-API-Key
 resources:
   powerdns_tsigkey:
+    at: /servers/{server_id}/tsigkeys
     description: A secret that signs zone transfers.
     attributes:
       algorithm:
@@ -140,13 +141,34 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/servers/{server_id}/tsigkeys/{tsigkey_id}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /servers/{server_id}/tsigkeys` scores 14: POST on the collection (10), returns what the read returns (+2), named as a create (+2); runner-up `PUT /servers/{server_id}/tsigkeys/{tsigkey_id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /servers/{server_id}/tsigkeys/{tsigkey_id}` scores 10: GET on the item (10); runner-up `GET /servers/{server_id}/tsigkeys` scores 6: a search of the list (6)'
     - rule: update.covers_create
-      because: '`PUT /servers/{server_id}/tsigkeys/{tsigkey_id}` takes 2 of the 3 fields that a create takes'
+      because: '`PUT /servers/{server_id}/tsigkeys/{tsigkey_id}` scores 8: PUT on the item with 2 of the create''s 3 fields (8)'
+    - rule: delete.item
+      because: '`DELETE /servers/{server_id}/tsigkeys/{tsigkey_id}` scores 10: DELETE on the item (10)'
+    - rule: list.collection
+      because: '`GET /servers/{server_id}/tsigkeys` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`tsigkey` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: parent.path_parameter
+      because: '`server_id` fills `{server_id}`'
+    - rule: identity.path_parameter
+      because: '`id` fills `{tsigkey_id}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
+    - rule: pagination.none
+      because: the list shows no known way to a next page
     - rule: list.resource
       because: the elements of `GET /servers/{server_id}/tsigkeys` tell which objects they are
   powerdns_zone:
+    at: /servers/{server_id}/zones
     description: A domain that the server answers for.
     attributes:
       account:
@@ -361,10 +383,30 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/servers/{server_id}/zones/{zone_id}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /servers/{server_id}/zones` scores 14: POST on the collection (10), returns what the read returns (+2), named as a create (+2); runner-up `PUT /servers/{server_id}/zones/{zone_id}` scores 8: PUT on the item (8)'
+    - rule: read.get_item
+      because: '`GET /servers/{server_id}/zones/{zone_id}` scores 10: GET on the item (10); runner-up `GET /servers/{server_id}/zones` scores 6: a search of the list (6)'
     - rule: update.covers_create
-      because: '`PUT /servers/{server_id}/zones/{zone_id}` takes 5 of the 7 fields that a create takes'
+      because: '`PUT /servers/{server_id}/zones/{zone_id}` scores 8: PUT on the item with 5 of the create''s 7 fields (8)'
+    - rule: delete.item
+      because: '`DELETE /servers/{server_id}/zones/{zone_id}` scores 10: DELETE on the item (10)'
+    - rule: list.collection
+      because: '`GET /servers/{server_id}/zones` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`zone` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: parent.path_parameter
+      because: '`server_id` fills `{server_id}`'
+    - rule: identity.path_parameter
+      because: '`id` fills `{zone_id}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
+    - rule: pagination.none
+      because: the list shows no known way to a next page
     - rule: list.resource
       because: the elements of `GET /servers/{server_id}/zones` tell which objects they are
 data_sources:

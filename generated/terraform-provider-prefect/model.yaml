@@ -18,6 +18,7 @@ authentication:
   password_environment: PREFECT_PASSWORD
 resources:
   prefect_concurrency_limit:
+    at: /v2/concurrency_limits
     description: A limit that any number of runs share.
     attributes:
       active:
@@ -156,11 +157,26 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/v2/concurrency_limits/{id_or_name}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /v2/concurrency_limits/` scores 14: POST on the collection (10), returns what the read returns (+2), named as a create (+2)'
+    - rule: read.get_item
+      because: '`GET /v2/concurrency_limits/{id_or_name}` scores 10: GET on the item (10)'
     - rule: update.covers_create
-      because: '`PATCH /v2/concurrency_limits/{id_or_name}` takes 4 of the 4 fields that a create takes'
+      because: '`PATCH /v2/concurrency_limits/{id_or_name}` scores 9: PATCH on the item with 4 of the create''s 4 fields (9)'
+    - rule: delete.item
+      because: '`DELETE /v2/concurrency_limits/{id_or_name}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`concurrency_limit` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{id_or_name}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
   prefect_queue:
+    at: /work_pools/{work_pool_name}/queues
     description: A line of work within a pool.
     attributes:
       concurrency_limit:
@@ -337,11 +353,28 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/work_pools/{work_pool_name}/queues/{name}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /work_pools/{work_pool_name}/queues` scores 14: POST on the collection (10), returns what the read returns (+2), named as a create (+2)'
+    - rule: read.get_item
+      because: '`GET /work_pools/{work_pool_name}/queues/{name}` scores 10: GET on the item (10)'
     - rule: update.covers_create
-      because: '`PATCH /work_pools/{work_pool_name}/queues/{name}` takes 4 of the 5 fields that a create takes'
+      because: '`PATCH /work_pools/{work_pool_name}/queues/{name}` scores 9: PATCH on the item with 4 of the create''s 5 fields (9)'
+    - rule: delete.item
+      because: '`DELETE /work_pools/{work_pool_name}/queues/{name}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`queue` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: parent.path_parameter
+      because: '`work_pool_name` fills `{work_pool_name}`'
+    - rule: identity.path_parameter
+      because: '`name` fills `{name}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
   prefect_variable:
+    at: /variables
     description: A value that runs can look up by name.
     attributes:
       created:
@@ -458,11 +491,26 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/variables/{variable_id}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /variables/` scores 14: POST on the collection (10), returns what the read returns (+2), named as a create (+2)'
+    - rule: read.get_item
+      because: '`GET /variables/{variable_id}` scores 10: GET on the item (10)'
     - rule: update.covers_create
-      because: '`PATCH /variables/{variable_id}` takes 3 of the 3 fields that a create takes'
+      because: '`PATCH /variables/{variable_id}` scores 9: PATCH on the item with 3 of the create''s 3 fields (9)'
+    - rule: delete.item
+      because: '`DELETE /variables/{variable_id}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`variable` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{variable_id}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
   prefect_work_pool:
+    at: /work_pools
     description: Where workers fetch their work.
     attributes:
       concurrency_limit:
@@ -635,10 +683,24 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/work_pools/{name}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /work_pools/` scores 14: POST on the collection (10), returns what the read returns (+2), named as a create (+2)'
+    - rule: read.get_item
+      because: '`GET /work_pools/{name}` scores 10: GET on the item (10)'
     - rule: update.covers_create
-      because: '`PATCH /work_pools/{name}` takes 3 of the 5 fields that a create takes'
+      because: '`PATCH /work_pools/{name}` scores 9: PATCH on the item with 3 of the create''s 5 fields (9)'
+    - rule: delete.item
+      because: '`DELETE /work_pools/{name}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`work_pool` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`name` fills `{name}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
 data_sources:
   prefect_concurrency_limit:
     description: A limit that any number of runs share.

@@ -63,6 +63,7 @@ pub fn understand(
     };
     // The API has its own, with all files that references led to.
     drop(sources);
+    infer::pin_versions(&mut api, mapping.provider.parameters.keys());
     api.envelope = lower::default_envelope(&api, &mapping, sink);
     let lowered = sink
         .stop_if_errors()

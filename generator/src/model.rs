@@ -138,6 +138,9 @@ pub struct Skipped {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Resource {
+    /// The path by which a mapping entry selects it; empty if only the mapping defines it.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub at: String,
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub description: String,
     #[serde(default, skip_serializing_if = "String::is_empty")]

@@ -8,8 +8,6 @@ mod corpus;
 mod mapping;
 #[path = "middle/own.rs"]
 mod own;
-#[path = "middle/recall.rs"]
-mod recall;
 #[path = "middle/schemas.rs"]
 mod schemas;
 #[path = "middle/signing.rs"]

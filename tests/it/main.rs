@@ -5,6 +5,7 @@ mod diagnostics;
 mod examples;
 mod golden;
 mod hostile_crate;
+mod inference;
 mod lifecycle;
 mod lives;
 mod model;

@@ -42,6 +42,28 @@ pub fn fixed_segments(path: &str) -> Vec<&str> {
         .collect()
 }
 
+/// How many parameters two paths have before they part.
+pub fn shared_parameters(one: &str, other: &str) -> usize {
+    let (one, other) = (key(one), key(other));
+    let shared = one
+        .split('/')
+        .zip(other.split('/'))
+        .take_while(|(a, b)| a == b);
+    shared
+        .map(|(segment, _)| segment.matches('{').count())
+        .sum()
+}
+
+/// The collection of an item, unless that path could be an item itself; otherwise the path as it is.
+pub fn selector(path: &str) -> &str {
+    match path.trim_end_matches('/').rsplit_once('/') {
+        Some((above, last)) if is_parameter(last) && !above.is_empty() && !above.ends_with('}') => {
+            above
+        }
+        _ => path,
+    }
+}
+
 fn is_parameter(segment: &str) -> bool {
     segment.starts_with('{') && segment.ends_with('}')
 }

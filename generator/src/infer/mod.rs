@@ -2,37 +2,44 @@
 
 mod actions;
 mod classify;
+mod create;
 mod envelope;
 mod names;
 mod operations;
 mod paging;
 mod patch;
+mod paths;
+mod score;
 mod taken;
 mod variants;
+mod version;
 
 pub use actions::actions;
-pub use classify::{fixed_segments, key, parameters};
+pub use classify::{fixed_segments, key, parameters, shared_parameters};
 pub use envelope::{
     Inside, elements, elements_of_part, inside, is_mask, payload, possible, unwrap, unwrap_part,
     wrap,
 };
 pub use names::noun;
-pub use operations::is_single;
+pub use operations::{is_single, takes_object};
 pub use paging::{is_page_parameter, paging};
 pub use patch::commands;
 pub use variants::flat;
+pub use version::{pin_versions, with_version_of};
 
-use crate::model::Reason;
-use crate::openapi::{Api, Method};
-use std::collections::{BTreeMap, HashSet};
+use crate::model::{Doubt, Reason};
+use crate::openapi::Api;
+use std::collections::HashSet;
 
 /// One kind of object and the operations on it, as indexes into [`Api::operations`].
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub struct Proposal {
     /// The type name without the provider's prefix.
     pub name: String,
     /// The singular of the last fixed segment, for names of parameters and envelopes.
     pub noun: String,
+    /// The path by which a mapping entry selects it.
+    pub at: String,
     pub create: Option<usize>,
     pub read: Option<usize>,
     pub update: Option<usize>,
@@ -41,9 +48,15 @@ pub struct Proposal {
     pub list: Option<usize>,
     pub form: Form,
     pub reasons: Vec<Reason>,
+    pub doubts: Vec<Doubt>,
 }
 
 impl Proposal {
+    /// Whether `rule` is among its reasons.
+    fn follows(&self, rule: &str) -> bool {
+        self.reasons.iter().any(|reason| reason.rule == rule)
+    }
+
     /// The indexes of its operations.
     pub fn operations(&self) -> impl Iterator<Item = usize> {
         let all = [self.create, self.read, self.update, self.delete, self.list];
@@ -52,9 +65,10 @@ impl Proposal {
 }
 
 /// How an object is addressed.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Form {
     /// One of many, by the last parameter of its path.
+    #[default]
     Item,
     /// One of its kind at a fixed path.
     Singleton,
@@ -62,47 +76,34 @@ pub enum Form {
 
 /// All proposals, sorted by name. One that lacks create or read is only good for data sources.
 pub fn propose(api: &Api) -> Vec<Proposal> {
-    let mut by_key: BTreeMap<String, BTreeMap<Method, usize>> = BTreeMap::new();
-    for (index, operation) in api.operations.iter().enumerate() {
-        by_key
-            .entry(key(&operation.path))
-            .or_default()
-            .entry(operation.method)
-            .or_insert(index);
-    }
+    let paths = paths::Paths::of(api);
     let mut proposals = Vec::new();
-    for (key, item) in &by_key {
-        if key.ends_with("/{}") {
-            let above = key.strip_suffix("/{}").unwrap_or(key);
-            let collection = by_key.get(above);
-            let below = by_key.get(&format!("{key}/{{}}"));
-            if below.is_some() && operations::is_collection(api, item) {
-                continue;
-            }
-            let verb = |path: &str, verbs: &[&str]| {
-                let named = |verb: &&str| {
-                    let below = by_key.get(&format!("{path}/{verb}"));
-                    below.or_else(|| by_key.get(&format!("{path}:{verb}")))
-                };
-                let group = verbs.iter().find_map(named)?;
-                group.get(&Method::Post).copied()
-            };
-            let around = operations::Around {
-                collection,
-                below,
-                create_verb: verb(above, &["create", "new", "add"]),
-                update_verb: verb(key, &["update", "edit"]),
-                delete_verb: verb(key, &["delete", "remove"]),
-            };
-            proposals.extend(operations::item(api, item, around));
-        } else {
-            let has_items = by_key.contains_key(&format!("{key}/{{}}"));
-            let form = match has_items {
-                true => None,
-                false => operations::singleton(api, item),
-            };
-            proposals.extend(form.or_else(|| operations::collection_only(api, item, has_items)));
+    let mut collections = HashSet::new();
+    for (key, item) in &paths.by_key {
+        let Some(above) = key.strip_suffix("/{}") else {
+            continue;
+        };
+        if paths.below(key).is_some() && operations::is_collection(api, item) {
+            continue;
         }
+        if let Some(proposal) = operations::item(api, item, paths.around(key)) {
+            collections.insert(above);
+            proposals.push(proposal);
+        }
+    }
+    let used: HashSet<usize> = proposals.iter().flat_map(Proposal::operations).collect();
+    let listed: HashSet<usize> = proposals.iter().filter_map(|one| one.list).collect();
+    for (key, group) in &paths.by_key {
+        let is_in = |known: &HashSet<usize>| group.values().any(|index| known.contains(index));
+        if key.ends_with("/{}") || collections.contains(key.as_str()) || is_in(&listed) {
+            continue;
+        }
+        let has_items = paths.below(key).is_some();
+        let singleton = operations::singleton(api, group, has_items).filter(|_| !is_in(&used));
+        proposals.extend(singleton.or_else(|| operations::collection_only(api, group, has_items)));
+    }
+    for proposal in &mut proposals {
+        proposal.at = classify::selector(path(api, proposal)).to_owned();
     }
     everywhere(api, &mut proposals);
     names::assign(api, &mut proposals);
@@ -159,4 +160,20 @@ pub fn path<'a>(api: &'a Api, proposal: &Proposal) -> &'a str {
     .flatten()
     .next();
     index.map_or("", |index| &api.operations[index].path)
+}
+
+pub fn reason(rule: &str, because: impl Into<String>) -> Reason {
+    Reason {
+        rule: rule.to_owned(),
+        because: because.into(),
+    }
+}
+
+/// `key: value` as a line of the mapping, with quotes where YAML needs them.
+pub fn line(key: &str, value: &str) -> String {
+    let is_plain = |one: char| one.is_ascii_alphanumeric() || " /{}_-.".contains(one);
+    match value.chars().all(is_plain) {
+        true => format!("{key}: {value}"),
+        false => format!("{key}: '{}'", value.replace('\'', "''")),
+    }
 }

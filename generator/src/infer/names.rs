@@ -1,97 +1,311 @@
-//! Type names: the noun of the last fixed segment, with more of the path only where two collide.
+//! Type names: the noun of the last fixed segment, with more of the path where the noun alone says too
+//! little or two names collide.
 
-use super::{Proposal, fixed_segments, path};
-use crate::model::Reason;
+use super::version::is_version_segment;
+use super::{Form, Proposal, create, fixed_segments, key, parameters, path, reason};
 use crate::naming;
 use crate::openapi::Api;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-/// Gives every proposal its noun and its name.
+/// Segments that say where or for whom an object exists, not what it is.
+const SCOPES: [&str; 17] = [
+    "account",
+    "admin",
+    "core",
+    "location",
+    "manage",
+    "management",
+    "me",
+    "namespace",
+    "org",
+    "organization",
+    "profile",
+    "project",
+    "public",
+    "region",
+    "subscription",
+    "tenant",
+    "workspace",
+];
+/// Nouns that mean little without their parent.
+const DEPENDENT: [&str; 16] = [
+    "alert",
+    "backup",
+    "comment",
+    "config",
+    "credential",
+    "key",
+    "member",
+    "node",
+    "permission",
+    "record",
+    "replica",
+    "route",
+    "rule",
+    "snapshot",
+    "token",
+    "version",
+];
+/// Nouns that name a link already.
+const LINKS: [&str; 9] = [
+    "assignment",
+    "association",
+    "attachment",
+    "binding",
+    "collaborator",
+    "follower",
+    "link",
+    "member",
+    "membership",
+];
+
+/// A fixed segment of a path.
+struct Word {
+    singular: String,
+    is_plural: bool,
+    /// The path before it.
+    above: String,
+    /// Whether the next segment is a word too, as after `uptime` in `/uptime/checks`.
+    is_group: bool,
+}
+
+/// The name of one proposal while it is being chosen.
+struct Draft {
+    words: Vec<Word>,
+    /// How many of the last words it has.
+    width: usize,
+    suffix: &'static str,
+    /// Resources come before what can only be read, and that before mere lists.
+    rank: u8,
+    why: (&'static str, &'static str),
+}
+
+/// Gives every proposal its noun and a name that no other has.
 pub fn assign(api: &Api, proposals: &mut [Proposal]) {
-    let words: Vec<Vec<String>> = proposals
-        .iter()
-        .map(|proposal| {
-            let mut words = segments(path(api, proposal));
-            let everywhere = |reason: &Reason| reason.rule == super::EVERYWHERE;
-            if let Some(last) = words.last_mut()
-                && proposal.reasons.iter().any(everywhere)
-            {
-                last.insert_str(0, "all_");
-            }
-            words
-        })
-        .collect();
-    for proposal in proposals.iter_mut() {
-        proposal.noun = noun(api, proposal);
+    let mut drafts: Vec<Draft> = proposals.iter().map(|one| Draft::of(api, one)).collect();
+    let mut below: BTreeMap<String, usize> = BTreeMap::new();
+    for word in drafts.iter().flat_map(|draft| &draft.words) {
+        *below.entry(word.above.clone()).or_default() += 1;
     }
-    // Widen the names of all that collide, one more segment at a time.
-    let mut widths = vec![1_usize; proposals.len()];
-    loop {
-        let mut taken: BTreeMap<String, Vec<usize>> = BTreeMap::new();
-        for (index, words) in words.iter().enumerate() {
-            let name = joined(words, widths[index]);
-            taken.entry(name).or_default().push(index);
+    let by_noun = by_name(&drafts);
+    let provider = naming::provider(&api.title);
+    for (draft, proposal) in drafts.iter_mut().zip(&*proposals) {
+        // What most paths begin with tells none of them apart.
+        let is_base = |word: &Word| below[&word.above] * 2 > proposals.len();
+        if proposal.create.is_some() {
+            let namesakes = by_noun[&draft.name()].len() - 1;
+            draft.qualify(proposal, &provider, namesakes, is_base);
         }
-        let mut widened = false;
-        for same in taken.values().filter(|same| same.len() > 1) {
-            // A mere list leaves the short name to what can be read or made.
-            let is_list = |index: &&usize| {
-                let reasons = &proposals[**index].reasons;
-                reasons
-                    .iter()
-                    .any(|reason| reason.rule == super::LISTS_ONLY)
+    }
+    while widen(&mut drafts) {}
+    let groups = by_name(&drafts);
+    let mut taken: BTreeSet<String> = groups.keys().cloned().collect();
+    for (name, same) in groups {
+        let first = path(api, &proposals[same[0]]);
+        for (position, index) in same.into_iter().enumerate() {
+            let proposal = &mut proposals[index];
+            let (name, (rule, because)) = match position {
+                0 => (name.clone(), drafts[index].why),
+                _ => (
+                    distinct(&name, path(api, proposal), first, &mut taken),
+                    COLLISION,
+                ),
             };
-            let lists: Vec<&usize> = same.iter().filter(is_list).collect();
-            let widen = match lists.is_empty() {
-                true => same.iter().collect(),
-                false => lists,
-            };
-            for index in widen {
-                if widths[*index] < words[*index].len() {
-                    widths[*index] += 1;
-                    widened = true;
-                }
-            }
+            proposal
+                .reasons
+                .push(reason(rule, format!("`{name}` {because}")));
+            proposal.noun = noun(api, proposal);
+            proposal.name = name;
         }
-        if !widened {
-            for (name, same) in taken {
-                for (position, index) in same.into_iter().enumerate() {
-                    proposals[index].name = match position {
-                        0 => name.clone(),
-                        // Paths that differ in nothing but parameters: say by which one it is read.
-                        _ => format!("{name}_by_{}", parameter(path(api, &proposals[index]))),
-                    };
-                }
-            }
+    }
+}
+
+const COLLISION: (&str, &str) = (
+    "name.collision",
+    "has more of its path, because a shorter name is ambiguous",
+);
+
+impl Draft {
+    fn of(api: &Api, proposal: &Proposal) -> Self {
+        let mut words = words(path(api, proposal));
+        if let Some(last) = words
+            .last_mut()
+            .filter(|_| proposal.follows(super::EVERYWHERE))
+        {
+            last.singular.insert_str(0, "all_");
+        }
+        Self {
+            words,
+            width: 1,
+            suffix: "",
+            rank: match (proposal.create, proposal.read) {
+                (Some(_), _) => 0,
+                (None, Some(_)) => 1,
+                (None, None) => 2,
+            },
+            why: ("name.noun", "is the last noun of its path"),
+        }
+    }
+
+    /// Adds the word before the noun where people would. `namesakes` counts other paths with the same noun.
+    fn qualify(
+        &mut self,
+        proposal: &Proposal,
+        provider: &str,
+        namesakes: usize,
+        is_base: impl Fn(&Word) -> bool,
+    ) {
+        let [earlier @ .., before, noun] = self.words.as_slice() else {
+            return;
+        };
+        if before.singular == provider || before.is_group && is_base(noun) {
             return;
         }
+        let is_child = noun.above.ends_with("{}");
+        let mut width = 2;
+        self.why = if proposal.follows(create::ASSOCIATION) && noun.above.contains("{}") {
+            if !LINKS.iter().any(|link| noun.singular.ends_with(link)) {
+                self.suffix = "_association";
+            }
+            (
+                "name.association",
+                "names both sides of a link and creates neither",
+            )
+        } else if proposal.form == Form::Singleton && (is_child || before.is_group) {
+            ("name.singleton", "is named after what it belongs to")
+        } else if SCOPES.contains(&before.singular.as_str()) {
+            return;
+        } else if before.is_group {
+            // In `/stages/authenticator/totp`, the collection is the plural; the rest is its kind.
+            let is_kind = !noun.is_plural && !before.is_plural;
+            let collection = earlier
+                .last()
+                .filter(|word| word.is_group && word.is_plural);
+            width += usize::from(is_kind && collection.is_some());
+            ("name.group", "begins with the group that its path is in")
+        } else if is_child && (namesakes > 0 || DEPENDENT.contains(&noun.singular.as_str())) {
+            (
+                "name.parent",
+                "begins with its parent, because the noun alone says little",
+            )
+        } else {
+            return;
+        };
+        self.width = width;
     }
+
+    fn name(&self) -> String {
+        let mut words = self.singulars().rev().take(self.width);
+        let mut name = words.next().unwrap_or("root").to_owned();
+        for word in words {
+            if name != word && !name.starts_with(&format!("{word}_")) {
+                name = format!("{word}_{name}");
+            }
+        }
+        name + self.suffix
+    }
+
+    fn singulars(&self) -> impl DoubleEndedIterator<Item = &str> {
+        self.words.iter().map(|word| word.singular.as_str())
+    }
+
+    /// Whether it keeps a name that `other` wants too: by rank, or because `other` lies deeper in its parent.
+    fn precedes(&self, other: &Self) -> bool {
+        let nouns = self.words.last().zip(other.words.last());
+        let encloses =
+            |(own, other): (&Word, &Word)| other.above.starts_with(&format!("{}/", own.above));
+        self.rank < other.rank || self.rank == other.rank && nouns.is_some_and(encloses)
+    }
+}
+
+/// The drafts that want each name, by rank and then the shortest path first.
+fn by_name(drafts: &[Draft]) -> BTreeMap<String, Vec<usize>> {
+    let mut groups: BTreeMap<String, Vec<usize>> = BTreeMap::new();
+    for (index, draft) in drafts.iter().enumerate() {
+        groups.entry(draft.name()).or_default().push(index);
+    }
+    for same in groups.values_mut() {
+        same.sort_by_key(|index| (drafts[*index].rank, drafts[*index].words.len()));
+    }
+    groups
+}
+
+/// Adds one word to names that collide. Whether any grew.
+fn widen(drafts: &mut [Draft]) -> bool {
+    let mut growing = Vec::new();
+    for same in by_name(drafts).into_values() {
+        let first = &drafts[same[0]];
+        let can_grow = |index: &usize| drafts[*index].width < drafts[*index].words.len();
+        let (twins, others): (Vec<usize>, Vec<usize>) = same
+            .iter()
+            .partition(|index| drafts[**index].singulars().eq(first.singulars()));
+        if !others
+            .iter()
+            .all(|index| can_grow(index) && first.precedes(&drafts[*index]))
+        {
+            growing.extend(twins.into_iter().filter(can_grow));
+        }
+        growing.extend(others.into_iter().filter(can_grow));
+    }
+    for index in &growing {
+        drafts[*index].width += 1;
+        drafts[*index].why = COLLISION;
+    }
+    !growing.is_empty()
+}
+
+/// A name for a path that differs from `first` only in its version or its parameters.
+fn distinct(name: &str, path: &str, first: &str, taken: &mut BTreeSet<String>) -> String {
+    let is_own = |one: &&str| is_version_segment(one) && !fixed_segments(first).contains(one);
+    let version = fixed_segments(path).into_iter().find(is_own);
+    let parameter = parameters(path)
+        .pop()
+        .and_then(|last| naming::attribute(&last).ok());
+    let stem = match version.and_then(|version| naming::attribute(version).ok()) {
+        Some(version) => format!("{version}_{name}"),
+        None => format!("{name}_by_{}", parameter.as_deref().unwrap_or("path")),
+    };
+    let (mut name, mut number) = (stem.clone(), 1);
+    while !taken.insert(name.clone()) {
+        number += 1;
+        name = format!("{stem}_{number}");
+    }
+    name
 }
 
 /// The singular of the last fixed segment.
 pub fn noun(api: &Api, proposal: &Proposal) -> String {
-    let noun = segments(path(api, proposal)).pop();
-    noun.unwrap_or_else(|| "root".to_owned())
+    noun_of(path(api, proposal))
 }
 
-fn segments(path: &str) -> Vec<String> {
-    fixed_segments(path)
-        .into_iter()
-        .filter_map(|segment| naming::attribute(segment).ok())
-        .map(|segment| naming::singular(&segment))
-        .collect()
+pub fn noun_of(path: &str) -> String {
+    words(path)
+        .pop()
+        .map_or_else(|| "root".to_owned(), |word| word.singular)
 }
 
-fn joined(words: &[String], width: usize) -> String {
-    match words.len() {
-        0 => "root".to_owned(),
-        length => words[length - width.min(length)..].join("_"),
-    }
-}
-
-fn parameter(path: &str) -> String {
-    super::parameters(path)
-        .last()
-        .and_then(|name| naming::attribute(name).ok())
-        .unwrap_or_else(|| "path".to_owned())
+/// The fixed segments without versions and `api`, unless there is nothing else.
+fn words(path: &str) -> Vec<Word> {
+    let key = key(path);
+    let segments: Vec<&str> = key.split('/').collect();
+    let is_fixed = |segment: &str| !segment.is_empty() && !segment.contains('{');
+    let is_noun =
+        |segment: &str| is_fixed(segment) && segment != "api" && !is_version_segment(segment);
+    let has_noun = segments.iter().any(|segment| is_noun(segment));
+    let counts = |segment: &str| is_noun(segment) || !has_noun && is_fixed(segment);
+    let counted = segments
+        .iter()
+        .enumerate()
+        .filter(|(_, segment)| counts(segment));
+    let words = counted.filter_map(|(index, segment)| {
+        let written = naming::attribute(segment).ok()?;
+        let singular = naming::singular(&written);
+        Some(Word {
+            is_plural: singular != written,
+            singular,
+            above: segments[..index].join("/"),
+            is_group: segments.get(index + 1).is_some_and(|next| counts(next)),
+        })
+    });
+    words.collect()
 }

@@ -1,17 +1,24 @@
-//! Chooses the operations of a group by what they take and answer.
+//! Chooses the operations of a group by score.
 
+use super::score::{self, Scored};
 use super::taken::Taken;
-use super::{Form, Proposal};
+use super::{Form, Proposal, create, reason};
 use crate::model::Reason;
-use crate::openapi::{Api, Method, Shape};
+use crate::openapi::{Api, Location, Method, Shape};
 use std::collections::{BTreeMap, BTreeSet};
 
-type Group = BTreeMap<Method, usize>;
+/// The operations of one path.
+pub type Group = BTreeMap<Method, usize>;
 
 /// What stands around an item's path.
 #[derive(Clone, Copy, Debug)]
 pub struct Around<'a> {
-    pub collection: Option<&'a Group>,
+    /// The POST of the collection.
+    pub post: Option<usize>,
+    /// The GET of the collection.
+    pub list: Option<usize>,
+    /// Operations at other paths with the same noun.
+    pub elsewhere: &'a [usize],
     /// Further items: the last parameter is a parent's key then, and what a POST there makes lives
     /// one level deeper.
     pub below: Option<&'a Group>,
@@ -36,111 +43,121 @@ pub fn is_collection(api: &Api, group: &Group) -> bool {
 
 /// The operations on one of many: those of its path and those of the collection above.
 pub fn item(api: &Api, item: &Group, around: Around) -> Option<Proposal> {
-    let Around {
-        collection, below, ..
-    } = around;
-    let mut reasons = Vec::new();
-    let read = item.get(&Method::Get).copied();
-    let above = |method| collection.and_then(|group| group.get(&method)).copied();
-    // Objects that are made many at once get their ids from the API: no PUT makes one.
-    let in_bulk = above(Method::Post).is_some_and(|index| takes_list(api, index));
-    let create = [
+    let own = |method| item.get(&method).copied();
+    let path = &api.operations[*item.values().next()?].path;
+    let mut reasons = vec![reason(
+        "group.item",
+        format!("`{path}` is one item of a collection"),
+    )];
+    let creates = create::ranked(api, item, around);
+    let create = score::winner(api, &creates, &mut reasons);
+    let reads = [
+        (own(Method::Get), "read.get_item", 10, "GET on the item"),
         (
-            above(Method::Post),
-            "create.post_collection",
-            "a POST on the collection makes one",
+            own(Method::Get).and(around.list),
+            "read.list",
+            6,
+            "a search of the list",
         ),
-        (
-            around.create_verb,
-            "create.verb",
-            "a POST beside the items says that it makes one",
-        ),
-        (
-            item.get(&Method::Put).copied().filter(|_| !in_bulk),
-            "create.put_item",
-            "a PUT on the item makes it",
-        ),
-        (
-            item.get(&Method::Post).copied().filter(|_| below.is_none()),
-            "create.post_item",
-            "a POST on the item makes it",
-        ),
-    ]
-    .into_iter()
-    .find_map(|(index, rule, because)| {
-        let index = index.filter(|index| takes_object(api, *index))?;
-        reasons.push(reason(rule, because));
-        Some(index)
-    });
-    let create = create.or_else(|| {
-        let index = association(api, item)?;
-        reasons.push(reason(
-            "create.association",
-            "a call without a body makes it, and a DELETE takes it away",
-        ));
-        Some(index)
-    });
+    ];
+    let read = best(api, &reads, &mut reasons);
+    read.or(create)?;
     let update = create.and_then(|create| update(api, item, around, create, &mut reasons));
-    let delete = item.get(&Method::Delete).copied().or(around.delete_verb);
-    if let Some(verb) = around.delete_verb.filter(|verb| delete == Some(*verb)) {
-        let call = api.operations[verb].call();
-        reasons.push(reason(
+    let deletes = [
+        (own(Method::Delete), "delete.item", 10, "DELETE on the item"),
+        (
+            around.delete_verb,
             "delete.verb",
-            &format!("`{call}` says that it deletes one"),
-        ));
-    }
-    let list = above(Method::Get);
-    (read.is_some() || create.is_some()).then_some(Proposal {
-        name: String::new(),
-        noun: String::new(),
+            5,
+            "POST at a verb of the item",
+        ),
+    ];
+    let delete = best(api, &deletes, &mut reasons);
+    let lists = [(around.list, "list.collection", 10, "GET on the collection")];
+    let list = best(api, &lists, &mut reasons);
+    let mut proposal = Proposal {
         create,
         read,
         update,
         delete,
         list,
-        form: Form::Item,
         reasons,
-    })
+        ..Proposal::default()
+    };
+    proposal.doubts = Vec::from_iter(create::doubt(api, &proposal, &creates));
+    Some(proposal)
 }
 
-/// What puts one thing beside another without sending anything, and can be undone.
-fn association(api: &Api, item: &Group) -> Option<usize> {
-    item.get(&Method::Delete)?;
-    // What takes every method passes calls on.
-    let several = item.contains_key(&Method::Put) && item.contains_key(&Method::Post);
-    if several || item.contains_key(&Method::Patch) {
-        return None;
-    }
-    [Method::Put, Method::Post]
-        .into_iter()
-        .filter_map(|method| item.get(&method).copied())
-        .find(|index| api.operations[*index].request.is_none())
+/// An operation if it exists, with its rule, its points and what they are for.
+type Row = (Option<usize>, &'static str, i32, &'static str);
+
+fn best(api: &Api, rows: &[Row], reasons: &mut Vec<Reason>) -> Option<usize> {
+    let scored =
+        |&(index, rule, points, because): &Row| Some(Scored::new(index?, rule, points, because));
+    score::winner(api, &score::ranked(rows.iter().filter_map(scored)), reasons)
 }
 
-/// One of its kind: read by GET, written by PUT or PATCH, at a path without items below.
-pub fn singleton(api: &Api, group: &Group) -> Option<Proposal> {
-    let read = *group.get(&Method::Get)?;
-    if group.contains_key(&Method::Post) || !answers_object(api, read) {
+/// One of its kind: an object that is read and written at the same fixed path.
+pub fn singleton(api: &Api, group: &Group, has_items: bool) -> Option<Proposal> {
+    let own = |method| group.get(&method).copied();
+    let read = own(Method::Get).filter(|read| answers_object(api, *read))?;
+    let [post, put, patch] = [Method::Post, Method::Put, Method::Patch]
+        .map(|method| own(method).filter(|index| takes_object(api, *index)));
+    let adds = own(Method::Post).is_some() && !post.is_some_and(|post| echoes(api, read, post));
+    if adds || has_items && lists_objects(api, read) {
         return None;
     }
-    let write = [Method::Put, Method::Patch]
-        .into_iter()
-        .filter_map(|method| group.get(&method).copied())
-        .find(|index| takes_object(api, *index))?;
+    let mut reasons = vec![reason(
+        "singleton",
+        "one object is read and written at a fixed path",
+    )];
+    // What cannot be deleted exists already, so a POST is only the last way to write it.
+    let posted = if own(Method::Delete).is_some() { 10 } else { 4 };
+    let writes = |rule, posted| {
+        [
+            (post, rule, posted, "POST on the singleton"),
+            (put, rule, 8, "PUT on the singleton"),
+            (patch, rule, 5, "PATCH on the singleton"),
+        ]
+    };
+    let reads = [(Some(read), "read.singleton", 10, "GET on the singleton")];
+    let deletes = [(
+        own(Method::Delete),
+        "delete.singleton",
+        10,
+        "DELETE on the singleton",
+    )];
+    // A second POST may be refused; replacing is safe where there is a DELETE.
+    let updates = &writes("update.singleton", 4)[usize::from(own(Method::Delete).is_some())..];
     Some(Proposal {
-        name: String::new(),
-        noun: String::new(),
-        create: Some(write),
-        read: Some(read),
-        update: Some(write),
-        delete: group.get(&Method::Delete).copied(),
-        list: None,
+        create: Some(best(
+            api,
+            &writes("create.singleton", posted),
+            &mut reasons,
+        )?),
+        read: best(api, &reads, &mut reasons),
+        update: best(api, updates, &mut reasons),
+        delete: best(api, &deletes, &mut reasons),
         form: Form::Singleton,
-        reasons: vec![reason(
-            "singleton",
-            "the path has a GET and a PUT or PATCH, no POST, and nothing below it",
-        )],
+        reasons,
+        ..Proposal::default()
     })
+}
+
+/// Whether the read returns most of what the POST takes, which neither a list nor a search does.
+fn echoes(api: &Api, read: usize, post: usize) -> bool {
+    let operation = &api.operations[read];
+    let returned = create::returned(api, operation, &operation.path);
+    let taken = Taken::of(api, post);
+    let shared = taken.fields().intersection(&returned).count();
+    let mut parameters = operation.parameters.iter();
+    let is_search =
+        parameters.any(|one| one.location == Location::Query && taken.fields().contains(&one.name));
+    let is_list = shared == 1 && (lists_objects(api, read) || lists_values(api, read));
+    shared * 2 > taken.fields().len()
+        && !is_search
+        && !is_list
+        && super::paging(api, operation).is_none()
 }
 
 /// A path that can only be read: good for a data source.
@@ -169,15 +186,11 @@ pub fn collection_only(api: &Api, group: &Group, has_items: bool) -> Option<Prop
         return None;
     };
     Some(Proposal {
-        name: String::new(),
-        noun: String::new(),
-        create: None,
         read,
-        update: None,
-        delete: None,
         list,
         form,
         reasons: vec![reason],
+        ..Proposal::default()
     })
 }
 
@@ -191,55 +204,60 @@ fn update(
 ) -> Option<usize> {
     let made = Taken::of(api, create);
     let wanted = made.fields();
-    let (covered, _, index) = [Method::Patch, Method::Put, Method::Post]
-        .into_iter()
-        .enumerate()
-        .filter_map(|(rank, method)| Some((rank, *item.get(&method)?)))
-        .chain(around.update_verb.map(|verb| (3, verb)))
-        .filter(|(_, index)| takes_object(api, *index) || takes_commands(api, *index, wanted))
-        .map(|(rank, index)| {
-            let covered = match takes_commands(api, index, wanted) {
-                // A JSON Patch can change every field.
-                true => wanted.len(),
-                false => Taken::of(api, index).shares(&made),
-            };
-            (covered, std::cmp::Reverse(rank), index)
-        })
-        .max()?;
+    let own = |method| item.get(&method).copied();
+    let rows = [
+        (own(Method::Patch), 9, "PATCH on the item"),
+        (own(Method::Put), 8, "PUT on the item"),
+        (own(Method::Post), 6, "POST on the item"),
+        (around.update_verb, 5, "POST at a verb of the item"),
+    ];
+    let rows = rows.into_iter().filter_map(|(index, points, because)| {
+        let index = index?;
+        let covered = match takes_commands(api, index, wanted) {
+            // A JSON Patch can change every field.
+            true => wanted.len(),
+            false => takes_object(api, index).then(|| Taken::of(api, index).shares(&made))?,
+        };
+        let because = format!(
+            "{because} with {covered} of the create's {} fields",
+            wanted.len()
+        );
+        Some((
+            covered,
+            Scored::new(index, "update.covers_create", points, &because),
+        ))
+    });
+    let rows: Vec<_> = rows.collect();
+    let covered = rows.iter().map(|(covered, _)| *covered).max()?;
+    let rows = rows.into_iter();
+    let mut ranked =
+        score::ranked(rows.map(|(own, one)| one.with(own < covered, -5, "another takes more")));
     if covered == 0 && !wanted.is_empty() {
-        let operation = &api.operations[index];
+        let operation = &api.operations[ranked[0].index];
         let body = api.schema(operation.body()?.schema.as_ref()?);
         // A POST with an empty object is as likely an action.
         if operation.method == Method::Post || made.may_be_wrapped() || !api.takes_any_object(&body)
         {
             return None;
         }
-        let because = format!("`{}` takes any object", operation.call());
-        reasons.push(reason("update.free_form", &because));
-        return Some(index);
+        ranked[0] = ranked[0].clone().with(true, 1, "takes any object");
+        ranked[0].rule = "update.free_form";
     }
-    reasons.push(reason(
-        "update.covers_create",
-        &format!(
-            "`{}` takes {covered} of the {} fields that a create takes",
-            api.operations[index].call(),
-            wanted.len()
-        ),
-    ));
-    Some(index)
+    score::winner(api, &ranked, reasons)
 }
 
 fn takes_commands(api: &Api, index: usize, wanted: &BTreeSet<String>) -> bool {
     super::commands(api, &api.operations[index], |name| wanted.contains(name)).is_some()
 }
 
-fn takes_object(api: &Api, index: usize) -> bool {
+/// Whether the request body is an object.
+pub fn takes_object(api: &Api, index: usize) -> bool {
     let body = api.operations[index].body();
     body.and_then(|body| body.schema.as_ref())
         .is_some_and(|schema| matches!(super::flat(api, schema).shape, Shape::Object(_)))
 }
 
-fn takes_list(api: &Api, index: usize) -> bool {
+pub fn takes_list(api: &Api, index: usize) -> bool {
     let body = api.operations[index].body();
     body.and_then(|body| body.schema.as_ref())
         .is_some_and(|schema| matches!(api.schema(schema).shape, Shape::Array(_)))
@@ -269,11 +287,4 @@ pub fn is_single(shape: &Shape) -> bool {
         shape,
         Shape::String | Shape::Integer | Shape::Number | Shape::Boolean
     )
-}
-
-fn reason(rule: &str, because: &str) -> Reason {
-    Reason {
-        rule: rule.to_owned(),
-        because: because.to_owned(),
-    }
 }

@@ -1,7 +1,7 @@
 //! Resources that no path proposes, because their calls do not stand where those of a collection and
 //! its items do: the mapping names each of them.
 
-use crate::infer::{Form, Proposal};
+use crate::infer::Proposal;
 use crate::mapping::ResourceMapping;
 use crate::model::Reason;
 
@@ -12,15 +12,10 @@ pub fn propose(name: &str, own: &ResourceMapping) -> Option<Proposal> {
     (own.at.is_none() && is_named).then(|| Proposal {
         name: name.to_owned(),
         noun: name.to_owned(),
-        create: None,
-        read: None,
-        update: None,
-        delete: None,
-        list: None,
-        form: Form::Item,
         reasons: vec![Reason {
             rule: "operations.mapping".to_owned(),
             because: "the mapping names each of its calls".to_owned(),
         }],
+        ..Proposal::default()
     })
 }

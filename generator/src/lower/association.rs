@@ -164,6 +164,7 @@ pub fn lower(
             .and_then(|own| own.identity.on_conflict.as_ref())
             .map_or_else(Default::default, |said| said.value),
         element: None,
+        at: String::new(),
         doubts: Vec::new(),
         schema_version: 0,
         hooks,

@@ -27,11 +27,8 @@ pub fn propose(api: &Api, name: &str, own: &ElementMapping, sink: &mut Sink) -> 
         noun: name.to_owned(),
         create: Some(write?),
         read: Some(of?),
-        update: None,
-        delete: None,
-        list: None,
         form: Form::Singleton,
-        reasons: Vec::new(),
+        ..Proposal::default()
     })
 }
 
@@ -186,6 +183,7 @@ pub fn lower(
             parent,
             at: pointer,
         }),
+        at: String::new(),
         doubts: Vec::new(),
         schema_version: 0,
         hooks: Vec::new(),

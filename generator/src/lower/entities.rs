@@ -198,24 +198,18 @@ fn find(
     if !steps.contains_key(&Step::Read) && !steps.contains_key(&Step::Create) {
         return None;
     }
-    let mut proposal = Proposal {
-        name: String::new(),
-        noun: String::new(),
-        create: None,
-        read: None,
-        update: None,
-        delete: None,
-        list: None,
-        form: Form::Item,
-        reasons: Vec::new(),
-    };
+    let mut proposal = Proposal::default();
     fill(api, &mut proposal, steps);
     proposal.noun = infer::noun(api, &proposal);
+    proposal.at = infer::path(api, &proposal).to_owned();
     proposals.push(proposal);
     Some(proposals.len() - 1)
 }
 
 fn fill(api: &Api, proposal: &mut Proposal, steps: &BTreeMap<Step, usize>) {
+    if steps.contains_key(&Step::Create) {
+        proposal.doubts.clear();
+    }
     for (step, index) in steps {
         let slot = step.slot(proposal);
         if *slot == Some(*index) {
@@ -225,10 +219,15 @@ fn fill(api: &Api, proposal: &mut Proposal, steps: &BTreeMap<Step, usize>) {
         let inferred = match step {
             Step::Create => "create.",
             Step::Update => "update.",
-            _ => "data_source.",
+            Step::Read => "read.",
+            Step::Delete => "delete.",
         };
-        let kept = |rule: &str| !rule.starts_with(inferred);
+        let kept = |rule: &str| !rule.starts_with(inferred) && !rule.starts_with("data_source.");
         proposal.reasons.retain(|reason| kept(&reason.rule));
+        let because = format!("`{OPERATION}` names `{}`", api.operations[*index].call());
+        proposal
+            .reasons
+            .push(infer::reason(&format!("{inferred}extension"), because));
         if *step == Step::Read {
             proposal.form = match api.operations[*index].path.ends_with('}') {
                 true => Form::Item,
@@ -240,6 +239,9 @@ fn fill(api: &Api, proposal: &mut Proposal, steps: &BTreeMap<Step, usize>) {
 
 /// Gives a name, from which a proposal that has it by chance steps aside.
 fn rename(proposals: &mut [Proposal], index: usize, name: &str, because: &str) {
+    proposals[index]
+        .reasons
+        .retain(|reason| !reason.rule.starts_with("name."));
     let mut others = proposals.iter().enumerate();
     let other = others.position(|(at, other)| at != index && other.name == name);
     if let Some(other) = other {

@@ -12,10 +12,12 @@ mod budget;
 mod call;
 mod calls;
 mod collision;
+mod confidence;
 mod connection;
 mod contradiction;
 mod custom;
 mod data_source;
+mod decisions;
 mod description;
 mod destroy;
 mod element;
@@ -205,7 +207,7 @@ pub fn lower(api: &Api, mapping: &Mapping, fallback: &str, sink: &mut Sink) -> (
             of_forms.extend(names);
             continue;
         }
-        match resource::lower(context, proposal, own, None, sink) {
+        match confidence::lower(context, &mut provider, proposal, own, sink) {
             Ok(resource) => {
                 let mut resource = provided::resource(context, resource);
                 objects.known.borrow_mut().unite(&mut resource.attributes);

@@ -34,7 +34,7 @@ pub struct Seen<'a> {
 pub fn tell(around: &Surroundings, seen: &Seen) {
     let Seen { schema, kind, .. } = *seen;
     let address = format!("{}{}", around.address, seen.name);
-    if !seen.decided.sensitive && secrets::is_likely(seen.name, schema, kind) {
+    if !seen.decided.sensitive && secrets::is_likely(seen.name, schema, kind) && !is_verdict(seen) {
         let mut likely = around.likely.borrow_mut();
         likely.push((address.clone(), schema.position.clone()));
     }
@@ -188,6 +188,18 @@ pub fn tell(around: &Surroundings, seen: &Seen) {
             .help("correct the default or the schema; the server decides until then"),
         );
     }
+}
+
+/// A `pass` beside a `fail` is the result of a check, not a password.
+fn is_verdict(seen: &Seen) -> bool {
+    let position = &seen.schema.position;
+    let file = seen.api.sources.file(position.file);
+    let has_fail = |all: &Tree| {
+        all.members()
+            .iter()
+            .any(|(name, _)| name.eq_ignore_ascii_case("fail"))
+    };
+    seen.name == "pass" && file.at(&position.pointer.parent()).is_some_and(has_fail)
 }
 
 /// Whether no value is of both.

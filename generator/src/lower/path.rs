@@ -8,7 +8,7 @@ use crate::model::{
     Returned, Sent,
 };
 use crate::naming;
-use crate::openapi::{Api, Operation};
+use crate::openapi::{Api, Operation, Shape};
 use std::collections::BTreeMap;
 
 /// Binds every parameter of the read path to an attribute, making those that no schema has.
@@ -25,7 +25,9 @@ pub fn bind(
         .chain(others.into_iter().flatten())
         .collect();
     let parameters = infer::parameters(&read.path);
-    let in_create = infer::parameters(&create.path);
+    let mut in_create = infer::parameters(&create.path);
+    let foreign = foreign(create, read);
+    in_create.retain(|parameter| !foreign.contains(parameter));
     let mut bound = BTreeMap::new();
     for (position, parameter) in parameters.iter().enumerate() {
         let last = position + 1 == parameters.len() && proposal.form == Form::Item;
@@ -46,13 +48,17 @@ pub fn bind(
         let matched = matched.filter(|name| scalar(attributes, name));
         let found = match by_server {
             _ if matched.is_some() => matched,
+            true if is_by_name(api, read, parameter, &proposal.noun, attributes) => {
+                Some("name".to_owned())
+            }
             true => candidates(parameter, &proposal.noun)
                 .into_iter()
-                .find(|name| scalar(attributes, name)),
+                .find(|name| scalar(attributes, name) && !is_reference(attributes, name)),
             false => naming::root_attribute(&spelled, &proposal.noun)
                 .ok()
                 .map(|root| root.name)
-                .filter(|name| scalar(attributes, name)),
+                .filter(|name| scalar(attributes, name))
+                .or_else(|| in_body(attributes, &spelled, read, position).filter(|_| !by_user)),
         };
         let name = found.unwrap_or_else(|| {
             let name = naming::root_attribute(&spelled, &proposal.noun)
@@ -67,15 +73,7 @@ pub fn bind(
         if let Some(attribute) = attributes.get_mut(&name) {
             let given = !last || by_user || attribute.presence == Presence::Required;
             if given {
-                if attribute.presence == Presence::Computed {
-                    // No request's body has it; only the path does.
-                    attribute.sent = Sent::Never;
-                }
-                // What stands in the path cannot be changed by a request to that path.
-                attribute.presence = Presence::Required;
-                attribute.plan = PlanRule::AsConfigured;
-                attribute.replaces = true;
-                attribute.default = None;
+                require(attribute);
             } else {
                 if attribute.presence == Presence::Optional {
                     attribute.presence = Presence::OptionalComputed;
@@ -96,6 +94,11 @@ pub fn bind(
         }
         bound.insert(parameter.clone(), name);
     }
+    for parameter in foreign {
+        if let Some(name) = parent_of_create(attributes, create, &parameter, &proposal.noun) {
+            bound.insert(parameter, name);
+        }
+    }
     // The other operations may call the same parameter differently.
     for other in others.into_iter().flatten() {
         for (position, parameter) in infer::parameters(&other.path).into_iter().enumerate() {
@@ -111,6 +114,103 @@ pub fn bind(
         }
     }
     bound
+}
+
+/// Parents that only the create has: `POST /volumes/{volume_id}/snapshots` for `/snapshots/{id}`.
+fn foreign(create: &Operation, read: &Operation) -> Vec<String> {
+    let known = infer::parameters(&read.path);
+    let shared = infer::shared_parameters(&create.path, &read.path);
+    let is_item = infer::key(&create.path).ends_with("{}");
+    let own = infer::parameters(&create.path).into_iter().skip(shared);
+    own.filter(|parameter| !is_item && !known.contains(parameter))
+        .collect()
+}
+
+/// Adds or requires the attribute for such a parent, and returns its name.
+fn parent_of_create(
+    attributes: &mut AttributeMap,
+    create: &Operation,
+    parameter: &str,
+    noun: &str,
+) -> Option<String> {
+    let position = infer::parameters(&create.path)
+        .iter()
+        .position(|one| one == parameter)?;
+    let mut name = naming::root_attribute(&spelled(create, position, parameter, false), noun)
+        .ok()?
+        .name;
+    if !scalar(attributes, &name) {
+        if attributes.contains_key(&name) {
+            name.push_str("_in_path");
+        }
+        attributes.insert(name.clone(), made(create, parameter, false));
+    }
+    let attribute = attributes.get_mut(&name)?;
+    require(attribute);
+    let because = format!("`{{{parameter}}}` of the create's path is filled from it");
+    attribute
+        .reasons
+        .push(infer::reason("parent.path_parameter", because));
+    Some(name)
+}
+
+/// What stands in the path must be configured, and no request to that path can change it.
+fn require(attribute: &mut Attribute) {
+    if attribute.presence == Presence::Computed {
+        // No request's body has it; only the path does.
+        attribute.sent = Sent::Never;
+    }
+    attribute.presence = Presence::Required;
+    attribute.plan = PlanRule::AsConfigured;
+    attribute.replaces = true;
+    attribute.default = None;
+}
+
+/// The property of the request for the first part of a key of two: `name` in `/{rr_name}/{rr_type}`.
+fn in_body(
+    attributes: &AttributeMap,
+    parameter: &str,
+    read: &Operation,
+    position: usize,
+) -> Option<String> {
+    let is_key = infer::key(&read.path).ends_with("/{}/{}")
+        && position + 2 == infer::parameters(&read.path).len();
+    let name = naming::attribute(parameter).ok().filter(|_| is_key)?;
+    let name = match name.rsplit_once('_')? {
+        (head, "id") => head,
+        (_, tail) => tail,
+    };
+    (scalar(attributes, name) && attributes.get(name)?.sent != Sent::Never).then(|| name.to_owned())
+}
+
+/// Whether `/repos/{repo}` takes the name: the parameter is a string, and the `id` is a number.
+fn is_by_name(
+    api: &Api,
+    read: &Operation,
+    parameter: &str,
+    noun: &str,
+    attributes: &AttributeMap,
+) -> bool {
+    let declared = read.parameters.iter().find(|one| one.name == parameter);
+    let schema = declared.and_then(|one| one.schema.as_ref());
+    parameter == noun
+        && !scalar(attributes, noun)
+        && scalar(attributes, "name")
+        && attributes
+            .get("id")
+            .is_some_and(|id| id.kind == Kind::Integer)
+        && schema.is_some_and(|schema| api.schema(schema).shape == Shape::String)
+}
+
+/// Whether an optional `file_id` that only requests have names another object, since responses have an `id`.
+fn is_reference(attributes: &AttributeMap, name: &str) -> bool {
+    let returned = |name: &str| attributes.get(name).map(|one| one.returned);
+    name.ends_with("_id")
+        && attributes
+            .get(name)
+            .is_some_and(|one| one.presence != Presence::Required)
+        && returned(name) == Some(Returned::Never)
+        && returned("id") == Some(Returned::Always)
 }
 
 /// The same for one call, which may use a name of the read path for what stands there under another one:
@@ -155,7 +255,10 @@ pub fn candidates(parameter: &str, noun: &str) -> Vec<String> {
     if let Some((_, tail)) = name.rsplit_once('_') {
         candidates.push(tail.to_owned());
     }
-    candidates.extend(["id", "uuid", "name", "key", "slug", "code"].map(str::to_owned));
+    candidates.extend(["id", "uuid", "pk", "name", "key", "slug", "code"].map(str::to_owned));
+    if name == noun {
+        candidates.push("label".to_owned());
+    }
     candidates
 }
 

@@ -82,9 +82,26 @@ fn array(
             let (below, element) = infer::elements_of_part(api, &inner)?;
             (pointer + &below, element)
         }
-        None => infer::elements(api, answer)?,
+        None => infer::elements(api, answer).or_else(|| named_array(api, list, answer))?,
     };
     Some((pointer, element))
+}
+
+/// Of several arrays in a response, the one that is named like the collection.
+fn named_array(api: &Api, list: &Operation, response: &Position) -> Option<(String, Position)> {
+    let noun = |name: &str| Some(naming::singular(&naming::attribute(name).ok()?));
+    let wanted = noun(infer::fixed_segments(&list.path).pop()?)?;
+    let (outer, inner) =
+        infer::payload(api, response).unwrap_or_else(|| (String::new(), response.clone()));
+    let schema = api.schema(&inner);
+    let named = schema
+        .properties()
+        .iter()
+        .find(|one| noun(&one.name).as_ref() == Some(&wanted))?;
+    match &api.schema(&named.schema).shape {
+        Shape::Array(Some(element)) => Some((format!("{outer}/{}", named.name), element.clone())),
+        _ => None,
+    }
 }
 
 /// How the list goes on in which an object is looked for. What the mapping says wrongly of that is told

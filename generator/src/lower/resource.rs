@@ -1,6 +1,8 @@
 //! One resource: its operations, its attributes, and how its path's parameters become attributes.
 
 use super::attributes::Sides;
+use super::confidence::doubts;
+use super::decisions::record;
 use super::kind::{Surroundings, Updatable};
 use super::required::Parameters;
 use super::{
@@ -41,6 +43,20 @@ pub fn lower(
     only: Option<&str>,
     sink: &mut Sink,
 ) -> Result<Resource, String> {
+    let mut resource = build(context, proposal, own, only, sink)?;
+    resource.at.clone_from(&proposal.at);
+    resource.doubts = doubts(context, proposal, own, &resource);
+    record(context.api, proposal, own, &mut resource);
+    Ok(resource)
+}
+
+fn build(
+    context: Context<'_>,
+    proposal: &Proposal,
+    own: Option<&ResourceMapping>,
+    only: Option<&str>,
+    sink: &mut Sink,
+) -> Result<Resource, String> {
     let Context {
         api,
         mapping,
@@ -65,6 +81,7 @@ pub fn lower(
     let answer = read
         .success()
         .or(value.and_then(|media| media.schema.as_ref()))
+        .or_else(|| sendable::assumed(api, create, read))
         .ok_or_else(|| sendable::unreadable(read))?;
     let unsendable = sendable::unsendable;
     if let Some(refused) = unsendable(create).or(update.and_then(unsendable)) {
@@ -380,6 +397,7 @@ pub fn lower(
         find,
         on_conflict,
         element: None,
+        at: String::new(),
         doubts: Vec::new(),
         schema_version: 0,
         hooks,

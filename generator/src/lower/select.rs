@@ -63,10 +63,9 @@ pub fn select(
             proposals.extend(assembled::propose(name, resource));
         }
         let wanted = match &resource.at {
-            Some(at) => proposals
-                .iter()
-                .position(|proposal| at_path(api, proposal, &at.value))
-                .ok_or((&at.position, "path", &at.value)),
+            Some(at) => {
+                at_path(api, &proposals, &at.value).ok_or((&at.position, "path", &at.value))
+            }
             None => proposals
                 .iter()
                 .position(|proposal| proposal.name == *name)
@@ -106,6 +105,14 @@ pub fn select(
             );
         }
         let proposal = &mut proposals[index];
+        if proposal.name != *name {
+            proposal
+                .reasons
+                .retain(|one| !one.rule.starts_with("name."));
+            proposal
+                .reasons
+                .push(infer::reason("name.mapping", "the mapping names it"));
+        }
         proposal.name.clone_from(name);
         let mut in_list = None;
         for (verb, slot, own) in [
@@ -186,6 +193,7 @@ pub fn means(pattern: &str, operation: &openapi::Operation) -> bool {
         Some((method, path)) => (Some(method), path.trim()),
         None => (None, pattern),
     };
+    let path = &infer::with_version_of(path, &operation.path);
     let same = glob::path(&infer::key(path), &infer::key(&operation.path));
     path.contains('/') && same && method.is_none_or(|method| method == operation.method.as_str())
 }
@@ -216,7 +224,8 @@ fn ignore_paths(api: &Api, proposals: &mut Vec<Proposal>, pattern: &str) -> bool
 
 /// Whether `METHOD /path` or an operation's id means this operation.
 pub fn is_called(call: &str, operation: &openapi::Operation) -> bool {
-    operation.call() == call || operation.id.as_deref() == Some(call)
+    operation.call() == infer::with_version_of(call, &operation.path)
+        || operation.id.as_deref() == Some(call)
 }
 
 fn operation(api: &Api, own: &OperationMapping, slot: &mut Option<usize>, sink: &mut Sink) {
@@ -271,10 +280,22 @@ pub fn ambiguous(api: &Api, call: &str, position: &Position, sink: &mut Sink) {
     }
 }
 
-fn at_path(api: &Api, proposal: &Proposal, path: &str) -> bool {
-    let own = infer::key(infer::path(api, proposal));
-    let wanted = infer::key(path);
-    own == wanted || own == format!("{wanted}/{{}}")
+/// The proposal that `at` means: by its own path, else by its collection, else by where it is created.
+fn at_path(api: &Api, proposals: &[Proposal], at: &str) -> Option<usize> {
+    let is = |at: &str, path: &str| {
+        !path.is_empty() && infer::key(&infer::with_version_of(at, path)) == infer::key(path)
+    };
+    let find = |fits: &dyn Fn(&Proposal) -> bool| proposals.iter().position(fits);
+    let item = format!("{}/{{id}}", at.trim_end_matches('/'));
+    find(&|one| one.at == at)
+        .or_else(|| find(&|one| is(at, infer::path(api, one))))
+        .or_else(|| find(&|one| is(&item, infer::path(api, one))))
+        .or_else(|| {
+            find(&|one| {
+                one.create
+                    .is_some_and(|create| is(at, &api.operations[create].path))
+            })
+        })
 }
 
 fn names(proposals: &[Proposal]) -> Vec<String> {

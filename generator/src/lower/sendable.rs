@@ -1,6 +1,31 @@
 //! What requests and answers cannot be made of attributes.
 
-use crate::openapi::{MediaType, Operation};
+use crate::infer;
+use crate::openapi::{Api, MediaType, Operation};
+use crate::source::Position;
+
+/// The schema that stands in for a read's response of which the document says nothing: the create's
+/// response if that repeats some of the request, otherwise the request.
+pub fn assumed<'a>(api: &Api, create: &'a Operation, read: &Operation) -> Option<&'a Position> {
+    let is_described =
+        read.success().is_some() || read.whole_answer().is_some() || read.unsupported().is_some();
+    if is_described || read.responses.iter().any(|one| one.status == "204") {
+        return None;
+    }
+    let request = create
+        .body()
+        .filter(|body| body.whole.is_none())?
+        .schema
+        .as_ref()?;
+    let sent = infer::flat(api, request);
+    let repeats = |response: &&Position| {
+        let response = infer::flat(api, response);
+        sent.properties()
+            .iter()
+            .any(|one| response.property(&one.name).is_some())
+    };
+    create.success().filter(repeats).or(Some(request))
+}
 
 /// The answer of a read that is one value, where requests are one value as well.
 pub fn body_value<'a>(create: &Operation, read: &'a Operation) -> Option<&'a MediaType> {

@@ -217,6 +217,7 @@ fn inferred(facts: Facts<'_>, reasons: &mut Vec<Reason>) -> Vec<Wait> {
         let is_text = attribute.kind == Kind::String;
         (attribute.presence == Presence::Computed && is_text).then_some((name, attribute))
     });
+    let mut going = None;
     let mut ends = facts.operations.read.is_some();
     if let Some((name, attribute)) = status {
         let states = states(facts, &attribute.wire);
@@ -231,6 +232,9 @@ fn inferred(facts: Facts<'_>, reasons: &mut Vec<Reason>) -> Vec<Wait> {
             false => done.extend(of(State::Open)),
         }
         let is_certain = !making.is_empty() || accepted(facts.create) && !pending.is_empty();
+        going = of(State::Going)
+            .pop()
+            .map(|state| format!("`{name}` may be `{state}`, so a deletion takes time"));
         ends = of(State::Deleted).is_empty();
         if is_certain && !done.is_empty() {
             let sign = match making.first().or(pending.first()) {
@@ -253,10 +257,16 @@ fn inferred(facts: Facts<'_>, reasons: &mut Vec<Reason>) -> Vec<Wait> {
             });
         }
     }
-    if facts.delete.is_some_and(accepted) && facts.operations.delete.is_some() && ends {
+    if facts.delete.is_some_and(accepted) {
+        going = Some("the deletion answers 202, so it is under way then".to_owned());
+    }
+    if let Some(because) = going
+        && facts.operations.delete.is_some()
+        && ends
+    {
         reasons.push(Reason {
             rule: "wait.gone".to_owned(),
-            because: "the deletion answers 202, so it is under way then".to_owned(),
+            because,
         });
         waits.push(gone());
     }

@@ -52,7 +52,7 @@ pub use then::ThenMapping;
 pub use waiting::WaitingMapping;
 
 use crate::diagnostic::{Diagnostic, Sink};
-use crate::model::{Gone, OnDestroy, SoftDelete};
+use crate::model::{Confidence, Gone, OnDestroy, SoftDelete};
 use crate::source::{Destination, Position, Sources, destination, normal};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -89,6 +89,8 @@ pub struct Generate {
     pub data_sources: Extent,
     pub actions: Extent,
     pub ephemeral: Extent,
+    /// The least confidence of resources that are generated without being listed.
+    pub confidence: Confidence,
 }
 
 impl Default for Generate {
@@ -99,6 +101,7 @@ impl Default for Generate {
             // Nothing in a document says that somebody wants to do it with Terraform.
             actions: Extent::Listed,
             ephemeral: Extent::Listed,
+            confidence: Confidence::Medium,
         }
     }
 }

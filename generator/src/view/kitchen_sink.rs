@@ -302,7 +302,8 @@ pub fn provider(text: &str) -> Provider {
         on_conflict: OnConflict::Adopt,
         element: None,
         schema_version: 0,
-doubts: Vec::new(),
+        at: String::new(),
+        doubts: Vec::new(),
         hooks: [
             "after_delete after_read before_create before_delete before_list before_read before_then",
             "before_update decode.string encode.string plan",
@@ -330,7 +331,6 @@ doubts: Vec::new(),
             at: text.to_owned(),
         }),
         schema_version: 3,
-        doubts: Vec::new(),
         hooks: vec![
             "after_read".to_owned(),
             "decode.string".to_owned(),

@@ -218,7 +218,7 @@ fn a_singleton_is_written_where_it_is_read() {
         &[("get", "-", "Size"), ("put", "Size", "Size")],
     );
     let provider = model(&document(&paths, WIDGET));
-    let menu = resource(&provider, "acme_menu");
+    let menu = resource(&provider, "acme_shop_menu");
     assert_eq!(
         (menu.import.as_slice(), menu.on_destroy.clone()),
         (["shop".to_owned()].as_slice(), OnDestroy::Forget)

@@ -7,6 +7,7 @@ endpoint:
   environment: GARDEN_ENDPOINT
 resources:
   garden_kitchen_herb:
+    at: /plants
     attributes:
       id:
         wire: id
@@ -92,13 +93,32 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/plants/{plantId}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /plants` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /plants/{plantId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /plants/{plantId}` scores 10: GET on the item (10); runner-up `GET /plants` scores 6: a search of the list (6)'
     - rule: update.covers_create
-      because: '`PUT /plants/{plantId}` takes 3 of the 3 fields that a create takes'
+      because: '`PUT /plants/{plantId}` scores 8: PUT on the item with 3 of the create''s 3 fields (8)'
+    - rule: delete.item
+      because: '`DELETE /plants/{plantId}` scores 10: DELETE on the item (10)'
+    - rule: list.collection
+      because: '`GET /plants` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`plant` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{plantId}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
+    - rule: pagination.none
+      because: the list shows no known way to a next page
     - rule: list.resource
       because: the elements of `GET /plants` tell which objects they are
   garden_plant_tree:
+    at: /plants
     attributes:
       height:
         wire: height
@@ -187,10 +207,28 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/plants/{plantId}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /plants` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /plants/{plantId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /plants/{plantId}` scores 10: GET on the item (10); runner-up `GET /plants` scores 6: a search of the list (6)'
     - rule: update.covers_create
-      because: '`PUT /plants/{plantId}` takes 3 of the 3 fields that a create takes'
+      because: '`PUT /plants/{plantId}` scores 8: PUT on the item with 3 of the create''s 3 fields (8)'
+    - rule: delete.item
+      because: '`DELETE /plants/{plantId}` scores 10: DELETE on the item (10)'
+    - rule: list.collection
+      because: '`GET /plants` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`plant` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{plantId}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
+    - rule: pagination.none
+      because: the list shows no known way to a next page
     - rule: list.resource
       because: the elements of `GET /plants` tell which objects they are
 data_sources:

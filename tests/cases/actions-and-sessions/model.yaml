@@ -65,6 +65,13 @@ data_sources:
       path_parameters:
         drinkId: drink_id
       body: by_method
+    reasons:
+    - rule: group.item
+      because: '`/drinks/{drinkId}` is one item of a collection'
+    - rule: read.get_item
+      because: '`GET /drinks/{drinkId}` scores 10: GET on the item (10)'
+    - rule: name.noun
+      because: '`drink` is the last noun of its path'
 actions:
   kiosk_drink_taste:
     arguments:

@@ -6,7 +6,8 @@ endpoint:
   default: ''
   environment: GARDEN_ENDPOINT
 resources:
-  garden_keeper:
+  garden_bed_keeper_association:
+    at: /beds/{bed_id}/keepers
     description: Lets a keeper water the bed.
     attributes:
       bed_id:
@@ -65,12 +66,39 @@ resources:
     - keeper_id
     on_destroy: delete
     schema_version: 0
+    doubts:
+    - rule: read.list
+      because: it counts as deleted whenever `GET /beds/{bed_id}/keepers` does not show it
+      confidence: medium
+      alternatives:
+      - 'read: {list: "GET /beds/{bed_id}/keepers"}'
     reasons:
+    - rule: group.item
+      because: '`/beds/{bed_id}/keepers/{keeper_id}` is one item of a collection'
     - rule: create.association
-      because: a call without a body makes it, and a DELETE takes it away
+      because: '`PUT /beds/{bed_id}/keepers/{keeper_id}` scores 4: a request without a body that a DELETE undoes (4)'
+    - rule: delete.item
+      because: '`DELETE /beds/{bed_id}/keepers/{keeper_id}` scores 10: DELETE on the item (10)'
+    - rule: list.collection
+      because: '`GET /beds/{bed_id}/keepers` scores 10: GET on the collection (10)'
+    - rule: name.association
+      because: '`bed_keeper_association` names both sides of a link and creates neither'
     - rule: read.list
       because: no call reads one, and a list has all of them
-  garden_star:
+    - rule: update.none
+      because: no operation is used to update it
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: parent.path_parameter
+      because: '`bed_id` fills `{bed_id}`'
+    - rule: identity.path_parameter
+      because: '`keeper_id` fills `{keeper_id}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
+    - rule: pagination.none
+      because: the list shows no known way to a next page
+  garden_bed_star_association:
+    at: /beds/{bed_id}/stars
     attributes:
       bed_id:
         wire: bed_id
@@ -128,10 +156,28 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/beds/{bed_id}/stars/{guest_id}` is one item of a collection'
     - rule: create.association
-      because: a call without a body makes it, and a DELETE takes it away
+      because: '`PUT /beds/{bed_id}/stars/{guest_id}` scores 4: a request without a body that a DELETE undoes (4)'
+    - rule: read.get_item
+      because: '`GET /beds/{bed_id}/stars/{guest_id}` scores 10: GET on the item (10)'
+    - rule: delete.item
+      because: '`DELETE /beds/{bed_id}/stars/{guest_id}` scores 10: DELETE on the item (10)'
+    - rule: name.association
+      because: '`bed_star_association` names both sides of a link and creates neither'
+    - rule: update.none
+      because: no operation is used to update it
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: parent.path_parameter
+      because: '`bed_id` fills `{bed_id}`'
+    - rule: identity.path_parameter
+      because: '`guest_id` fills `{guest_id}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
 data_sources:
-  garden_keepers:
+  garden_bed_keeper_associations:
     lookup:
       many: keepers
     arguments:
@@ -179,7 +225,7 @@ data_sources:
     reasons:
     - rule: data_source.list
       because: the collection can be listed
-  garden_star:
+  garden_bed_star_association:
     lookup: one
     arguments:
       bed_id:
@@ -198,7 +244,7 @@ data_sources:
         sent: never
         returned: never
         equality: exact
-    attributes: garden_star
+    attributes: garden_bed_star_association
     read:
       method: GET
       path: /beds/{bed_id}/stars/{guest_id}

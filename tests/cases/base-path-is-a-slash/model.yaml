@@ -7,6 +7,7 @@ endpoint:
   environment: GARDEN_ENDPOINT
 resources:
   garden_bed:
+    at: /beds
     attributes:
       area:
         wire: area
@@ -60,8 +61,24 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/beds/{name}/` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /beds/` scores 12: POST on the collection (10), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /beds/{name}/` scores 10: GET on the item (10)'
+    - rule: delete.item
+      because: '`DELETE /beds/{name}/` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`bed` is the last noun of its path'
+    - rule: update.none
+      because: no operation is used to update it
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`name` fills `{name}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
 data_sources:
   garden_bed:
     lookup: one

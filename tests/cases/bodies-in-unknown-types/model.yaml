@@ -50,6 +50,15 @@ data_sources:
       path_parameters:
         id: id
       body: by_method
+    reasons:
+    - rule: group.item
+      because: '`/lamps/{id}` is one item of a collection'
+    - rule: read.get_item
+      because: '`GET /lamps/{id}` scores 10: GET on the item (10)'
+    - rule: delete.item
+      because: '`DELETE /lamps/{id}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`lamp` is the last noun of its path'
 skipped:
 - subject: /lamps/{id}
   reason: 'only a data source: `POST /lamps` takes `application/cbor`, which cannot be made of attributes'

@@ -7,6 +7,7 @@ endpoint:
   environment: GARDEN_ENDPOINT
 resources:
   garden_page:
+    at: /books/{bookId}/pages
     attributes:
       book_id:
         wire: bookId
@@ -83,10 +84,26 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/books/{bookId}/pages/{path+}` is one item of a collection'
     - rule: create.put_item
-      because: a PUT on the item makes it
+      because: '`PUT /books/{bookId}/pages/{path+}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /books/{bookId}/pages/{path+}` scores 10: GET on the item (10)'
     - rule: update.covers_create
-      because: '`PUT /books/{bookId}/pages/{path+}` takes 1 of the 1 fields that a create takes'
+      because: '`PUT /books/{bookId}/pages/{path+}` scores 8: PUT on the item with 1 of the create''s 1 fields (8)'
+    - rule: delete.item
+      because: '`DELETE /books/{bookId}/pages/{path+}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`page` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: parent.path_parameter
+      because: '`book_id` fills `{bookId}`'
+    - rule: identity.path_parameter
+      because: '`path` fills `{path}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
 data_sources:
   garden_page:
     lookup: one

@@ -7,6 +7,7 @@ endpoint:
   environment: GARDEN_ENDPOINT
 resources:
   garden_flag:
+    at: /flags
     attributes:
       colour:
         wire: colour
@@ -89,13 +90,26 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/flags/{flagId}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /flags` scores 12: POST on the collection (10), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /flags/{flagId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
-      because: '`PATCH /flags/{flagId}` takes 2 of the 2 fields that a create takes'
+      because: '`PATCH /flags/{flagId}` scores 9: PATCH on the item with 2 of the create''s 2 fields (9)'
     - rule: delete.verb
-      because: '`POST /flags/{flagId}:delete` says that it deletes one'
+      because: '`POST /flags/{flagId}:delete` scores 5: POST at a verb of the item (5)'
+    - rule: name.noun
+      because: '`flag` is the last noun of its path'
+    - rule: update.wrap
+      because: the request is an envelope around `patch`
+    - rule: identity.path_parameter
+      because: '`id` fills `{flagId}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
   garden_pool:
+    at: /pools
     attributes:
       colour:
         wire: colour
@@ -192,12 +206,24 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/pools/{poolId}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /pools` scores 12: POST on the collection (10), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /pools/{poolId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
-      because: '`PATCH /pools/{poolId}` takes 2 of the 2 fields that a create takes'
+      because: '`PATCH /pools/{poolId}` scores 9: PATCH on the item with 2 of the create''s 2 fields (9)'
     - rule: delete.verb
-      because: '`POST /pools/{poolId}/remove` says that it deletes one'
+      because: '`POST /pools/{poolId}/remove` scores 5: POST at a verb of the item (5)'
+    - rule: name.noun
+      because: '`pool` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{poolId}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
 data_sources:
   garden_flag:
     lookup: one

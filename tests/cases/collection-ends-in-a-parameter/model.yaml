@@ -7,6 +7,7 @@ endpoint:
   environment: GARDEN_ENDPOINT
 resources:
   garden_bed:
+    at: /beds/{gardenKey}/{bedKey}
     attributes:
       garden_key:
         wire: gardenKey
@@ -87,11 +88,38 @@ resources:
     - id
     on_destroy: delete
     schema_version: 0
+    doubts:
+    - rule: identity.guess
+      because: no property is named like `{bedKey}`, so `id` fills it
+      confidence: medium
+      alternatives:
+      - 'id: id'
+      - 'id: name'
     reasons:
+    - rule: group.item
+      because: '`/beds/{gardenKey}/{bedKey}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /beds/{gardenKey}` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /beds/{gardenKey}/{bedKey}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /beds/{gardenKey}/{bedKey}` scores 10: GET on the item (10); runner-up `GET /beds/{gardenKey}` scores 6: a search of the list (6)'
     - rule: update.covers_create
-      because: '`PUT /beds/{gardenKey}/{bedKey}` takes 2 of the 2 fields that a create takes'
+      because: '`PUT /beds/{gardenKey}/{bedKey}` scores 8: PUT on the item with 2 of the create''s 2 fields (8)'
+    - rule: delete.item
+      because: '`DELETE /beds/{gardenKey}/{bedKey}` scores 10: DELETE on the item (10)'
+    - rule: list.collection
+      because: '`GET /beds/{gardenKey}` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`bed` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: parent.path_parameter
+      because: '`garden_key` fills `{gardenKey}`'
+    - rule: identity.path_parameter
+      because: '`id` fills `{bedKey}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
+    - rule: pagination.none
+      because: the list shows no known way to a next page
     - rule: list.resource
       because: the elements of `GET /beds/{gardenKey}` tell which objects they are
 data_sources:

@@ -7,6 +7,7 @@ endpoint:
   environment: GARDEN_ENDPOINT
 resources:
   garden_map:
+    at: /maps
     attributes:
       content:
         wire: content
@@ -88,11 +89,26 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/maps/{mapId}` is one item of a collection'
     - rule: create.put_item
-      because: a PUT on the item makes it
+      because: '`PUT /maps/{mapId}` scores 8: PUT on the item (8)'
+    - rule: read.get_item
+      because: '`GET /maps/{mapId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
-      because: '`PUT /maps/{mapId}` takes 1 of the 1 fields that a create takes'
+      because: '`PUT /maps/{mapId}` scores 8: PUT on the item with 1 of the create''s 1 fields (8)'
+    - rule: delete.item
+      because: '`DELETE /maps/{mapId}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`map` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`map_id` fills `{mapId}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
   garden_policy:
+    at: /policies
     attributes:
       content:
         wire: content
@@ -166,10 +182,24 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/policies/{policyId}` is one item of a collection'
     - rule: create.put_item
-      because: a PUT on the item makes it
+      because: '`PUT /policies/{policyId}` scores 8: PUT on the item (8)'
+    - rule: read.get_item
+      because: '`GET /policies/{policyId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
-      because: '`PUT /policies/{policyId}` takes 1 of the 1 fields that a create takes'
+      because: '`PUT /policies/{policyId}` scores 8: PUT on the item with 1 of the create''s 1 fields (8)'
+    - rule: delete.item
+      because: '`DELETE /policies/{policyId}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`policy` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`policy_id` fills `{policyId}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
 data_sources:
   garden_map:
     lookup: one

@@ -58,6 +58,17 @@ data_sources:
       path_parameters:
         bedId: bed_id
       body: by_method
+    reasons:
+    - rule: group.item
+      because: '`/beds/{bedId}` is one item of a collection'
+    - rule: read.get_item
+      because: '`GET /beds/{bedId}` scores 10: GET on the item (10); runner-up `GET /beds` scores 6: a search of the list (6)'
+    - rule: delete.item
+      because: '`DELETE /beds/{bedId}` scores 10: DELETE on the item (10)'
+    - rule: list.collection
+      because: '`GET /beds` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`bed` is the last noun of its path'
   garden_beds:
     lookup:
       many: beds

@@ -7,6 +7,7 @@ endpoint:
   environment: GARDEN_ENDPOINT
 resources:
   garden_gate:
+    at: /gates
     attributes:
       code:
         wire: code
@@ -126,10 +127,24 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/gates/{gateId}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /gates` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /gates/{gateId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /gates/{gateId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
-      because: '`PUT /gates/{gateId}` takes 6 of the 6 fields that a create takes'
+      because: '`PUT /gates/{gateId}` scores 8: PUT on the item with 6 of the create''s 6 fields (8)'
+    - rule: delete.item
+      because: '`DELETE /gates/{gateId}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`gate` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{gateId}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
 data_sources:
   garden_gate:
     lookup: one

@@ -100,6 +100,12 @@ resources:
     reasons:
     - rule: element.mapping
       because: the mapping says that it is part of what `GET /beds/{id}` reads and `PUT /beds/{id}` writes
+    - rule: read.unwrap
+      because: the response is an envelope around `/bed/watering/rules`
+    - rule: parent.path_parameter
+      because: '`bed_id` fills `{id}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
 data_sources:
   garden_rule:
     lookup: one

@@ -7,6 +7,7 @@ endpoint:
   environment: GARDEN_ENDPOINT
 resources:
   garden_hose:
+    at: /hoses
     attributes:
       id:
         wire: id
@@ -71,13 +72,40 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/hoses/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /hoses` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /hoses/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /hoses/{id}` scores 10: GET on the item (10); runner-up `GET /hoses` scores 6: a search of the list (6)'
     - rule: update.covers_create
-      because: '`PUT /hoses/{id}` takes 2 of the 2 fields that a create takes'
+      because: '`PUT /hoses/{id}` scores 8: PUT on the item with 2 of the create''s 2 fields (8)'
+    - rule: delete.item
+      because: '`DELETE /hoses/{id}` scores 10: DELETE on the item (10)'
+    - rule: list.collection
+      because: '`GET /hoses` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`hose` is the last noun of its path'
+    - rule: create.wrap
+      because: the request is an envelope around `water_hose`
+    - rule: create.unwrap
+      because: the response is an envelope around `/water_hose`
+    - rule: read.unwrap
+      because: the response is an envelope around `/water_hose`
+    - rule: update.wrap
+      because: the request is an envelope around `water_hose`
+    - rule: update.unwrap
+      because: the response is an envelope around `/water_hose`
+    - rule: identity.path_parameter
+      because: '`id` fills `{id}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
+    - rule: pagination.none
+      because: the list shows no known way to a next page
     - rule: list.resource
       because: the elements of `GET /hoses` tell which objects they are
   garden_record:
+    at: /gardens/{garden}/records
     attributes:
       depth:
         wire: depth
@@ -174,10 +202,34 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/gardens/{garden}/records/{record_id}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /gardens/{garden}/records` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /gardens/{garden}/records/{record_id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /gardens/{garden}/records/{record_id}` scores 10: GET on the item (10); runner-up `GET /gardens/{garden}/records` scores 6: a search of the list (6)'
     - rule: update.covers_create
-      because: '`PUT /gardens/{garden}/records/{record_id}` takes 3 of the 3 fields that a create takes'
+      because: '`PUT /gardens/{garden}/records/{record_id}` scores 8: PUT on the item with 3 of the create''s 3 fields (8)'
+    - rule: delete.item
+      because: '`DELETE /gardens/{garden}/records/{record_id}` scores 10: DELETE on the item (10)'
+    - rule: list.collection
+      because: '`GET /gardens/{garden}/records` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`record` is the last noun of its path'
+    - rule: create.unwrap
+      because: the response is an envelope around `/garden_record`
+    - rule: read.unwrap
+      because: the response is an envelope around `/garden_record`
+    - rule: update.unwrap
+      because: the response is an envelope around `/garden_record`
+    - rule: parent.path_parameter
+      because: '`garden` fills `{garden}`'
+    - rule: identity.path_parameter
+      because: '`id` fills `{record_id}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
+    - rule: pagination.none
+      because: the list shows no known way to a next page
     - rule: list.resource
       because: the elements of `GET /gardens/{garden}/records` tell which objects they are
 data_sources:

@@ -7,6 +7,7 @@ endpoint:
   environment: GARDEN_ENDPOINT
 resources:
   garden_bed:
+    at: /beds
     attributes:
       id:
         wire: id
@@ -104,8 +105,30 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/beds/{bedId}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /beds` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /beds/{bedId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /beds/{bedId}` scores 10: GET on the item (10)'
+    - rule: delete.item
+      because: '`DELETE /beds/{bedId}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`bed` is the last noun of its path'
+    - rule: update.mapping
+      because: the mapping names `PUT /beds/{bedId}`
+    - rule: create.wrap
+      because: the request is an envelope around `payload`
+    - rule: create.unwrap
+      because: the response is an envelope around `/inner/found`
+    - rule: read.unwrap
+      because: the response is an envelope around `/inner/found`
+    - rule: update.unwrap
+      because: the response is an envelope around `/inner/found`
+    - rule: identity.path_parameter
+      because: '`id` fills `{bedId}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
 data_sources:
   garden_bed:
     lookup: one
@@ -222,6 +245,13 @@ data_sources:
         shedId: shed_id
       body: by_method
       unwraps: /inner/found
+    reasons:
+    - rule: group.item
+      because: '`/sheds/{shedId}` is one item of a collection'
+    - rule: read.get_item
+      because: '`GET /sheds/{shedId}` scores 10: GET on the item (10)'
+    - rule: name.noun
+      because: '`shed` is the last noun of its path'
 skipped:
 - subject: /sheds/{shedId}
   reason: 'only a data source: no operation makes it'

@@ -7,6 +7,7 @@ endpoint:
   environment: GARDEN_ENDPOINT
 resources:
   garden_bed:
+    at: /beds
     attributes:
       data:
         wire: data
@@ -86,13 +87,36 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/beds/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /beds` scores 12: POST on the collection (10), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /beds/{id}` scores 10: GET on the item (10); runner-up `GET /beds` scores 6: a search of the list (6)'
     - rule: update.covers_create
-      because: '`PATCH /beds/{id}` takes 3 of the 3 fields that a create takes'
+      because: '`PATCH /beds/{id}` scores 9: PATCH on the item with 3 of the create''s 3 fields (9)'
+    - rule: delete.item
+      because: '`DELETE /beds/{id}` scores 10: DELETE on the item (10)'
+    - rule: list.collection
+      because: '`GET /beds` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`bed` is the last noun of its path'
+    - rule: create.unwrap
+      because: the response is an envelope around `/data`
+    - rule: read.unwrap
+      because: the response is an envelope around `/data`
+    - rule: update.unwrap
+      because: the response is an envelope around `/data`
+    - rule: identity.path_parameter
+      because: '`id` fills `{id}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
+    - rule: pagination.next_url
+      because: the answer has the next page's address at `/next`
     - rule: list.resource
       because: the elements of `GET /beds` tell which objects they are
   garden_pot:
+    at: /pots
     attributes:
       data:
         wire: data
@@ -172,10 +196,30 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/pots/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /pots` scores 12: POST on the collection (10), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /pots/{id}` scores 10: GET on the item (10); runner-up `GET /pots` scores 6: a search of the list (6)'
     - rule: update.covers_create
-      because: '`PATCH /pots/{id}` takes 3 of the 3 fields that a create takes'
+      because: '`PATCH /pots/{id}` scores 9: PATCH on the item with 3 of the create''s 3 fields (9)'
+    - rule: delete.item
+      because: '`DELETE /pots/{id}` scores 10: DELETE on the item (10)'
+    - rule: list.collection
+      because: '`GET /pots` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`pot` is the last noun of its path'
+    - rule: create.wrap
+      because: the request is an envelope around `pot`
+    - rule: read.unwrap
+      because: the response is an envelope around `/result/pot`
+    - rule: identity.path_parameter
+      because: '`id` fills `{id}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
+    - rule: pagination.next_url
+      because: the answer has the next page's address at `/next`
     - rule: list.resource
       because: the elements of `GET /pots` tell which objects they are
 data_sources:

@@ -7,6 +7,7 @@ endpoint:
   environment: SAMPLE_ENDPOINT
 resources:
   sample_order:
+    at: /orders
     attributes:
       address:
         wire: address
@@ -359,8 +360,24 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/orders/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /orders` scores 14: POST on the collection (10), returns what the read returns (+2), named as a create (+2)'
+    - rule: read.get_item
+      because: '`GET /orders/{id}` scores 10: GET on the item (10)'
+    - rule: delete.item
+      because: '`DELETE /orders/{id}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`order` is the last noun of its path'
+    - rule: update.none
+      because: no operation is used to update it
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{id}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
 data_sources:
   sample_order:
     lookup: one

@@ -14,6 +14,7 @@ endpoint:
   environment: FARM_ENDPOINT
 resources:
   farm_meadow:
+    at: /fields
     description: Grass that is cut.
     attributes:
       changed_at:
@@ -220,14 +221,43 @@ resources:
     - tag
     on_destroy: delete
     schema_version: 0
+    doubts:
+    - rule: identity.guess
+      because: no property is named like `{field}`, so `tag` fills it
+      confidence: medium
+      alternatives:
+      - 'id: tag'
     reasons:
+    - rule: group.item
+      because: '`/fields/{field}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /fields` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /fields/{field}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /fields/{field}` scores 10: GET on the item (10); runner-up `GET /fields` scores 6: a search of the list (6)'
+    - rule: delete.item
+      because: '`DELETE /fields/{field}` scores 10: DELETE on the item (10)'
+    - rule: list.collection
+      because: '`GET /fields` scores 10: GET on the collection (10)'
+    - rule: update.extension
+      because: '`x-speakeasy-entity-operation` names `POST /fields/{field}/amend`'
     - rule: extension
       because: '`x-speakeasy-entity-operation` says so'
+    - rule: create.unwrap
+      because: the response is an envelope around `/data`
+    - rule: read.unwrap
+      because: the response is an envelope around `/data`
+    - rule: update.unwrap
+      because: the response is an envelope around `/data`
+    - rule: identity.path_parameter
+      because: '`tag` fills `{field}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
+    - rule: pagination.none
+      because: the list shows no known way to a next page
     - rule: list.resource
       because: the elements of `GET /fields` tell which objects they are
   farm_storehouse:
+    at: /barns
     attributes:
       id:
         wire: id
@@ -295,10 +325,24 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/barns/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /barns` scores 12: POST on the collection (10), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /barns/{id}` scores 10: GET on the item (10)'
+    - rule: delete.item
+      because: '`DELETE /barns/{id}` scores 10: DELETE on the item (10)'
     - rule: extension
       because: '`x-speakeasy-entity` says so'
+    - rule: update.none
+      because: no operation is used to update it
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{id}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
 data_sources:
   farm_meadow:
     description: Grass that is cut.

@@ -7,6 +7,7 @@ endpoint:
   environment: EDGE_ENDPOINT
 resources:
   edge_network:
+    at: /v1/cdns
     attributes:
       best_name:
         wire: betterName
@@ -202,13 +203,33 @@ resources:
     - code
     on_destroy: delete
     schema_version: 0
+    doubts:
+    - rule: identity.guess
+      because: no property is named like `{cdn_id}`, so `code` fills it
+      confidence: medium
+      alternatives:
+      - 'id: code'
+      - 'id: best_name'
+      - 'id: id'
     reasons:
+    - rule: group.item
+      because: '`/v1/cdns/{cdn_id}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /v1/cdns` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /v1/cdns/{cdn_id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /v1/cdns/{cdn_id}` scores 10: GET on the item (10)'
     - rule: update.covers_create
-      because: '`PUT /v1/cdns/{cdn_id}` takes 10 of the 10 fields that a create takes'
+      because: '`PUT /v1/cdns/{cdn_id}` scores 8: PUT on the item with 10 of the create''s 10 fields (8)'
+    - rule: delete.item
+      because: '`DELETE /v1/cdns/{cdn_id}` scores 10: DELETE on the item (10)'
     - rule: extension
       because: '`x-terraform-resource-name` says so'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`code` fills `{cdn_id}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
 data_sources:
   edge_network:
     lookup: one

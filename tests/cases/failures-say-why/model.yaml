@@ -7,6 +7,7 @@ endpoint:
   environment: GARDEN_ENDPOINT
 resources:
   garden_bed:
+    at: /beds
     attributes:
       id:
         wire: id
@@ -105,12 +106,24 @@ resources:
         delete: 1200
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/beds/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /beds` scores 12: POST on the collection (10), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /beds/{id}` scores 10: GET on the item (10)'
     - rule: update.covers_create
-      because: '`PATCH /beds/{id}` takes 4 of the 4 fields that a create takes'
+      because: '`PATCH /beds/{id}` scores 9: PATCH on the item with 4 of the create''s 4 fields (9)'
+    - rule: delete.item
+      because: '`DELETE /beds/{id}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`bed` is the last noun of its path'
     - rule: wait.status
       because: '`status`, which only the API sets, may be `creating`'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{id}`'
 data_sources:
   garden_bed:
     lookup: one

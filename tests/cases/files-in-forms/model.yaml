@@ -7,6 +7,7 @@ endpoint:
   environment: GARDEN_ENDPOINT
 resources:
   garden_photo:
+    at: /photos
     attributes:
       caption:
         wire: caption
@@ -127,8 +128,24 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/photos/{photoId}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /photos` scores 12: POST on the collection (10), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /photos/{photoId}` scores 10: GET on the item (10)'
+    - rule: delete.item
+      because: '`DELETE /photos/{photoId}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`photo` is the last noun of its path'
+    - rule: update.none
+      because: no operation is used to update it
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{photoId}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
 data_sources:
   garden_photo:
     lookup: one

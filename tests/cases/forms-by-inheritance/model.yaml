@@ -14,6 +14,7 @@ endpoint:
   environment: STABLE_ENDPOINT
 resources:
   stable_animal:
+    at: /animals
     attributes:
       cat:
         wire: cat
@@ -225,11 +226,26 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/animals/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /animals` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /animals/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /animals/{id}` scores 10: GET on the item (10)'
     - rule: update.covers_create
-      because: '`PUT /animals/{id}` takes 3 of the 3 fields that a create takes'
+      because: '`PUT /animals/{id}` scores 8: PUT on the item with 3 of the create''s 3 fields (8)'
+    - rule: delete.item
+      because: '`DELETE /animals/{id}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`animal` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{id}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
   stable_box:
+    at: /boxes
     attributes:
       feed:
         wire: feed
@@ -469,10 +485,24 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/boxes/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /boxes` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /boxes/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /boxes/{id}` scores 10: GET on the item (10)'
     - rule: update.covers_create
-      because: '`PUT /boxes/{id}` takes 5 of the 5 fields that a create takes'
+      because: '`PUT /boxes/{id}` scores 8: PUT on the item with 5 of the create''s 5 fields (8)'
+    - rule: delete.item
+      because: '`DELETE /boxes/{id}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`box` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{id}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
 data_sources:
   stable_animal:
     lookup: one

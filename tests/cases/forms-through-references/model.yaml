@@ -7,6 +7,7 @@ endpoint:
   environment: NURSERY_ENDPOINT
 resources:
   nursery_plant:
+    at: /plants
     attributes:
       bed:
         wire: bed
@@ -242,10 +243,24 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/plants/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /plants` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /plants/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /plants/{id}` scores 10: GET on the item (10)'
     - rule: update.covers_create
-      because: '`PUT /plants/{id}` takes 4 of the 4 fields that a create takes'
+      because: '`PUT /plants/{id}` scores 8: PUT on the item with 4 of the create''s 4 fields (8)'
+    - rule: delete.item
+      because: '`DELETE /plants/{id}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`plant` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{id}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
 data_sources:
   nursery_plant:
     lookup: one

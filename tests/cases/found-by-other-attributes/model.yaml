@@ -7,6 +7,7 @@ endpoint:
   environment: GARDEN_ENDPOINT
 resources:
   garden_bed:
+    at: /gardens/{gardenId}/beds
     attributes:
       code:
         wire: code
@@ -137,13 +138,34 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/gardens/{gardenId}/beds/{bedId}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /gardens/{gardenId}/beds` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /gardens/{gardenId}/beds/{bedId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /gardens/{gardenId}/beds/{bedId}` scores 10: GET on the item (10); runner-up `GET /gardens/{gardenId}/beds` scores 6: a search of the list (6)'
     - rule: update.covers_create
-      because: '`PUT /gardens/{gardenId}/beds/{bedId}` takes 5 of the 5 fields that a create takes'
+      because: '`PUT /gardens/{gardenId}/beds/{bedId}` scores 8: PUT on the item with 5 of the create''s 5 fields (8)'
+    - rule: delete.item
+      because: '`DELETE /gardens/{gardenId}/beds/{bedId}` scores 10: DELETE on the item (10)'
+    - rule: list.collection
+      because: '`GET /gardens/{gardenId}/beds` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`bed` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: parent.path_parameter
+      because: '`garden_id` fills `{gardenId}`'
+    - rule: identity.path_parameter
+      because: '`id` fills `{bedId}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
+    - rule: pagination.cursor
+      because: '`cursor` takes what the answer has at `/next_cursor`'
     - rule: list.resource
       because: the elements of `GET /gardens/{gardenId}/beds` tell which objects they are
   garden_hedge:
+    at: /hedges
     attributes:
       code:
         wire: code
@@ -244,13 +266,32 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/hedges/{hedgeId}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /hedges` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /hedges/{hedgeId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /hedges/{hedgeId}` scores 10: GET on the item (10); runner-up `GET /hedges` scores 6: a search of the list (6)'
     - rule: update.covers_create
-      because: '`PUT /hedges/{hedgeId}` takes 5 of the 5 fields that a create takes'
+      because: '`PUT /hedges/{hedgeId}` scores 8: PUT on the item with 5 of the create''s 5 fields (8)'
+    - rule: delete.item
+      because: '`DELETE /hedges/{hedgeId}` scores 10: DELETE on the item (10)'
+    - rule: list.collection
+      because: '`GET /hedges` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`hedge` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{hedgeId}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
+    - rule: pagination.none
+      because: the list shows no known way to a next page
     - rule: list.resource
       because: the elements of `GET /hedges` tell which objects they are
   garden_pond:
+    at: /ponds
     attributes:
       code:
         wire: code
@@ -344,11 +385,30 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/ponds/{pondId}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /ponds` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /ponds/{pondId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /ponds/{pondId}` scores 10: GET on the item (10); runner-up `GET /ponds` scores 6: a search of the list (6)'
     - rule: update.covers_create
-      because: '`PUT /ponds/{pondId}` takes 5 of the 5 fields that a create takes'
+      because: '`PUT /ponds/{pondId}` scores 8: PUT on the item with 5 of the create''s 5 fields (8)'
+    - rule: delete.item
+      because: '`DELETE /ponds/{pondId}` scores 10: DELETE on the item (10)'
+    - rule: list.collection
+      because: '`GET /ponds` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`pond` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{pondId}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
+    - rule: pagination.none
+      because: the list shows no known way to a next page
   garden_tree:
+    at: /trees
     attributes:
       code:
         wire: code
@@ -449,10 +509,28 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/trees/{treeId}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /trees` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /trees/{treeId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /trees/{treeId}` scores 10: GET on the item (10); runner-up `GET /trees` scores 6: a search of the list (6)'
     - rule: update.covers_create
-      because: '`PUT /trees/{treeId}` takes 5 of the 5 fields that a create takes'
+      because: '`PUT /trees/{treeId}` scores 8: PUT on the item with 5 of the create''s 5 fields (8)'
+    - rule: delete.item
+      because: '`DELETE /trees/{treeId}` scores 10: DELETE on the item (10)'
+    - rule: list.collection
+      because: '`GET /trees` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`tree` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{treeId}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
+    - rule: pagination.none
+      because: the list shows no known way to a next page
     - rule: list.resource
       because: the elements of `GET /trees` tell which objects they are
 data_sources:

@@ -13,6 +13,7 @@ parameters:
     environment: MY_STAND
 resources:
   kiosk_drink:
+    at: /stands/{stand}/drinks
     attributes:
       id:
         wire: id
@@ -99,13 +100,34 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/stands/{stand}/drinks/{drink}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /stands/{stand}/drinks` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /stands/{stand}/drinks/{drink}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /stands/{stand}/drinks/{drink}` scores 10: GET on the item (10); runner-up `GET /stands/{stand}/drinks` scores 6: a search of the list (6)'
     - rule: update.covers_create
-      because: '`PUT /stands/{stand}/drinks/{drink}` takes 1 of the 1 fields that a create takes'
+      because: '`PUT /stands/{stand}/drinks/{drink}` scores 8: PUT on the item with 1 of the create''s 1 fields (8)'
+    - rule: delete.item
+      because: '`DELETE /stands/{stand}/drinks/{drink}` scores 10: DELETE on the item (10)'
+    - rule: list.collection
+      because: '`GET /stands/{stand}/drinks` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`drink` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: parent.path_parameter
+      because: '`stand` fills `{stand}`'
+    - rule: identity.path_parameter
+      because: '`id` fills `{drink}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
+    - rule: pagination.none
+      because: the list shows no known way to a next page
     - rule: list.resource
       because: the elements of `GET /stands/{stand}/drinks` tell which objects they are
   kiosk_stand:
+    at: /regions/{region}/stands
     attributes:
       id:
         wire: id
@@ -182,8 +204,26 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/regions/{region}/stands/{stand}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /regions/{region}/stands` scores 12: POST on the collection (10), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /regions/{region}/stands/{stand}` scores 10: GET on the item (10)'
+    - rule: delete.item
+      because: '`DELETE /regions/{region}/stands/{stand}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`stand` is the last noun of its path'
+    - rule: update.none
+      because: no operation is used to update it
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: parent.path_parameter
+      because: '`region` fills `{region}`'
+    - rule: identity.path_parameter
+      because: '`id` fills `{stand}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
 data_sources:
   kiosk_drink:
     lookup: one

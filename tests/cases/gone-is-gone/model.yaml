@@ -7,6 +7,7 @@ endpoint:
   environment: FAULTS_ENDPOINT
 resources:
   faults_bed:
+    at: /rooms/{roomId}/beds
     attributes:
       id:
         wire: id
@@ -88,13 +89,34 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/rooms/{roomId}/beds/{bedId}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /rooms/{roomId}/beds` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /rooms/{roomId}/beds/{bedId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /rooms/{roomId}/beds/{bedId}` scores 10: GET on the item (10); runner-up `GET /rooms/{roomId}/beds` scores 6: a search of the list (6)'
     - rule: update.covers_create
-      because: '`PUT /rooms/{roomId}/beds/{bedId}` takes 2 of the 2 fields that a create takes'
+      because: '`PUT /rooms/{roomId}/beds/{bedId}` scores 8: PUT on the item with 2 of the create''s 2 fields (8)'
+    - rule: delete.item
+      because: '`DELETE /rooms/{roomId}/beds/{bedId}` scores 10: DELETE on the item (10)'
+    - rule: list.collection
+      because: '`GET /rooms/{roomId}/beds` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`bed` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: parent.path_parameter
+      because: '`room_id` fills `{roomId}`'
+    - rule: identity.path_parameter
+      because: '`id` fills `{bedId}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
+    - rule: pagination.none
+      because: the list shows no known way to a next page
     - rule: list.resource
       because: the elements of `GET /rooms/{roomId}/beds` tell which objects they are
   faults_guest:
+    at: /guests
     attributes:
       id:
         wire: id
@@ -154,10 +176,28 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/guests/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /guests` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /guests/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /guests/{id}` scores 10: GET on the item (10); runner-up `GET /guests` scores 6: a search of the list (6)'
     - rule: update.covers_create
-      because: '`PUT /guests/{id}` takes 2 of the 2 fields that a create takes'
+      because: '`PUT /guests/{id}` scores 8: PUT on the item with 2 of the create''s 2 fields (8)'
+    - rule: delete.item
+      because: '`DELETE /guests/{id}` scores 10: DELETE on the item (10)'
+    - rule: list.collection
+      because: '`GET /guests` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`guest` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{id}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
+    - rule: pagination.none
+      because: the list shows no known way to a next page
     - rule: list.resource
       because: the elements of `GET /guests` tell which objects they are
 data_sources:

@@ -7,6 +7,7 @@ endpoint:
   environment: GARDEN_ENDPOINT
 resources:
   garden_bed:
+    at: /beds
     attributes:
       name:
         wire: name
@@ -64,14 +65,39 @@ resources:
     - ref
     on_destroy: delete
     schema_version: 0
+    doubts:
+    - rule: wait.undecided
+      because: the create returns 202, and nothing shows when it has finished
+      confidence: medium
+      alternatives:
+      - 'wait: none'
     reasons:
+    - rule: group.item
+      because: '`/beds/{ref}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /beds` scores 10: POST on the collection (10)'
+    - rule: read.get_item
+      because: '`GET /beds/{ref}` scores 10: GET on the item (10); runner-up `GET /beds` scores 6: a search of the list (6)'
+    - rule: delete.item
+      because: '`DELETE /beds/{ref}` scores 10: DELETE on the item (10)'
+    - rule: list.collection
+      because: '`GET /beds` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`bed` is the last noun of its path'
     - rule: wait.undecided
       because: 'the create answers 202, and nothing tells for certain when it is done: `wait` in the mapping can say it'
+    - rule: update.none
+      because: no operation is used to update it
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`ref` fills `{ref}`'
+    - rule: pagination.none
+      because: the list shows no known way to a next page
     - rule: list.resource
       because: the elements of `GET /beds` tell which objects they are
   garden_pot:
+    at: /pots
     attributes:
       id:
         wire: id
@@ -161,10 +187,28 @@ resources:
     on_conflict: adopt
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/pots/{potId}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /pots` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /pots/{potId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /pots/{potId}` scores 10: GET on the item (10); runner-up `GET /pots` scores 6: a search of the list (6)'
     - rule: update.covers_create
-      because: '`PUT /pots/{potId}` takes 1 of the 1 fields that a create takes'
+      because: '`PUT /pots/{potId}` scores 8: PUT on the item with 1 of the create''s 1 fields (8)'
+    - rule: delete.item
+      because: '`DELETE /pots/{potId}` scores 10: DELETE on the item (10)'
+    - rule: list.collection
+      because: '`GET /pots` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`pot` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`keys.serial` fills `{potId}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
+    - rule: pagination.none
+      because: the list shows no known way to a next page
 data_sources:
   garden_bed:
     lookup: one

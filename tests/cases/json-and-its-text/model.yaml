@@ -7,6 +7,7 @@ endpoint:
   environment: GARDEN_ENDPOINT
 resources:
   garden_note:
+    at: /notes
     attributes:
       body:
         wire: body
@@ -159,10 +160,24 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/notes/{noteId}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /notes` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /notes/{noteId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /notes/{noteId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
-      because: '`PUT /notes/{noteId}` takes 7 of the 7 fields that a create takes'
+      because: '`PUT /notes/{noteId}` scores 8: PUT on the item with 7 of the create''s 7 fields (8)'
+    - rule: delete.item
+      because: '`DELETE /notes/{noteId}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`note` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{noteId}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
 data_sources:
   garden_note:
     lookup: one

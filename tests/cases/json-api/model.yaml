@@ -7,6 +7,7 @@ endpoint:
   environment: LIBRARY_ENDPOINT
 resources:
   library_book:
+    at: /books
     attributes:
       attributes:
         wire: attributes
@@ -156,10 +157,36 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/books/{bookId}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /books` scores 12: POST on the collection (10), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /books/{bookId}` scores 10: GET on the item (10); runner-up `GET /books` scores 6: a search of the list (6)'
     - rule: update.covers_create
-      because: '`PATCH /books/{bookId}` takes 2 of the 2 fields that a create takes'
+      because: '`PATCH /books/{bookId}` scores 9: PATCH on the item with 2 of the create''s 2 fields (9)'
+    - rule: delete.item
+      because: '`DELETE /books/{bookId}` scores 10: DELETE on the item (10)'
+    - rule: list.collection
+      because: '`GET /books` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`book` is the last noun of its path'
+    - rule: create.wrap
+      because: the request is an envelope around `data`
+    - rule: create.unwrap
+      because: the response is an envelope around `/data`
+    - rule: read.unwrap
+      because: the response is an envelope around `/data`
+    - rule: update.wrap
+      because: the request is an envelope around `data`
+    - rule: update.unwrap
+      because: the response is an envelope around `/data`
+    - rule: identity.path_parameter
+      because: '`id` fills `{bookId}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
+    - rule: pagination.next_url
+      because: the answer has the next page's address at `/links/next`
     - rule: list.resource
       because: the elements of `GET /books` tell which objects they are
 data_sources:

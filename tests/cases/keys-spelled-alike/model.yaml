@@ -47,6 +47,7 @@ signing:
   - api_key_2
 resources:
   lampshop_lamp:
+    at: /lamps
     attributes:
       id:
         wire: id
@@ -103,10 +104,24 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/lamps/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /lamps` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /lamps/{id}` scores 8: PUT on the item (8)'
+    - rule: read.get_item
+      because: '`GET /lamps/{id}` scores 10: GET on the item (10)'
     - rule: update.covers_create
-      because: '`PUT /lamps/{id}` takes 2 of the 2 fields that a create takes'
+      because: '`PUT /lamps/{id}` scores 8: PUT on the item with 2 of the create''s 2 fields (8)'
+    - rule: delete.item
+      because: '`DELETE /lamps/{id}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`lamp` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{id}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
 data_sources:
   lampshop_lamp:
     lookup: one

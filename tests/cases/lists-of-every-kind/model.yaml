@@ -68,6 +68,15 @@ data_sources:
         id: id
       body: by_method
       unwraps: /action
+    reasons:
+    - rule: group.item
+      because: '`/cages/{id}/actions/{action_id}` is one item of a collection'
+    - rule: read.get_item
+      because: '`GET /cages/{id}/actions/{action_id}` scores 10: GET on the item (10); runner-up `GET /cages/{id}/actions` scores 6: a search of the list (6)'
+    - rule: list.collection
+      because: '`GET /cages/{id}/actions` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`action` is the last noun of its path'
   zoo_actions:
     lookup:
       many: actions
@@ -161,6 +170,15 @@ data_sources:
       path_parameters:
         id: id
       body: by_method
+    reasons:
+    - rule: group.item
+      because: '`/cages/{id}` is one item of a collection'
+    - rule: read.get_item
+      because: '`GET /cages/{id}` scores 10: GET on the item (10); runner-up `GET /cages` scores 6: a search of the list (6)'
+    - rule: list.collection
+      because: '`GET /cages` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`cage` is the last noun of its path'
   zoo_cages:
     description: Cages that are in use, and those that are not.
     lookup: one
@@ -242,6 +260,15 @@ data_sources:
       path_parameters:
         id: id
       body: by_method
+    reasons:
+    - rule: group.item
+      because: '`/colours/{id}` is one item of a collection'
+    - rule: read.get_item
+      because: '`GET /colours/{id}` scores 10: GET on the item (10); runner-up `GET /colours` scores 6: a search of the list (6)'
+    - rule: list.collection
+      because: '`GET /colours` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`colour` is the last noun of its path'
   zoo_colours:
     lookup:
       many: colours
@@ -308,6 +335,15 @@ data_sources:
       path_parameters:
         id: id
       body: by_method
+    reasons:
+    - rule: group.item
+      because: '`/keepers/{id}` is one item of a collection'
+    - rule: read.get_item
+      because: '`GET /keepers/{id}` scores 10: GET on the item (10); runner-up `GET /keepers` scores 6: a search of the list (6)'
+    - rule: list.collection
+      because: '`GET /keepers` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`keeper` is the last noun of its path'
   zoo_keepers:
     description: All keepers, by what they are called.
     lookup: one
@@ -429,6 +465,15 @@ data_sources:
       path_parameters:
         name: name
       body: by_method
+    reasons:
+    - rule: group.item
+      because: '`/volumes/{name}` is one item of a collection'
+    - rule: read.get_item
+      because: '`GET /volumes/{name}` scores 10: GET on the item (10); runner-up `GET /volumes` scores 6: a search of the list (6)'
+    - rule: list.collection
+      because: '`GET /volumes` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`volume` is the last noun of its path'
   zoo_volumes:
     lookup:
       many: volumes

@@ -7,6 +7,7 @@ endpoint:
   environment: FAULTS_ENDPOINT
 resources:
   faults_check:
+    at: /checks
     attributes:
       id:
         wire: id
@@ -90,10 +91,28 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/checks/{checkId}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /checks` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /checks/{checkId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /checks/{checkId}` scores 10: GET on the item (10); runner-up `GET /checks` scores 6: a search of the list (6)'
     - rule: update.covers_create
-      because: '`PUT /checks/{checkId}` takes 4 of the 4 fields that a create takes'
+      because: '`PUT /checks/{checkId}` scores 8: PUT on the item with 4 of the create''s 4 fields (8)'
+    - rule: delete.item
+      because: '`DELETE /checks/{checkId}` scores 10: DELETE on the item (10)'
+    - rule: list.collection
+      because: '`GET /checks` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`check` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{checkId}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
+    - rule: pagination.none
+      because: the list shows no known way to a next page
     - rule: list.resource
       because: the elements of `GET /checks` tell which objects they are
 data_sources:

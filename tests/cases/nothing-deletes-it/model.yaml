@@ -7,6 +7,7 @@ endpoint:
   environment: FAULTS_ENDPOINT
 resources:
   faults_ledger:
+    at: /ledgers
     attributes:
       id:
         wire: id
@@ -60,10 +61,26 @@ resources:
     on_destroy: forget
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/ledgers/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /ledgers` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /ledgers/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /ledgers/{id}` scores 10: GET on the item (10); runner-up `GET /ledgers` scores 6: a search of the list (6)'
     - rule: update.covers_create
-      because: '`PUT /ledgers/{id}` takes 2 of the 2 fields that a create takes'
+      because: '`PUT /ledgers/{id}` scores 8: PUT on the item with 2 of the create''s 2 fields (8)'
+    - rule: list.collection
+      because: '`GET /ledgers` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`ledger` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{id}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
+    - rule: pagination.none
+      because: the list shows no known way to a next page
     - rule: list.resource
       because: the elements of `GET /ledgers` tell which objects they are
 data_sources:

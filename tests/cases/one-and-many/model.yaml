@@ -7,6 +7,7 @@ endpoint:
   environment: GARDEN_ENDPOINT
 resources:
   garden_address:
+    at: /addresses
     attributes:
       id:
         wire: id
@@ -66,13 +67,32 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/addresses/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /addresses` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /addresses/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /addresses/{id}` scores 10: GET on the item (10); runner-up `GET /addresses` scores 6: a search of the list (6)'
     - rule: update.covers_create
-      because: '`PUT /addresses/{id}` takes 2 of the 2 fields that a create takes'
+      because: '`PUT /addresses/{id}` scores 8: PUT on the item with 2 of the create''s 2 fields (8)'
+    - rule: delete.item
+      because: '`DELETE /addresses/{id}` scores 10: DELETE on the item (10)'
+    - rule: list.collection
+      because: '`GET /addresses` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`address` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{id}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
+    - rule: pagination.none
+      because: the list shows no known way to a next page
     - rule: list.resource
       because: the elements of `GET /addresses` tell which objects they are
   garden_analysis:
+    at: /analyses
     attributes:
       id:
         wire: id
@@ -132,13 +152,32 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/analyses/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /analyses` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /analyses/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /analyses/{id}` scores 10: GET on the item (10); runner-up `GET /analyses` scores 6: a search of the list (6)'
     - rule: update.covers_create
-      because: '`PUT /analyses/{id}` takes 2 of the 2 fields that a create takes'
+      because: '`PUT /analyses/{id}` scores 8: PUT on the item with 2 of the create''s 2 fields (8)'
+    - rule: delete.item
+      because: '`DELETE /analyses/{id}` scores 10: DELETE on the item (10)'
+    - rule: list.collection
+      because: '`GET /analyses` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`analysis` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{id}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
+    - rule: pagination.none
+      because: the list shows no known way to a next page
     - rule: list.resource
       because: the elements of `GET /analyses` tell which objects they are
   garden_cache:
+    at: /caches
     attributes:
       id:
         wire: id
@@ -198,13 +237,32 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/caches/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /caches` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /caches/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /caches/{id}` scores 10: GET on the item (10); runner-up `GET /caches` scores 6: a search of the list (6)'
     - rule: update.covers_create
-      because: '`PUT /caches/{id}` takes 2 of the 2 fields that a create takes'
+      because: '`PUT /caches/{id}` scores 8: PUT on the item with 2 of the create''s 2 fields (8)'
+    - rule: delete.item
+      because: '`DELETE /caches/{id}` scores 10: DELETE on the item (10)'
+    - rule: list.collection
+      because: '`GET /caches` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`cache` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{id}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
+    - rule: pagination.none
+      because: the list shows no known way to a next page
     - rule: list.resource
       because: the elements of `GET /caches` tell which objects they are
   garden_child:
+    at: /children
     attributes:
       id:
         wire: id
@@ -264,13 +322,32 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/children/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /children` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /children/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /children/{id}` scores 10: GET on the item (10); runner-up `GET /children` scores 6: a search of the list (6)'
     - rule: update.covers_create
-      because: '`PUT /children/{id}` takes 2 of the 2 fields that a create takes'
+      because: '`PUT /children/{id}` scores 8: PUT on the item with 2 of the create''s 2 fields (8)'
+    - rule: delete.item
+      because: '`DELETE /children/{id}` scores 10: DELETE on the item (10)'
+    - rule: list.collection
+      because: '`GET /children` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`child` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{id}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
+    - rule: pagination.none
+      because: the list shows no known way to a next page
     - rule: list.resource
       because: the elements of `GET /children` tell which objects they are
   garden_dns_zone:
+    at: /DNSZones
     attributes:
       id:
         wire: id
@@ -330,13 +407,32 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/DNSZones/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /DNSZones` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /DNSZones/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /DNSZones/{id}` scores 10: GET on the item (10); runner-up `GET /DNSZones` scores 6: a search of the list (6)'
     - rule: update.covers_create
-      because: '`PUT /DNSZones/{id}` takes 2 of the 2 fields that a create takes'
+      because: '`PUT /DNSZones/{id}` scores 8: PUT on the item with 2 of the create''s 2 fields (8)'
+    - rule: delete.item
+      because: '`DELETE /DNSZones/{id}` scores 10: DELETE on the item (10)'
+    - rule: list.collection
+      because: '`GET /DNSZones` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`dns_zone` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{id}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
+    - rule: pagination.none
+      because: the list shows no known way to a next page
     - rule: list.resource
       because: the elements of `GET /DNSZones` tell which objects they are
   garden_index:
+    at: /indices
     attributes:
       id:
         wire: id
@@ -396,13 +492,32 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/indices/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /indices` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /indices/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /indices/{id}` scores 10: GET on the item (10); runner-up `GET /indices` scores 6: a search of the list (6)'
     - rule: update.covers_create
-      because: '`PUT /indices/{id}` takes 2 of the 2 fields that a create takes'
+      because: '`PUT /indices/{id}` scores 8: PUT on the item with 2 of the create''s 2 fields (8)'
+    - rule: delete.item
+      because: '`DELETE /indices/{id}` scores 10: DELETE on the item (10)'
+    - rule: list.collection
+      because: '`GET /indices` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`index` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{id}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
+    - rule: pagination.none
+      because: the list shows no known way to a next page
     - rule: list.resource
       because: the elements of `GET /indices` tell which objects they are
   garden_person:
+    at: /people
     attributes:
       id:
         wire: id
@@ -462,13 +577,32 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/people/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /people` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /people/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /people/{id}` scores 10: GET on the item (10); runner-up `GET /people` scores 6: a search of the list (6)'
     - rule: update.covers_create
-      because: '`PUT /people/{id}` takes 2 of the 2 fields that a create takes'
+      because: '`PUT /people/{id}` scores 8: PUT on the item with 2 of the create''s 2 fields (8)'
+    - rule: delete.item
+      because: '`DELETE /people/{id}` scores 10: DELETE on the item (10)'
+    - rule: list.collection
+      because: '`GET /people` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`person` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{id}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
+    - rule: pagination.none
+      because: the list shows no known way to a next page
     - rule: list.resource
       because: the elements of `GET /people` tell which objects they are
   garden_policy:
+    at: /policies
     attributes:
       id:
         wire: id
@@ -528,13 +662,32 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/policies/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /policies` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /policies/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /policies/{id}` scores 10: GET on the item (10); runner-up `GET /policies` scores 6: a search of the list (6)'
     - rule: update.covers_create
-      because: '`PUT /policies/{id}` takes 2 of the 2 fields that a create takes'
+      because: '`PUT /policies/{id}` scores 8: PUT on the item with 2 of the create''s 2 fields (8)'
+    - rule: delete.item
+      because: '`DELETE /policies/{id}` scores 10: DELETE on the item (10)'
+    - rule: list.collection
+      because: '`GET /policies` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`policy` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{id}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
+    - rule: pagination.none
+      because: the list shows no known way to a next page
     - rule: list.resource
       because: the elements of `GET /policies` tell which objects they are
   garden_series:
+    at: /series
     attributes:
       id:
         wire: id
@@ -594,13 +747,32 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/series/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /series` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /series/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /series/{id}` scores 10: GET on the item (10); runner-up `GET /series` scores 6: a search of the list (6)'
     - rule: update.covers_create
-      because: '`PUT /series/{id}` takes 2 of the 2 fields that a create takes'
+      because: '`PUT /series/{id}` scores 8: PUT on the item with 2 of the create''s 2 fields (8)'
+    - rule: delete.item
+      because: '`DELETE /series/{id}` scores 10: DELETE on the item (10)'
+    - rule: list.collection
+      because: '`GET /series` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`series` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{id}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
+    - rule: pagination.none
+      because: the list shows no known way to a next page
     - rule: list.resource
       because: the elements of `GET /series` tell which objects they are
   garden_ssh_key:
+    at: /ssh-keys
     attributes:
       id:
         wire: id
@@ -660,13 +832,32 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/ssh-keys/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /ssh-keys` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /ssh-keys/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /ssh-keys/{id}` scores 10: GET on the item (10); runner-up `GET /ssh-keys` scores 6: a search of the list (6)'
     - rule: update.covers_create
-      because: '`PUT /ssh-keys/{id}` takes 2 of the 2 fields that a create takes'
+      because: '`PUT /ssh-keys/{id}` scores 8: PUT on the item with 2 of the create''s 2 fields (8)'
+    - rule: delete.item
+      because: '`DELETE /ssh-keys/{id}` scores 10: DELETE on the item (10)'
+    - rule: list.collection
+      because: '`GET /ssh-keys` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`ssh_key` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{id}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
+    - rule: pagination.none
+      because: the list shows no known way to a next page
     - rule: list.resource
       because: the elements of `GET /ssh-keys` tell which objects they are
   garden_status:
+    at: /statuses
     attributes:
       id:
         wire: id
@@ -726,10 +917,28 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/statuses/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /statuses` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /statuses/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /statuses/{id}` scores 10: GET on the item (10); runner-up `GET /statuses` scores 6: a search of the list (6)'
     - rule: update.covers_create
-      because: '`PUT /statuses/{id}` takes 2 of the 2 fields that a create takes'
+      because: '`PUT /statuses/{id}` scores 8: PUT on the item with 2 of the create''s 2 fields (8)'
+    - rule: delete.item
+      because: '`DELETE /statuses/{id}` scores 10: DELETE on the item (10)'
+    - rule: list.collection
+      because: '`GET /statuses` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`status` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{id}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
+    - rule: pagination.none
+      because: the list shows no known way to a next page
     - rule: list.resource
       because: the elements of `GET /statuses` tell which objects they are
 data_sources:

@@ -7,6 +7,7 @@ endpoint:
   environment: RACKS_ENDPOINT
 resources:
   racks_server:
+    at: /servers
     attributes:
       disk:
         wire: disk
@@ -179,10 +180,24 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/servers/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /servers` scores 12: POST on the collection (10), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /servers/{id}` scores 10: GET on the item (10)'
     - rule: update.covers_create
-      because: '`PATCH /servers/{id}` takes 3 of the 3 fields that a create takes'
+      because: '`PATCH /servers/{id}` scores 9: PATCH on the item with 3 of the create''s 3 fields (9)'
+    - rule: delete.item
+      because: '`DELETE /servers/{id}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`server` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{id}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
 data_sources:
   racks_server:
     lookup: one

@@ -7,6 +7,7 @@ endpoint:
   environment: GARDEN_ENDPOINT
 resources:
   garden_key:
+    at: /keys
     attributes:
       id:
         wire: id
@@ -77,11 +78,26 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/keys/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /keys` scores 12: POST on the collection (10), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /keys/{id}` scores 10: GET on the item (10)'
     - rule: update.covers_create
-      because: '`PATCH /keys/{id}` takes 1 of the 3 fields that a create takes'
+      because: '`PATCH /keys/{id}` scores 9: PATCH on the item with 1 of the create''s 3 fields (9)'
+    - rule: delete.item
+      because: '`DELETE /keys/{id}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`key` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{id}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
   garden_pond:
+    at: /ponds
     attributes:
       data:
         wire: data
@@ -174,10 +190,24 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/ponds/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /ponds` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /ponds/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /ponds/{id}` scores 10: GET on the item (10)'
     - rule: update.covers_create
-      because: '`PUT /ponds/{id}` takes 1 of the 3 fields that a create takes'
+      because: '`PUT /ponds/{id}` scores 8: PUT on the item with 1 of the create''s 3 fields (8)'
+    - rule: delete.item
+      because: '`DELETE /ponds/{id}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`pond` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{id}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
 data_sources:
   garden_key:
     lookup: one

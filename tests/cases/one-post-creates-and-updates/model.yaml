@@ -7,6 +7,7 @@ endpoint:
   environment: GARDEN_ENDPOINT
 resources:
   garden_role:
+    at: /roles
     attributes:
       hours:
         wire: hours
@@ -75,10 +76,24 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/roles/{name}` is one item of a collection'
     - rule: create.post_item
-      because: a POST on the item makes it
+      because: '`POST /roles/{name}` scores 7: POST on the item (7)'
+    - rule: read.get_item
+      because: '`GET /roles/{name}` scores 10: GET on the item (10)'
     - rule: update.covers_create
-      because: '`POST /roles/{name}` takes 2 of the 2 fields that a create takes'
+      because: '`POST /roles/{name}` scores 6: POST on the item with 2 of the create''s 2 fields (6)'
+    - rule: delete.item
+      because: '`DELETE /roles/{name}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`role` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`name` fills `{name}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
 data_sources:
   garden_role:
     lookup: one

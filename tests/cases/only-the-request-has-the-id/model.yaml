@@ -7,6 +7,7 @@ endpoint:
   environment: GARDEN_ENDPOINT
 resources:
   garden_shed:
+    at: /sheds
     attributes:
       name:
         wire: name
@@ -62,8 +63,24 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/sheds/{name}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /sheds` scores 10: POST on the collection (10)'
+    - rule: read.get_item
+      because: '`GET /sheds/{name}` scores 10: GET on the item (10)'
+    - rule: delete.item
+      because: '`DELETE /sheds/{name}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`shed` is the last noun of its path'
+    - rule: update.none
+      because: no operation is used to update it
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`name` fills `{name}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
 data_sources:
   garden_shed:
     lookup: one

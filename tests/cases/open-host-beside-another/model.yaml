@@ -64,6 +64,8 @@ data_sources:
     reasons:
     - rule: data_source.get
       because: the path can only be read
+    - rule: name.noun
+      because: '`bench` is the last noun of its path'
   town_lamp:
     lookup: one
     arguments: {}
@@ -88,6 +90,8 @@ data_sources:
     reasons:
     - rule: data_source.get
       because: the path can only be read
+    - rule: name.noun
+      because: '`lamp` is the last noun of its path'
 skipped:
 - subject: /bench
   reason: 'only a data source: no operation makes it'

@@ -7,6 +7,7 @@ endpoint:
   environment: BOX_ENDPOINT
 resources:
   box_instance:
+    at: /instances
     attributes:
       config:
         wire: config
@@ -134,10 +135,24 @@ resources:
     - labels
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/instances/{instanceId}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /instances` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /instances/{instanceId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /instances/{instanceId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
-      because: '`PUT /instances/{instanceId}` takes 5 of the 5 fields that a create takes'
+      because: '`PUT /instances/{instanceId}` scores 8: PUT on the item with 5 of the create''s 5 fields (8)'
+    - rule: delete.item
+      because: '`DELETE /instances/{instanceId}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`instance` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{instanceId}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
 data_sources:
   box_instance:
     lookup: one

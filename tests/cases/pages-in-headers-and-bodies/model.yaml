@@ -7,6 +7,7 @@ endpoint:
   environment: GARDEN_ENDPOINT
 resources:
   garden_deer:
+    at: /deers
     attributes:
       id:
         wire: id
@@ -73,8 +74,28 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/deers/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /deers` scores 12: POST on the collection (10), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /deers/{id}` scores 10: GET on the item (10)'
+    - rule: delete.item
+      because: '`DELETE /deers/{id}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`deer` is the last noun of its path'
+    - rule: list.mapping
+      because: the mapping names `POST /deers/search`
+    - rule: update.none
+      because: no operation is used to update it
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{id}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
+    - rule: pagination.mapping
+      because: the mapping says how the list goes on
     - rule: list.resource
       because: the elements of `POST /deers/search` tell which objects they are
 data_sources:

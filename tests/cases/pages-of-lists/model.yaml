@@ -50,6 +50,15 @@ data_sources:
       path_parameters:
         id: id
       body: by_method
+    reasons:
+    - rule: group.item
+      because: '`/ants/{id}` is one item of a collection'
+    - rule: read.get_item
+      because: '`GET /ants/{id}` scores 10: GET on the item (10); runner-up `GET /ants` scores 6: a search of the list (6)'
+    - rule: list.collection
+      because: '`GET /ants` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`ant` is the last noun of its path'
   garden_ants:
     lookup:
       many: ants
@@ -154,6 +163,15 @@ data_sources:
       path_parameters:
         id: id
       body: by_method
+    reasons:
+    - rule: group.item
+      because: '`/bees/{id}` is one item of a collection'
+    - rule: read.get_item
+      because: '`GET /bees/{id}` scores 10: GET on the item (10); runner-up `GET /bees` scores 6: a search of the list (6)'
+    - rule: list.collection
+      because: '`GET /bees` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`bee` is the last noun of its path'
   garden_bees:
     lookup:
       many: bees
@@ -258,6 +276,15 @@ data_sources:
       path_parameters:
         id: id
       body: by_method
+    reasons:
+    - rule: group.item
+      because: '`/crows/{id}` is one item of a collection'
+    - rule: read.get_item
+      because: '`GET /crows/{id}` scores 10: GET on the item (10); runner-up `GET /crows` scores 6: a search of the list (6)'
+    - rule: list.collection
+      because: '`GET /crows` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`crow` is the last noun of its path'
   garden_crows:
     lookup:
       many: crows
@@ -360,6 +387,15 @@ data_sources:
       path_parameters:
         id: id
       body: by_method
+    reasons:
+    - rule: group.item
+      because: '`/deers/{id}` is one item of a collection'
+    - rule: read.get_item
+      because: '`GET /deers/{id}` scores 10: GET on the item (10); runner-up `GET /deers` scores 6: a search of the list (6)'
+    - rule: list.collection
+      because: '`GET /deers` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`deer` is the last noun of its path'
   garden_deers:
     lookup:
       many: deers
@@ -461,6 +497,15 @@ data_sources:
       path_parameters:
         id: id
       body: by_method
+    reasons:
+    - rule: group.item
+      because: '`/eels/{id}` is one item of a collection'
+    - rule: read.get_item
+      because: '`GET /eels/{id}` scores 10: GET on the item (10); runner-up `GET /eels` scores 6: a search of the list (6)'
+    - rule: list.collection
+      because: '`GET /eels` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`eel` is the last noun of its path'
   garden_eels:
     lookup:
       many: eels
@@ -566,6 +611,15 @@ data_sources:
       path_parameters:
         id: id
       body: by_method
+    reasons:
+    - rule: group.item
+      because: '`/foxes/{id}` is one item of a collection'
+    - rule: read.get_item
+      because: '`GET /foxes/{id}` scores 10: GET on the item (10); runner-up `GET /foxes` scores 6: a search of the list (6)'
+    - rule: list.collection
+      because: '`GET /foxes` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`fox` is the last noun of its path'
   garden_foxes:
     lookup:
       many: foxes
@@ -669,6 +723,15 @@ data_sources:
       path_parameters:
         id: id
       body: by_method
+    reasons:
+    - rule: group.item
+      because: '`/goats/{id}` is one item of a collection'
+    - rule: read.get_item
+      because: '`GET /goats/{id}` scores 10: GET on the item (10); runner-up `GET /goats` scores 6: a search of the list (6)'
+    - rule: list.collection
+      because: '`GET /goats` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`goat` is the last noun of its path'
   garden_goats:
     lookup:
       many: goats
@@ -774,6 +837,15 @@ data_sources:
       path_parameters:
         id: id
       body: by_method
+    reasons:
+    - rule: group.item
+      because: '`/hares/{id}` is one item of a collection'
+    - rule: read.get_item
+      because: '`GET /hares/{id}` scores 10: GET on the item (10); runner-up `GET /hares` scores 6: a search of the list (6)'
+    - rule: list.collection
+      because: '`GET /hares` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`hare` is the last noun of its path'
   garden_hares:
     lookup:
       many: hares
@@ -879,6 +951,15 @@ data_sources:
       path_parameters:
         id: id
       body: by_method
+    reasons:
+    - rule: group.item
+      because: '`/ibexes/{id}` is one item of a collection'
+    - rule: read.get_item
+      because: '`GET /ibexes/{id}` scores 10: GET on the item (10); runner-up `GET /ibexes` scores 6: a search of the list (6)'
+    - rule: list.collection
+      because: '`GET /ibexes` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`ibex` is the last noun of its path'
   garden_ibexes:
     lookup:
       many: ibexes
@@ -978,6 +1059,15 @@ data_sources:
       path_parameters:
         id: id
       body: by_method
+    reasons:
+    - rule: group.item
+      because: '`/jays/{id}` is one item of a collection'
+    - rule: read.get_item
+      because: '`GET /jays/{id}` scores 10: GET on the item (10); runner-up `GET /jays` scores 6: a search of the list (6)'
+    - rule: list.collection
+      because: '`GET /jays` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`jay` is the last noun of its path'
   garden_jays:
     lookup:
       many: jays
@@ -1077,6 +1167,15 @@ data_sources:
       path_parameters:
         id: id
       body: by_method
+    reasons:
+    - rule: group.item
+      because: '`/kites/{id}` is one item of a collection'
+    - rule: read.get_item
+      because: '`GET /kites/{id}` scores 10: GET on the item (10); runner-up `GET /kites` scores 6: a search of the list (6)'
+    - rule: list.collection
+      because: '`GET /kites` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`kite` is the last noun of its path'
   garden_kites:
     lookup:
       many: kites
@@ -1176,6 +1275,15 @@ data_sources:
       path_parameters:
         id: id
       body: by_method
+    reasons:
+    - rule: group.item
+      because: '`/larks/{id}` is one item of a collection'
+    - rule: read.get_item
+      because: '`GET /larks/{id}` scores 10: GET on the item (10); runner-up `GET /larks` scores 6: a search of the list (6)'
+    - rule: list.collection
+      because: '`GET /larks` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`lark` is the last noun of its path'
   garden_larks:
     lookup:
       many: larks
@@ -1273,6 +1381,15 @@ data_sources:
       path_parameters:
         id: id
       body: by_method
+    reasons:
+    - rule: group.item
+      because: '`/moles/{id}` is one item of a collection'
+    - rule: read.get_item
+      because: '`GET /moles/{id}` scores 10: GET on the item (10); runner-up `GET /moles` scores 6: a search of the list (6)'
+    - rule: list.collection
+      because: '`GET /moles` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`mole` is the last noun of its path'
   garden_moles:
     lookup:
       many: moles
@@ -1374,6 +1491,15 @@ data_sources:
       path_parameters:
         id: id
       body: by_method
+    reasons:
+    - rule: group.item
+      because: '`/newts/{id}` is one item of a collection'
+    - rule: read.get_item
+      because: '`GET /newts/{id}` scores 10: GET on the item (10); runner-up `GET /newts` scores 6: a search of the list (6)'
+    - rule: list.collection
+      because: '`GET /newts` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`newt` is the last noun of its path'
   garden_newts:
     lookup:
       many: newts
@@ -1467,6 +1593,15 @@ data_sources:
       path_parameters:
         id: id
       body: by_method
+    reasons:
+    - rule: group.item
+      because: '`/owls/{id}` is one item of a collection'
+    - rule: read.get_item
+      because: '`GET /owls/{id}` scores 10: GET on the item (10); runner-up `GET /owls` scores 6: a search of the list (6)'
+    - rule: list.collection
+      because: '`GET /owls` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`owl` is the last noun of its path'
   garden_owls:
     lookup:
       many: owls
@@ -1561,6 +1696,15 @@ data_sources:
       path_parameters:
         id: id
       body: by_method
+    reasons:
+    - rule: group.item
+      because: '`/pikes/{id}` is one item of a collection'
+    - rule: read.get_item
+      because: '`GET /pikes/{id}` scores 10: GET on the item (10); runner-up `GET /pikes` scores 6: a search of the list (6)'
+    - rule: list.collection
+      because: '`GET /pikes` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`pike` is the last noun of its path'
   garden_pikes:
     lookup:
       many: pikes

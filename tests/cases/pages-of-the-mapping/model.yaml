@@ -63,6 +63,15 @@ data_sources:
       path_parameters:
         id: id
       body: by_method
+    reasons:
+    - rule: group.item
+      because: '`/ants/{id}` is one item of a collection'
+    - rule: read.get_item
+      because: '`GET /ants/{id}` scores 10: GET on the item (10); runner-up `GET /ants` scores 6: a search of the list (6)'
+    - rule: list.collection
+      because: '`GET /ants` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`ant` is the last noun of its path'
   garden_ants:
     lookup:
       many: ants
@@ -183,6 +192,15 @@ data_sources:
       path_parameters:
         id: id
       body: by_method
+    reasons:
+    - rule: group.item
+      because: '`/bees/{id}` is one item of a collection'
+    - rule: read.get_item
+      because: '`GET /bees/{id}` scores 10: GET on the item (10); runner-up `GET /bees` scores 6: a search of the list (6)'
+    - rule: list.collection
+      because: '`GET /bees` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`bee` is the last noun of its path'
   garden_bees:
     lookup:
       many: bees
@@ -311,6 +329,15 @@ data_sources:
       path_parameters:
         id: id
       body: by_method
+    reasons:
+    - rule: group.item
+      because: '`/crows/{id}` is one item of a collection'
+    - rule: read.get_item
+      because: '`GET /crows/{id}` scores 10: GET on the item (10); runner-up `GET /crows` scores 6: a search of the list (6)'
+    - rule: list.collection
+      because: '`GET /crows` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`crow` is the last noun of its path'
   garden_crows:
     lookup:
       many: crows
@@ -439,6 +466,15 @@ data_sources:
       path_parameters:
         id: id
       body: by_method
+    reasons:
+    - rule: group.item
+      because: '`/deers/{id}` is one item of a collection'
+    - rule: read.get_item
+      because: '`GET /deers/{id}` scores 10: GET on the item (10); runner-up `GET /deers` scores 6: a search of the list (6)'
+    - rule: list.collection
+      because: '`GET /deers` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`deer` is the last noun of its path'
   garden_deers:
     lookup:
       many: deers
@@ -557,6 +593,15 @@ data_sources:
       path_parameters:
         id: id
       body: by_method
+    reasons:
+    - rule: group.item
+      because: '`/eels/{id}` is one item of a collection'
+    - rule: read.get_item
+      because: '`GET /eels/{id}` scores 10: GET on the item (10); runner-up `GET /eels` scores 6: a search of the list (6)'
+    - rule: list.collection
+      because: '`GET /eels` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`eel` is the last noun of its path'
   garden_eels:
     lookup:
       many: eels
@@ -768,6 +813,15 @@ data_sources:
       path_parameters:
         id: id
       body: by_method
+    reasons:
+    - rule: group.item
+      because: '`/flies/{id}` is one item of a collection'
+    - rule: read.get_item
+      because: '`GET /flies/{id}` scores 10: GET on the item (10); runner-up `GET /flies` scores 6: a search of the list (6)'
+    - rule: list.collection
+      because: '`GET /flies` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`fly` is the last noun of its path'
   garden_gull:
     lookup: one
     arguments:
@@ -825,6 +879,15 @@ data_sources:
       path_parameters:
         id: id
       body: by_method
+    reasons:
+    - rule: group.item
+      because: '`/gulls/{id}` is one item of a collection'
+    - rule: read.get_item
+      because: '`GET /gulls/{id}` scores 10: GET on the item (10); runner-up `GET /gulls` scores 6: a search of the list (6)'
+    - rule: list.collection
+      because: '`GET /gulls` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`gull` is the last noun of its path'
   garden_gulls:
     lookup:
       many: gulls
@@ -948,6 +1011,15 @@ data_sources:
       path_parameters:
         id: id
       body: by_method
+    reasons:
+    - rule: group.item
+      because: '`/hares/{id}` is one item of a collection'
+    - rule: read.get_item
+      because: '`GET /hares/{id}` scores 10: GET on the item (10); runner-up `GET /hares` scores 6: a search of the list (6)'
+    - rule: list.collection
+      because: '`GET /hares` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`hare` is the last noun of its path'
   garden_hares:
     lookup:
       many: hares

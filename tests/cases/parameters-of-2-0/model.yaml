@@ -7,6 +7,7 @@ endpoint:
   environment: GARDEN_ENDPOINT
 resources:
   garden_seed:
+    at: /seeds
     attributes:
       id:
         wire: id
@@ -78,8 +79,28 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/seeds/{seedId}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /seeds` scores 12: POST on the collection (10), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /seeds/{seedId}` scores 10: GET on the item (10); runner-up `GET /seeds` scores 6: a search of the list (6)'
+    - rule: delete.item
+      because: '`DELETE /seeds/{seedId}` scores 10: DELETE on the item (10)'
+    - rule: list.collection
+      because: '`GET /seeds` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`seed` is the last noun of its path'
+    - rule: update.none
+      because: no operation is used to update it
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{seedId}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
+    - rule: pagination.none
+      because: the list shows no known way to a next page
 data_sources:
   garden_seed:
     lookup: one

@@ -43,6 +43,7 @@ endpoint:
   environment: LAMPSHOP_ENDPOINT
 resources:
   lampshop_lamp:
+    at: /halls/{hall}/lamps
     attributes:
       hall:
         wire: hall
@@ -152,8 +153,30 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/halls/{hall}/lamps/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /halls/{hall}/lamps` scores 12: POST on the collection (10), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /halls/{hall}/lamps/{id}` scores 10: GET on the item (10); runner-up `GET /halls/{hall}/lamps` scores 6: a search of the list (6)'
+    - rule: delete.item
+      because: '`DELETE /halls/{hall}/lamps/{id}` scores 10: DELETE on the item (10)'
+    - rule: list.collection
+      because: '`GET /halls/{hall}/lamps` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`lamp` is the last noun of its path'
+    - rule: update.none
+      because: no operation is used to update it
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: parent.path_parameter
+      because: '`hall` fills `{hall}`'
+    - rule: identity.path_parameter
+      because: '`id` fills `{id}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
+    - rule: pagination.none
+      because: the list shows no known way to a next page
     - rule: list.resource
       because: the elements of `GET /halls/{hall}/lamps` tell which objects they are
 data_sources:

@@ -9,6 +9,7 @@ resources:
     timeouts: {create: 1m}
     protect: true
   helper:
+    at: /beds/{bed}/helpers
     wait:
       - {after: [create], operation: {url: "/jobs/{job}", field: state, done: [done]}, every: 1ms}
       - {after: [delete], every: 1ms}

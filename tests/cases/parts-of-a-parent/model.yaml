@@ -7,6 +7,7 @@ endpoint:
   environment: GARDEN_ENDPOINT
 resources:
   garden_helper:
+    at: /beds/{bed}/helpers
     attributes:
       bed:
         wire: bed
@@ -117,8 +118,26 @@ resources:
     on_conflict: error
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/beds/{bed}/helpers/{helper}` is one item of a collection'
     - rule: create.association
-      because: a call without a body makes it, and a DELETE takes it away
+      because: '`PUT /beds/{bed}/helpers/{helper}` scores 4: a request without a body that a DELETE undoes (4)'
+    - rule: read.get_item
+      because: '`GET /beds/{bed}/helpers/{helper}` scores 10: GET on the item (10)'
+    - rule: delete.item
+      because: '`DELETE /beds/{bed}/helpers/{helper}` scores 10: DELETE on the item (10)'
+    - rule: name.mapping
+      because: the mapping names it
+    - rule: update.none
+      because: no operation is used to update it
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: parent.path_parameter
+      because: '`bed` fills `{bed}`'
+    - rule: identity.path_parameter
+      because: '`helper` fills `{helper}`'
+    - rule: wait.mapping
+      because: the mapping says what to wait for
   garden_label:
     attributes:
       bed:
@@ -201,6 +220,12 @@ resources:
     reasons:
     - rule: element.mapping
       because: the mapping says that it is part of what `GET /beds/{bed}` reads and `PATCH /beds/{bed}` writes
+    - rule: read.unwrap
+      because: the response is an envelope around `/labels`
+    - rule: parent.path_parameter
+      because: '`bed` fills `{bed}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
   garden_tap:
     attributes:
       bed:
@@ -324,6 +349,12 @@ resources:
     reasons:
     - rule: element.mapping
       because: the mapping says that it is part of what `GET /beds/{bed}` reads and `PUT /beds/{bed}` writes
+    - rule: read.unwrap
+      because: the response is an envelope around `/taps`
+    - rule: parent.path_parameter
+      because: '`bed` fills `{bed}`'
+    - rule: wait.mapping
+      because: the mapping says what to wait for
 data_sources:
   garden_helper:
     lookup: one
@@ -401,6 +432,13 @@ data_sources:
       path_parameters:
         job: job
       body: by_method
+    reasons:
+    - rule: group.item
+      because: '`/jobs/{job}` is one item of a collection'
+    - rule: read.get_item
+      because: '`GET /jobs/{job}` scores 10: GET on the item (10)'
+    - rule: name.noun
+      because: '`job` is the last noun of its path'
   garden_label:
     lookup: one
     arguments:

@@ -7,6 +7,7 @@ endpoint:
   environment: GARDEN_ENDPOINT
 resources:
   garden_bed:
+    at: /beds
     attributes:
       id:
         wire: id
@@ -65,10 +66,24 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/beds/{name}` is one item of a collection'
     - rule: create.put_item
-      because: a PUT on the item makes it
+      because: '`PUT /beds/{name}` scores 10: PUT on the item (8), returns what the read returns (+2); runner-up `POST /beds/{name}` scores 9: POST on the item (7), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /beds/{name}` scores 10: GET on the item (10)'
     - rule: update.covers_create
-      because: '`PUT /beds/{name}` takes 2 of the 2 fields that a create takes'
+      because: '`PUT /beds/{name}` scores 8: PUT on the item with 2 of the create''s 2 fields (8); runner-up `POST /beds/{name}` scores 6: POST on the item with 2 of the create''s 2 fields (6)'
+    - rule: delete.item
+      because: '`DELETE /beds/{name}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`bed` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`name` fills `{name}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
 data_sources:
   garden_bed:
     lookup: one

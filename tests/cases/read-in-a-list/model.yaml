@@ -7,6 +7,7 @@ endpoint:
   environment: GARDEN_ENDPOINT
 resources:
   garden_label:
+    at: /beds/{bedId}/labels
     attributes:
       bed_id:
         wire: bedId
@@ -110,15 +111,39 @@ resources:
       among:
         name: name
     schema_version: 0
+    doubts:
+    - rule: read.list
+      because: it counts as deleted whenever `GET /beds/{bedId}/labels` does not show it
+      confidence: medium
+      alternatives:
+      - 'read: {list: "GET /beds/{bedId}/labels"}'
     reasons:
+    - rule: group.item
+      because: '`/beds/{bedId}/labels/{labelId}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /beds/{bedId}/labels` scores 10: POST on the collection (10); runner-up `PUT /beds/{bedId}/labels/{labelId}` scores 8: PUT on the item (8)'
     - rule: update.covers_create
-      because: '`PUT /beds/{bedId}/labels/{labelId}` takes 2 of the 2 fields that a create takes'
+      because: '`PUT /beds/{bedId}/labels/{labelId}` scores 8: PUT on the item with 2 of the create''s 2 fields (8)'
+    - rule: delete.item
+      because: '`DELETE /beds/{bedId}/labels/{labelId}` scores 10: DELETE on the item (10)'
+    - rule: list.collection
+      because: '`GET /beds/{bedId}/labels` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`label` is the last noun of its path'
     - rule: read.list
       because: no call reads one, and `GET /beds/{bedId}/labels` lists all of them
     - rule: identity.find
       because: the answer to a create need not tell the id, and `GET /beds/{bedId}/labels` lists objects with their `name`
+    - rule: read.unwrap
+      because: the response is an envelope around `/labels`
+    - rule: parent.path_parameter
+      because: '`bed_id` fills `{bedId}`'
+    - rule: identity.path_parameter
+      because: '`id` fills `{labelId}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
+    - rule: pagination.none
+      because: the list shows no known way to a next page
     - rule: list.resource
       because: the elements of `GET /beds/{bedId}/labels` tell which objects they are
 data_sources:

@@ -7,6 +7,7 @@ endpoint:
   environment: GARDEN_ENDPOINT
 resources:
   garden_shed:
+    at: /sheds
     attributes:
       kit:
         wire: kit
@@ -154,10 +155,28 @@ resources:
         delete: 1200
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/sheds/{name}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /sheds` scores 10: POST on the collection (10); runner-up `PUT /sheds/{name}` scores 8: PUT on the item (8); runner-up `POST /sheds/{name}` scores 7: POST on the item (7)'
+    - rule: read.get_item
+      because: '`GET /sheds/{name}` scores 10: GET on the item (10)'
     - rule: update.covers_create
-      because: '`PUT /sheds/{name}` takes 1 of the 3 fields that a create takes'
+      because: '`PUT /sheds/{name}` scores 8: PUT on the item with 1 of the create''s 3 fields (8); runner-up `POST /sheds/{name}` scores 6: POST on the item with 1 of the create''s 3 fields (6)'
+    - rule: delete.item
+      because: '`DELETE /sheds/{name}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`shed` is the last noun of its path'
+    - rule: create.unwrap
+      because: the response is an envelope around `/metadata`
+    - rule: read.unwrap
+      because: the response is an envelope around `/metadata`
+    - rule: update.unwrap
+      because: the response is an envelope around `/metadata`
+    - rule: identity.path_parameter
+      because: '`name` fills `{name}`'
+    - rule: wait.mapping
+      because: the mapping says what to wait for
 skipped:
 - subject: garden_shed
   reason: the mapping's `generate` leaves this data source out

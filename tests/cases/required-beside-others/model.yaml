@@ -7,6 +7,7 @@ endpoint:
   environment: LOCKSMITH_ENDPOINT
 resources:
   locksmith_key:
+    at: /keys
     attributes:
       blank:
         wire: blank
@@ -118,11 +119,26 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/keys/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /keys` scores 12: POST on the collection (10), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /keys/{id}` scores 10: GET on the item (10)'
     - rule: update.covers_create
-      because: '`PATCH /keys/{id}` takes 5 of the 5 fields that a create takes'
+      because: '`PATCH /keys/{id}` scores 9: PATCH on the item with 5 of the create''s 5 fields (9)'
+    - rule: delete.item
+      because: '`DELETE /keys/{id}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`key` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{id}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
   locksmith_lock:
+    at: /locks
     attributes:
       code:
         wire: code
@@ -225,10 +241,24 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/locks/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /locks` scores 12: POST on the collection (10), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /locks/{id}` scores 10: GET on the item (10)'
     - rule: update.covers_create
-      because: '`PATCH /locks/{id}` takes 4 of the 4 fields that a create takes'
+      because: '`PATCH /locks/{id}` scores 9: PATCH on the item with 4 of the create''s 4 fields (9)'
+    - rule: delete.item
+      because: '`DELETE /locks/{id}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`lock` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{id}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
 data_sources:
   locksmith_key:
     lookup: one

@@ -7,6 +7,7 @@ endpoint:
   environment: GARDEN_ENDPOINT
 resources:
   garden_limit:
+    at: /gardens/{gardenId}/limits
     attributes:
       beds:
         wire: beds
@@ -67,11 +68,31 @@ resources:
     - garden_id
     on_destroy: forget
     schema_version: 0
+    doubts:
+    - rule: delete.none
+      because: no operation deletes it
+      confidence: medium
+      alternatives:
+      - 'on_destroy: forget'
     reasons:
     - rule: singleton
-      because: the path has a GET and a PUT or PATCH, no POST, and nothing below it
+      because: one object is read and written at a fixed path
+    - rule: create.singleton
+      because: '`PATCH /gardens/{gardenId}/limits` scores 5: PATCH on the singleton (5)'
+    - rule: read.singleton
+      because: '`GET /gardens/{gardenId}/limits` scores 10: GET on the singleton (10)'
+    - rule: update.singleton
+      because: '`PATCH /gardens/{gardenId}/limits` scores 5: PATCH on the singleton (5)'
+    - rule: name.noun
+      because: '`limit` is the last noun of its path'
     - rule: destroy.forget
       because: no operation deletes it
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: parent.path_parameter
+      because: '`garden_id` fills `{gardenId}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
 data_sources:
   garden_limit:
     lookup: one

@@ -97,6 +97,8 @@ data_sources:
     reasons:
     - rule: data_source.get
       because: the path can only be read
+    - rule: name.noun
+      because: '`lamp` is the last noun of its path'
   town_profile:
     lookup: one
     arguments: {}
@@ -121,6 +123,8 @@ data_sources:
     reasons:
     - rule: data_source.get
       because: the path can only be read
+    - rule: name.noun
+      because: '`profile` is the last noun of its path'
 skipped:
 - subject: /lamp
   reason: 'only a data source: no operation makes it'

@@ -7,6 +7,7 @@ endpoint:
   environment: POND_ENDPOINT
 resources:
   pond_pool:
+    at: /sites/{siteId}/pools
     attributes:
       gate_code:
         wire: gate_code
@@ -143,10 +144,30 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/sites/{siteId}/pools/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /sites/{siteId}/pools` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /sites/{siteId}/pools/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /sites/{siteId}/pools/{id}` scores 10: GET on the item (10); runner-up `GET /sites/{siteId}/pools` scores 6: a search of the list (6)'
     - rule: update.covers_create
-      because: '`PUT /sites/{siteId}/pools/{id}` takes 5 of the 5 fields that a create takes'
+      because: '`PUT /sites/{siteId}/pools/{id}` scores 8: PUT on the item with 5 of the create''s 5 fields (8)'
+    - rule: delete.item
+      because: '`DELETE /sites/{siteId}/pools/{id}` scores 10: DELETE on the item (10)'
+    - rule: list.collection
+      because: '`GET /sites/{siteId}/pools` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`pool` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: parent.path_parameter
+      because: '`site` fills `{siteId}`'
+    - rule: identity.path_parameter
+      because: '`id` fills `{id}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
+    - rule: pagination.none
+      because: the list shows no known way to a next page
     - rule: list.resource
       because: the elements of `GET /sites/{siteId}/pools` tell which objects they are
 data_sources:

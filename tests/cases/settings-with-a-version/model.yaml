@@ -7,6 +7,7 @@ endpoint:
   environment: FAULTS_ENDPOINT
 resources:
   faults_house:
+    at: /house
     attributes:
       heating:
         wire: heating
@@ -59,11 +60,29 @@ resources:
     import: []
     on_destroy: forget
     schema_version: 0
+    doubts:
+    - rule: delete.none
+      because: no operation deletes it
+      confidence: medium
+      alternatives:
+      - 'on_destroy: forget'
     reasons:
     - rule: singleton
-      because: the path has a GET and a PUT or PATCH, no POST, and nothing below it
+      because: one object is read and written at a fixed path
+    - rule: create.singleton
+      because: '`PUT /house` scores 8: PUT on the singleton (8)'
+    - rule: read.singleton
+      because: '`GET /house` scores 10: GET on the singleton (10)'
+    - rule: update.singleton
+      because: '`PUT /house` scores 8: PUT on the singleton (8)'
+    - rule: name.noun
+      because: '`house` is the last noun of its path'
     - rule: destroy.forget
       because: no operation deletes it
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
 data_sources:
   faults_house:
     lookup: one

@@ -7,6 +7,7 @@ endpoint:
   environment: GATE_ENDPOINT
 resources:
   gate_key:
+    at: /keys
     attributes:
       handout:
         wire: handout
@@ -92,10 +93,24 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/keys/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /keys` scores 10: POST on the collection (10); runner-up `PUT /keys/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /keys/{id}` scores 10: GET on the item (10)'
     - rule: update.covers_create
-      because: '`PUT /keys/{id}` takes 1 of the 1 fields that a create takes'
+      because: '`PUT /keys/{id}` scores 8: PUT on the item with 1 of the create''s 1 fields (8)'
+    - rule: delete.item
+      because: '`DELETE /keys/{id}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`key` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{id}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
 data_sources:
   gate_key:
     lookup: one

@@ -7,6 +7,7 @@ endpoint:
   environment: GARDEN_ENDPOINT
 resources:
   garden_policy:
+    at: /gardens/{gardenId}/policy
     attributes:
       days:
         wire: days
@@ -64,7 +65,23 @@ resources:
     schema_version: 0
     reasons:
     - rule: singleton
-      because: the path has a GET and a PUT or PATCH, no POST, and nothing below it
+      because: one object is read and written at a fixed path
+    - rule: create.singleton
+      because: '`PATCH /gardens/{gardenId}/policy` scores 5: PATCH on the singleton (5)'
+    - rule: read.singleton
+      because: '`GET /gardens/{gardenId}/policy` scores 10: GET on the singleton (10)'
+    - rule: update.singleton
+      because: '`PATCH /gardens/{gardenId}/policy` scores 5: PATCH on the singleton (5)'
+    - rule: delete.singleton
+      because: '`DELETE /gardens/{gardenId}/policy` scores 10: DELETE on the singleton (10)'
+    - rule: name.noun
+      because: '`policy` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: parent.path_parameter
+      because: '`garden_id` fills `{gardenId}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
 data_sources:
   garden_policy:
     lookup: one

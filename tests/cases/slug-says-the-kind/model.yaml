@@ -7,6 +7,7 @@ endpoint:
   environment: GARDEN_ENDPOINT
 resources:
   garden_thing:
+    at: /things/{kind}/{id}
     attributes:
       id:
         wire: id
@@ -84,10 +85,26 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/things/{kind}/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /things/{kind}` scores 12: POST on the collection (10), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /things/{kind}/{id}` scores 10: GET on the item (10)'
     - rule: update.covers_create
-      because: '`PATCH /things/{kind}/{id}` takes 2 of the 2 fields that a create takes'
+      because: '`PATCH /things/{kind}/{id}` scores 9: PATCH on the item with 2 of the create''s 2 fields (9)'
+    - rule: delete.item
+      because: '`DELETE /things/{kind}/{id}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`thing` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: parent.path_parameter
+      because: '`kind` fills `{kind}`'
+    - rule: identity.path_parameter
+      because: '`id` fills `{id}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
 data_sources:
   garden_thing:
     lookup: one

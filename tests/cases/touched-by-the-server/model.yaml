@@ -7,6 +7,7 @@ endpoint:
   environment: GARDEN_ENDPOINT
 resources:
   garden_site:
+    at: /sites
     attributes:
       changed:
         wire: changed
@@ -167,10 +168,24 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/sites/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /sites` scores 12: POST on the collection (10), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /sites/{id}` scores 10: GET on the item (10)'
     - rule: update.covers_create
-      because: '`PATCH /sites/{id}` takes 8 of the 8 fields that a create takes'
+      because: '`PATCH /sites/{id}` scores 9: PATCH on the item with 8 of the create''s 8 fields (9)'
+    - rule: delete.item
+      because: '`DELETE /sites/{id}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`site` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{id}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
 data_sources:
   garden_site:
     lookup: one

@@ -7,6 +7,7 @@ endpoint:
   environment: GARDEN_ENDPOINT
 resources:
   garden_bed:
+    at: /beds
     attributes:
       id:
         wire: id
@@ -62,10 +63,24 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/beds/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /beds` scores 12: POST on the collection (10), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /beds/{id}` scores 10: GET on the item (10)'
     - rule: update.free_form
-      because: '`PATCH /beds/{id}` takes any object'
+      because: '`PATCH /beds/{id}` scores 10: PATCH on the item with 0 of the create''s 2 fields (9), takes any object (+1)'
+    - rule: delete.item
+      because: '`DELETE /beds/{id}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`bed` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{id}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
 data_sources:
   garden_bed:
     lookup: one

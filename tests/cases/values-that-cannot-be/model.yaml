@@ -42,6 +42,7 @@ endpoint:
   environment: VAULT_ENDPOINT
 resources:
   vault_box:
+    at: /boxes
     attributes:
       hinge:
         wire: hinge
@@ -174,10 +175,20 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/boxes/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /boxes` scores 12: POST on the collection (10), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /boxes/{id}` scores 10: GET on the item (10); runner-up `GET /boxes` scores 6: a search of the list (6)'
     - rule: update.covers_create
-      because: '`PATCH /boxes/{id}` takes 10 of the 10 fields that a create takes'
+      because: '`PATCH /boxes/{id}` scores 9: PATCH on the item with 10 of the create''s 10 fields (9)'
+    - rule: delete.item
+      because: '`DELETE /boxes/{id}` scores 10: DELETE on the item (10)'
+    - rule: list.collection
+      because: '`GET /boxes` scores 10: GET on the collection (10)'
+    - rule: name.noun
+      because: '`box` is the last noun of its path'
     - rule: attribute.dropped
       because: '`excluded` is left out: no value of it is allowed'
     - rule: attribute.dropped
@@ -186,6 +197,14 @@ resources:
       because: '`never` is left out: no value of it is allowed'
     - rule: attribute.dropped
       because: '`unlisted` is left out: no value of it is allowed'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{id}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
+    - rule: pagination.none
+      because: the list shows no known way to a next page
     - rule: list.resource
       because: the elements of `GET /boxes` tell which objects they are
 data_sources:

@@ -7,6 +7,7 @@ endpoint:
   environment: GARDEN_ENDPOINT
 resources:
   garden_bed:
+    at: /beds
     attributes:
       id:
         wire: id
@@ -77,13 +78,28 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/beds/{bedId}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /beds` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /beds/{bedId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /beds/{bedId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
-      because: '`PUT /beds/{bedId}` takes 1 of the 1 fields that a create takes'
+      because: '`PUT /beds/{bedId}` scores 8: PUT on the item with 1 of the create''s 1 fields (8)'
+    - rule: delete.item
+      because: '`DELETE /beds/{bedId}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`bed` is the last noun of its path'
     - rule: update.version_field
       because: each update requires it, no create takes it, and answers have it
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{bedId}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
   garden_pot:
+    at: /pots
     attributes:
       id:
         wire: id
@@ -171,15 +187,30 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/pots/{potId}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /pots` scores 12: POST on the collection (10), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /pots/{potId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
-      because: '`PATCH /pots/{potId}` takes 3 of the 3 fields that a create takes'
+      because: '`PATCH /pots/{potId}` scores 9: PATCH on the item with 3 of the create''s 3 fields (9)'
+    - rule: delete.item
+      because: '`DELETE /pots/{potId}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`pot` is the last noun of its path'
     - rule: update.version_field
       because: the mapping says so
     - rule: call.if_match
       because: '`DELETE /pots/{potId}` takes `If-Match`'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{potId}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
   garden_tool:
+    at: /tools
     attributes:
       id:
         wire: id
@@ -247,10 +278,24 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/tools/{toolId}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /tools` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /tools/{toolId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /tools/{toolId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
-      because: '`PUT /tools/{toolId}` takes 3 of the 3 fields that a create takes'
+      because: '`PUT /tools/{toolId}` scores 8: PUT on the item with 3 of the create''s 3 fields (8)'
+    - rule: delete.item
+      because: '`DELETE /tools/{toolId}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`tool` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{toolId}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
 data_sources:
   garden_bed:
     lookup: one

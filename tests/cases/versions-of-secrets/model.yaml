@@ -7,6 +7,7 @@ endpoint:
   environment: VAULT_ENDPOINT
 resources:
   vault_door:
+    at: /doors
     attributes:
       bolt:
         wire: lock
@@ -183,10 +184,24 @@ resources:
       seed: seed_version
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/doors/{doorId}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /doors` scores 12: POST on the collection (10), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /doors/{doorId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
-      because: '`PATCH /doors/{doorId}` takes 4 of the 5 fields that a create takes'
+      because: '`PATCH /doors/{doorId}` scores 9: PATCH on the item with 4 of the create''s 5 fields (9)'
+    - rule: delete.item
+      because: '`DELETE /doors/{doorId}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`door` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{doorId}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
 data_sources:
   vault_door:
     lookup: one

@@ -21,6 +21,7 @@ endpoint:
   environment: GARDEN_ENDPOINT
 resources:
   garden_well:
+    at: /wells
     attributes:
       depth:
         wire: depth
@@ -151,10 +152,24 @@ resources:
         alike: 3
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/wells/{wellId}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /wells` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /wells/{wellId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /wells/{wellId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
-      because: '`PUT /wells/{wellId}` takes 1 of the 1 fields that a create takes'
+      because: '`PUT /wells/{wellId}` scores 8: PUT on the item with 1 of the create''s 1 fields (8)'
+    - rule: delete.item
+      because: '`DELETE /wells/{wellId}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`well` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{wellId}`'
+    - rule: wait.mapping
+      because: the mapping says what to wait for
 data_sources:
   garden_well:
     lookup: one

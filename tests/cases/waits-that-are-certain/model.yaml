@@ -7,6 +7,7 @@ endpoint:
   environment: GARDEN_ENDPOINT
 resources:
   garden_guest:
+    at: /guests
     attributes:
       email:
         wire: email
@@ -72,9 +73,26 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/guests/{guestId}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /guests` scores 12: POST on the collection (10), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /guests/{guestId}` scores 10: GET on the item (10)'
+    - rule: delete.item
+      because: '`DELETE /guests/{guestId}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`guest` is the last noun of its path'
+    - rule: update.none
+      because: no operation is used to update it
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{guestId}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
   garden_pond:
+    at: /ponds
     attributes:
       id:
         wire: id
@@ -165,15 +183,28 @@ resources:
         delete: 1200
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/ponds/{pondId}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /ponds` scores 12: POST on the collection (10), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /ponds/{pondId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
-      because: '`PATCH /ponds/{pondId}` takes 1 of the 1 fields that a create takes'
+      because: '`PATCH /ponds/{pondId}` scores 9: PATCH on the item with 1 of the create''s 1 fields (9)'
+    - rule: delete.item
+      because: '`DELETE /ponds/{pondId}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`pond` is the last noun of its path'
     - rule: wait.status
       because: '`state`, which only the API sets, may be `PROVISIONING`'
     - rule: wait.gone
       because: the deletion answers 202, so it is under way then
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{pondId}`'
   garden_shed:
+    at: /sheds
     attributes:
       id:
         wire: id
@@ -245,10 +276,24 @@ resources:
     on_destroy: delete
     schema_version: 0
     reasons:
+    - rule: group.item
+      because: '`/sheds/{shedId}` is one item of a collection'
     - rule: create.post_collection
-      because: a POST on the collection makes one
+      because: '`POST /sheds` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /sheds/{shedId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /sheds/{shedId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
-      because: '`PUT /sheds/{shedId}` takes 2 of the 2 fields that a create takes'
+      because: '`PUT /sheds/{shedId}` scores 8: PUT on the item with 2 of the create''s 2 fields (8)'
+    - rule: delete.item
+      because: '`DELETE /sheds/{shedId}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`shed` is the last noun of its path'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{shedId}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
 data_sources:
   garden_guest:
     lookup: one

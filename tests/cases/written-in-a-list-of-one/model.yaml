@@ -111,6 +111,24 @@ resources:
       because: the mapping names each of its calls
     - rule: read.list
       because: no call reads one, and `GET /beds/{bed}` lists all of them
+    - rule: create.mapping
+      because: the mapping names `PATCH /beds/{bed}`
+    - rule: update.mapping
+      because: the mapping names `PATCH /beds/{bed}`
+    - rule: delete.mapping
+      because: the mapping names `PATCH /beds/{bed}`
+    - rule: create.wrap
+      because: the request is an envelope around `/rows/0`
+    - rule: read.unwrap
+      because: the response is an envelope around `/rows`
+    - rule: update.wrap
+      because: the request is an envelope around `/rows/0`
+    - rule: identity.path_parameter
+      because: '`bed` fills `{bed}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
+    - rule: pagination.none
+      because: the list shows no known way to a next page
     - rule: list.resource
       because: the elements of `GET /beds/{bed}` tell which objects they are
 skipped:

@@ -58,6 +58,13 @@ data_sources:
       path_parameters:
         bedId: bed_id
       body: by_method
+    reasons:
+    - rule: group.item
+      because: '`/beds/{bedId}` is one item of a collection'
+    - rule: read.get_item
+      because: '`GET /beds/{bedId}` scores 10: GET on the item (10)'
+    - rule: name.noun
+      because: '`bed` is the last noun of its path'
 skipped:
 - subject: /beds/{bedId}
   reason: 'only a data source: `POST /beds` takes `application/xml`, and XML is not supported'

@@ -6,5 +6,6 @@ resources:
     etag: never
     attributes: {flow: {from: state, to: litres}}
   helper:
+    at: /beds/{bed}/helpers
     wait: {field: role, done: [ready]}
     soft_delete: role

@@ -1,0 +1,53 @@
+//! Operations that compete for one step of a resource's life, and the record of why one won.
+
+use crate::model::Reason;
+use crate::openapi::Api;
+use std::cmp::Reverse;
+
+/// An operation and the points that it has for one step.
+#[derive(Clone, Debug)]
+pub struct Scored {
+    pub index: usize,
+    pub rule: &'static str,
+    pub points: i32,
+    terms: Vec<String>,
+}
+
+impl Scored {
+    pub fn new(index: usize, rule: &'static str, points: i32, because: &str) -> Self {
+        Self {
+            index,
+            rule,
+            points,
+            terms: vec![format!("{because} ({points})")],
+        }
+    }
+
+    /// Adds `points` if the term `applies`.
+    pub fn with(mut self, applies: bool, points: i32, because: &str) -> Self {
+        if applies {
+            self.points += points;
+            self.terms.push(format!("{because} ({points:+})"));
+        }
+        self
+    }
+}
+
+/// The best first. Equal scores keep their order.
+pub fn ranked(all: impl IntoIterator<Item = Scored>) -> Vec<Scored> {
+    let mut all = Vec::from_iter(all);
+    all.sort_by_key(|one| Reverse(one.points));
+    all
+}
+
+/// The first of `ranked`. Its score and those of the runners-up are added to `reasons`.
+pub fn winner(api: &Api, ranked: &[Scored], reasons: &mut Vec<Reason>) -> Option<usize> {
+    let best = ranked.first()?;
+    let scores = ranked.iter().map(|one| {
+        let call = api.operations[one.index].call();
+        format!("`{call}` scores {}: {}", one.points, one.terms.join(", "))
+    });
+    let because = Vec::from_iter(scores).join("; runner-up ");
+    reasons.push(super::reason(best.rule, because));
+    Some(best.index)
+}

@@ -1,0 +1,187 @@
+//! The guesses behind a resource that the mapping has not settled, and the threshold below which it is
+//! only a candidate.
+
+use super::{Context, decisions, resource, sendable};
+use crate::diagnostic::Sink;
+use crate::infer::{self, Form, Proposal, line};
+use crate::mapping::{ResourceMapping, Step};
+use crate::model::{
+    Attribute, Candidate, Confidence, Doubt, Kind, Provider, Resource, Returned, Sent,
+};
+use crate::naming::fold;
+use crate::openapi::Method;
+
+/// The resource, unless it is below the threshold and not listed. It is then added to the candidates.
+pub fn lower(
+    context: Context<'_>,
+    provider: &mut Provider,
+    proposal: &Proposal,
+    own: Option<&ResourceMapping>,
+    sink: &mut Sink,
+) -> Result<Resource, String> {
+    let threshold = context.mapping.generate.confidence;
+    // Lowering adds no doubt below medium.
+    let worst = Confidence::despite(&proposal.doubts).min(Confidence::Medium);
+    if own.is_none()
+        && worst < threshold
+        && let Ok(Resource { at, doubts, .. }) =
+            resource::lower(context, proposal, None, None, &mut Sink::default())
+        && let Some(gravest) = doubts.iter().min_by_key(|doubt| doubt.confidence)
+        && gravest.confidence < threshold
+    {
+        let because = format!(
+            "confidence is {}, because {}; `{}` under `resources` confirms it",
+            gravest.confidence.as_str(),
+            gravest.because,
+            line(&proposal.name, &at)
+        );
+        provider
+            .candidates
+            .insert(proposal.name.clone(), Candidate { at, doubts });
+        return Err(because);
+    }
+    resource::lower(context, proposal, own, None, sink)
+}
+
+/// The doubts that remain.
+pub fn doubts(
+    context: Context<'_>,
+    proposal: &Proposal,
+    own: Option<&ResourceMapping>,
+    resource: &Resource,
+) -> Vec<Doubt> {
+    if resource.element.is_some() {
+        return Vec::new();
+    }
+    let mut doubts = proposal.doubts.clone();
+    doubts.extend(of_read(context, proposal, resource));
+    doubts.extend(of_update(context, proposal));
+    doubts.extend(of_identity(context, proposal, resource));
+    for reason in &resource.reasons {
+        let (rule, because, line) = match reason.rule.as_str() {
+            "destroy.forget" => (
+                "delete.none",
+                "no operation deletes it",
+                "on_destroy: forget",
+            ),
+            "wait.undecided" => (
+                "wait.undecided",
+                "the create returns 202, and nothing shows when it has finished",
+                "wait: none",
+            ),
+            _ => continue,
+        };
+        doubts.push(medium(rule, because.to_owned(), vec![line.to_owned()]));
+    }
+    if let Some(own) = own {
+        doubts.retain(|doubt| !is_settled(doubt, own));
+        for doubt in &mut doubts {
+            doubt.confidence = doubt.confidence.max(Confidence::Medium);
+        }
+    }
+    doubts
+}
+
+/// Whether the entry has the key that the doubt is about.
+fn is_settled(doubt: &Doubt, own: &ResourceMapping) -> bool {
+    match doubt.rule.split('.').next() {
+        Some("create") => own.create.is_some(),
+        Some("read") => own.read.is_some(),
+        Some("update") => own.update.is_some() || own.skip.contains(&Step::Update),
+        Some("delete") => own.skip.contains(&Step::Delete),
+        Some("identity") => own.identity.id.is_some() || own.identity.find.is_some(),
+        _ => false,
+    }
+}
+
+fn medium(rule: &str, because: String, alternatives: Vec<String>) -> Doubt {
+    Doubt {
+        rule: rule.to_owned(),
+        because,
+        confidence: Confidence::Medium,
+        alternatives,
+    }
+}
+
+fn of_read(context: Context<'_>, proposal: &Proposal, resource: &Resource) -> Option<Doubt> {
+    let operations = &context.api.operations;
+    if resource.operations.read.is_none() {
+        let because = "no operation reads it, so drift goes unnoticed".to_owned();
+        return Some(medium("read.nothing", because, Vec::new()));
+    }
+    let Some(read) = proposal.read.map(|read| &operations[read]) else {
+        let list = operations[proposal.list?].call();
+        let because = format!("it counts as deleted whenever `{list}` does not show it");
+        return Some(medium(
+            "read.list",
+            because,
+            vec![format!("read: {{list: {list:?}}}")],
+        ));
+    };
+    let call = read.call();
+    let mut lines = vec![line("read", &call)];
+    if sendable::assumed(context.api, &operations[proposal.create?], read).is_some() {
+        lines.push("read: {unwrap: data, undocumented: true}".to_owned());
+        let because = format!("`{call}` has no response schema, so that of the create is assumed");
+        return Some(medium("read.assumed", because, lines));
+    }
+    let mut sent = resource
+        .attributes
+        .values()
+        .filter(|one| one.sent != Sent::Never)
+        .peekable();
+    let is_blind = sent.peek().is_some() && sent.all(|one| one.returned == Returned::Never);
+    let because = format!("`{call}` returns nothing of what is sent, so drift goes unnoticed");
+    is_blind.then(|| medium("read.unrelated", because, lines))
+}
+
+/// A PUT or PATCH on the item that was not chosen, although nothing else updates it.
+fn of_update(context: Context<'_>, proposal: &Proposal) -> Option<Doubt> {
+    let Context { api, calls, .. } = context;
+    let item = infer::key(infer::path(api, proposal));
+    let unused = [Method::Patch, Method::Put]
+        .into_iter()
+        .filter_map(|method| calls.at(method, &item))
+        .find(|index| proposal.update.is_none() && proposal.create != Some(*index))?;
+    let call = api.operations[unused].call();
+    let mut lines = vec!["skip: [update]".to_owned()];
+    lines.extend(infer::takes_object(api, unused).then(|| line("update", &call)));
+    let because = format!("every change replaces the object, although there is `{call}`");
+    Some(medium("update.unused", because, lines))
+}
+
+/// An id whose name has nothing in common with the parameter that it fills.
+fn of_identity(context: Context<'_>, proposal: &Proposal, resource: &Resource) -> Option<Doubt> {
+    const IDS: [&str; 3] = ["id", "uuid", "pk"];
+    let (parameter, name) = decisions::bindings(context.api, proposal, resource).pop()?;
+    let wire = fold(&resource.attributes.get(&name)?.wire);
+    let wanted = fold(&parameter);
+    let wants_id =
+        wanted.ends_with("id") || wanted.ends_with("identifier") || wanted == fold(&proposal.noun);
+    if proposal.form != Form::Item
+        || wanted.contains(&wire)
+        || wants_id && IDS.contains(&wire.as_str())
+    {
+        return None;
+    }
+    let may_identify = |(other, one): &(&String, &Attribute)| {
+        **other != name
+            && matches!(one.kind, Kind::String | Kind::Integer)
+            && one.returned == Returned::Always
+            && !one.sensitive
+            && ["id", "name", "key", "slug", "number"]
+                .iter()
+                .any(|end| other.ends_with(end))
+    };
+    let others = resource
+        .attributes
+        .iter()
+        .filter(may_identify)
+        .map(|(other, _)| other);
+    let lines = [&name]
+        .into_iter()
+        .chain(others.take(3))
+        .map(|name| line("id", name));
+    let because = format!("no property is named like `{{{parameter}}}`, so `{name}` fills it");
+    Some(medium("identity.guess", because, lines.collect()))
+}
