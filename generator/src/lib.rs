@@ -2,11 +2,12 @@
 //!
 //! Modules in order; each may use only what stands to its left:
 //! source, diagnostic, naming ▸ model ▸ openapi | mapping ▸ infer ▸ lower ▸ check ▸ replay | view ▸
-//! evolve ▸ files ▸ render ▸ cli
+//! evolve | report ▸ draft ▸ files ▸ render ▸ cli
 
 pub mod check;
 pub mod cli;
 pub mod diagnostic;
+pub mod draft;
 pub mod evolve;
 pub mod files;
 pub mod infer;
@@ -17,6 +18,7 @@ pub mod naming;
 pub mod openapi;
 pub mod render;
 pub mod replay;
+pub mod report;
 pub mod source;
 pub mod view;
 
@@ -50,6 +52,57 @@ pub fn understand(
     inputs: &Inputs,
     sink: &mut Sink,
 ) -> (Sources, Result<model::Provider, Stopped>) {
+    let (api, mapping) = match load(sources, inputs, sink) {
+        Ok(loaded) => loaded,
+        Err(sources) => return (*sources, Err(Stopped)),
+    };
+    let lowered = lower::lower_after(
+        inputs.lock.previous(),
+        &api,
+        &mapping,
+        &inputs.fallback_name,
+        sink,
+    );
+    // Sharing objects needs the room that the documents' trees take.
+    let documents = api.documents.clone();
+    let mut sources = api.into_sources();
+    sources.forget_trees(&documents);
+    (sources, complete(lowered, &mapping, inputs, sink))
+}
+
+/// Like [`understand`], and keeps the API and the mapping for reports.
+pub fn analyse(
+    sources: Sources,
+    inputs: &Inputs,
+    sink: &mut Sink,
+) -> (Sources, Result<report::Analysis, Stopped>) {
+    let (api, mapping) = match load(sources, inputs, sink) {
+        Ok(loaded) => loaded,
+        Err(sources) => return (*sources, Err(Stopped)),
+    };
+    let lowered = lower::lower_after(
+        inputs.lock.previous(),
+        &api,
+        &mapping,
+        &inputs.fallback_name,
+        sink,
+    );
+    let model = complete(lowered, &mapping, inputs, sink);
+    (
+        api.sources.clone(),
+        model.map(|model| report::Analysis::new(api, mapping, model)),
+    )
+}
+
+/// Reads the mapping, the documents with their overlays, and the lock.
+///
+/// # Errors
+/// The sources, for the messages in `sink`.
+pub fn load(
+    sources: Sources,
+    inputs: &Inputs,
+    sink: &mut Sink,
+) -> Result<(openapi::Api, mapping::Mapping), Box<Sources>> {
     let mut mapping = match inputs.mapping {
         Some(number) => mapping::read(&sources, number, sink),
         None => mapping::Mapping::default(),
@@ -67,10 +120,9 @@ pub fn understand(
     let Some(mut api) =
         openapi::load_prefixed(sources.clone(), &documents, &prefixes, families, sink)
     else {
-        return (sources, Err(Stopped));
+        return Err(Box::new(sources));
     };
-    // The API has its own, with all files that references led to.
-    drop(sources);
+    infer::pin_versions(&mut api, mapping.provider.parameters.keys());
     api.envelope = lower::default_envelope(&api, &mapping, sink);
     let name = lower::name(&api, &mapping, &inputs.fallback_name, &mut Sink::default());
     let previous = inputs.lock.open(&name, &api.sources, sink);
@@ -80,22 +132,23 @@ pub fn understand(
             .name
             .get_or_insert_with(|| previous.name.clone());
     }
-    let lowered = sink
-        .stop_if_errors()
-        .map(|()| lower::lower_after(previous, &api, &mapping, &inputs.fallback_name, sink));
-    let mut sources = api.into_sources();
-    let model = lowered.and_then(|(mut model, known)| {
-        sources.forget_trees(&documents);
-        model.share(known);
-        evolve::record(&mut model, &mapping, &inputs.lock, sink);
-        let origins = check::Origins {
-            mapping: &mapping,
-            document: inputs.document,
-        };
-        check::check(&model, origins, sink);
-        sink.stop_if_errors().map(|()| model)
-    });
-    (sources, model)
+    match sink.has_errors() {
+        true => Err(Box::new(api.into_sources())),
+        false => Ok((api, mapping)),
+    }
+}
+
+fn complete(
+    (mut model, known): (model::Provider, model::Known),
+    mapping: &mapping::Mapping,
+    inputs: &Inputs,
+    sink: &mut Sink,
+) -> Result<model::Provider, Stopped> {
+    model.share(known);
+    evolve::record(&mut model, mapping, &inputs.lock, sink);
+    let document = inputs.document;
+    check::check(&model, check::Origins { mapping, document }, sink);
+    sink.stop_if_errors().map(|()| model)
 }
 
 /// From the model to text: all files of the crate, in memory.

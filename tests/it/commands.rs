@@ -31,13 +31,21 @@ impl Project {
 
     fn command(&self, words: &str) -> Command {
         let mut command = Command::new(build::program("gen"));
-        command.args(words.split(' ')).args(["--spec", "openapi.yaml"]).current_dir(self.0.path());
+        command
+            .args(words.split(' '))
+            .args(["--spec", "openapi.yaml"])
+            .current_dir(self.0.path());
         command
     }
 
     fn output(&self, words: &str, code: i32) -> Output {
         let output = self.command(words).output().expect("gen runs");
-        assert_eq!(output.status.code(), Some(code), "gen {words}: {}", String::from_utf8_lossy(&output.stderr));
+        assert_eq!(
+            output.status.code(),
+            Some(code),
+            "gen {words}: {}",
+            String::from_utf8_lossy(&output.stderr)
+        );
         output
     }
 
@@ -81,7 +89,10 @@ fn elements(value: &Value) -> &[Value] {
 #[test]
 fn every_command_has_a_man_page_with_an_example() {
     let folder = tempfile::tempdir().expect("a folder");
-    let status = Command::new(build::program("gen")).args(["man", "--out"]).arg(folder.path()).status();
+    let status = Command::new(build::program("gen"))
+        .args(["man", "--out"])
+        .arg(folder.path())
+        .status();
     assert!(status.expect("gen runs").success());
     assert!(folder.path().join("gen-explain.1").is_file());
     for page in folder.path().read_dir().expect("a folder") {

@@ -7,6 +7,7 @@ mod evolve;
 mod examples;
 mod golden;
 mod hostile_crate;
+mod inference;
 mod lifecycle;
 mod lives;
 mod mapping;

@@ -1,11 +1,19 @@
 //! What can be typed.
 
+use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::{Args, Parser, Subcommand, ValueEnum};
 use std::path::PathBuf;
 
+const TOUR: &str = "\
+Examples:
+  gen init --spec openapi.yaml           # draft mapping.yaml
+  gen coverage --spec openapi.yaml       # see what is used and what is not
+  gen explain pet --spec openapi.yaml    # see why, and what to write to change it
+  gen provider --spec openapi.yaml       # write the crate";
+
 /// Turns an OpenAPI document into a complete Terraform provider.
 #[derive(Debug, Parser)]
-#[command(name = "gen", version, arg_required_else_help = true)]
+#[command(name = "gen", version, arg_required_else_help = true, after_help = TOUR)]
 pub struct Arguments {
     #[command(subcommand)]
     pub command: Command,
@@ -15,12 +23,21 @@ pub struct Arguments {
 pub enum Command {
     /// Write, compare or print a provider crate
     Provider(ProviderArguments),
+    /// Draft a mapping, or convert another generator's configuration
+    Init(super::init::Arguments),
+    /// Show why a resource or an attribute is as it is, and how to change it
+    Explain(super::explain::Arguments),
+    /// Report which operations are used, ignored and unused
+    Coverage(super::coverage::Arguments),
     /// Compare two generations of a provider and report breaking changes
     Diff(super::diff::DiffArguments),
     /// Print what the provider would be: every resource, attribute and decision
     Model(ModelArguments),
     /// Print the JSON Schema of the mapping file, for editors
+    #[command(after_help = "Example:\n  gen schema > mapping.schema.json")]
     Schema,
+    /// Print or write the man pages
+    Man(super::manual::Arguments),
     /// Print the script that completes `gen` in a shell
     Completions(CompletionArguments),
 }
@@ -43,6 +60,10 @@ pub struct InputArguments {
     #[arg(long, value_parser = legal_name)]
     pub name: Option<String>,
 
+    /// A generated crate whose names are kept [default: none; `gen provider` takes the one it replaces]
+    #[arg(long, value_name = "FOLDER", value_parser = generated_crate)]
+    pub lock: Option<PathBuf>,
+
     /// The folder that `$ref` must not leave [default: the document's folder]
     #[arg(long, value_name = "FOLDER")]
     pub ref_root: Option<PathBuf>,
@@ -60,7 +81,7 @@ pub struct InputArguments {
     pub verbose: bool,
 
     /// How to print messages and results
-    #[arg(long, value_enum, default_value_t = Format::Text)]
+    #[arg(long, default_value = "text", value_parser = formats(&["text", "json"]))]
     pub format: Format,
 }
 
@@ -68,6 +89,47 @@ pub struct InputArguments {
 pub enum Format {
     Text,
     Json,
+    Markdown,
+    Html,
+}
+
+/// The formats that a command offers.
+pub fn formats(names: &[&'static str]) -> impl TypedValueParser<Value = Format> + use<> {
+    PossibleValuesParser::new(names.iter().copied()).try_map(|name| Format::from_str(&name, false))
+}
+
+impl InputArguments {
+    /// The options that name the same input, for a command line in a message.
+    pub fn spelled(&self) -> Vec<String> {
+        let options = [
+            ("spec", &self.spec[..]),
+            ("overlay", &self.overlay),
+            ("mapping", self.mapping.as_slice()),
+            ("ref-root", self.ref_root.as_slice()),
+        ];
+        let words = options.into_iter().flat_map(|(option, paths)| {
+            paths
+                .iter()
+                .map(move |path| match path.display().to_string() {
+                    // An address may hold credentials.
+                    text if text.contains("://") => format!("--{option} ADDRESS"),
+                    text if text.contains(' ') => format!("--{option} '{text}'"),
+                    text => format!("--{option} {text}"),
+                })
+        });
+        words
+            .chain(self.allow_remote.then(|| "--allow-remote".to_owned()))
+            .collect()
+    }
+}
+
+fn generated_crate(text: &str) -> Result<PathBuf, &'static str> {
+    let folder = PathBuf::from(text);
+    folder
+        .join("model.yaml")
+        .is_file()
+        .then_some(folder)
+        .ok_or("this folder has no model.yaml")
 }
 
 const EXAMPLES: &str = "\
@@ -91,8 +153,12 @@ pub struct ProviderArguments {
     pub model: Option<PathBuf>,
 
     /// Ignore the crate's previous `model.yaml`: for a provider that is not released yet
-    #[arg(long)]
+    #[arg(long, conflicts_with = "lock")]
     pub no_lock: bool,
+
+    /// Regenerate whenever the document or the mapping is saved
+    #[arg(long, conflicts_with_all = ["check", "print", "model"])]
+    pub watch: bool,
 
     /// The folder of the crate [default: generated/terraform-provider-<name>]
     #[arg(long, value_name = "FOLDER")]

@@ -19,7 +19,9 @@ pub struct Arguments {
 }
 
 pub fn run(Arguments { input }: &Arguments) -> u8 {
-    let Some((analysis, sink)) = input::analyse(input) else { return WRONG };
+    let Some((analysis, sink)) = input::analyse(input) else {
+        return WRONG;
+    };
     let coverage = Coverage::new(&analysis, &sink);
     match input.format {
         Format::Text => report::out(&coverage.text(input.verbose)),

@@ -1,13 +1,13 @@
 //! `gen diff`: what changes for the users of a provider between two generations.
 
-use super::arguments::{Format, InputArguments};
-use super::{DIFFERS, DONE, WRONG, regenerate, report, run};
+use super::arguments::{Format, InputArguments, formats};
+use super::{DIFFERS, DONE, WRONG, input, regenerate, report};
 use crate::diagnostic::Sink;
 use crate::evolve::{self, Change, Lock, changelog};
 use crate::model::Provider;
 use crate::replay;
 use crate::source::Sources;
-use clap::{Args, ValueEnum};
+use clap::Args;
 use std::path::{Path, PathBuf};
 
 const EXAMPLES: &str = "\
@@ -18,53 +18,23 @@ Examples:
 Exit codes: 0 nothing breaks, 1 the input has errors, 2 usage, 3 there are breaking changes";
 
 #[derive(Debug, Args)]
-#[command(after_help = EXAMPLES)]
+#[command(
+    after_help = EXAMPLES,
+    mut_arg("spec", |spec| spec.required_unless_present("new").help("Instead of NEW: what regenerating OLD from this OpenAPI document would give")),
+    mut_arg("format", |format| format.value_parser(formats(&["text", "json", "markdown"]))),
+    mut_arg("lock", |lock| lock.hide(true).conflicts_with("old")),
+    mut_arg("strict", |strict| strict.hide(true).conflicts_with("old")),
+)]
 pub struct DiffArguments {
     /// The earlier `model.yaml`, or the folder of its crate
     old: PathBuf,
 
     /// The later `model.yaml`, or the folder of its crate
-    #[arg(required_unless_present = "spec", conflicts_with_all = regenerate::OF_DOCUMENTS)]
+    #[arg(required_unless_present_any = ["spec", "mapping"], conflicts_with_all = regenerate::OF_DOCUMENTS)]
     new: Option<PathBuf>,
 
-    /// Instead of NEW: what regenerating OLD from this OpenAPI document would give
-    #[arg(long, value_name = "FILE")]
-    spec: Vec<PathBuf>,
-
-    /// An OpenAPI Overlay to apply first; several are applied in their order
-    #[arg(long, value_name = "FILE")]
-    overlay: Vec<PathBuf>,
-
-    /// The mapping; without it, `mapping.yaml` or `<stem>.mapping.yaml` beside the document
-    #[arg(long, value_name = "FILE")]
-    mapping: Option<PathBuf>,
-
-    /// The provider's name [default: the mapping's, or that of OLD]
-    #[arg(long)]
-    name: Option<String>,
-
-    /// The folder that `$ref` must not leave [default: the document's folder]
-    #[arg(long, value_name = "FOLDER")]
-    ref_root: Option<PathBuf>,
-
-    /// Fetch documents and `$ref`s that are `https` addresses [default: nothing is fetched]
-    #[arg(long)]
-    allow_remote: bool,
-
-    /// Print all messages about the input
-    #[arg(long, short)]
-    verbose: bool,
-
-    /// How to print the changes; `markdown` is a section for a changelog
-    #[arg(long, value_enum, default_value_t = Output::Text)]
-    format: Output,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-enum Output {
-    Text,
-    Json,
-    Markdown,
+    #[command(flatten)]
+    input: InputArguments,
 }
 
 /// `gen diff`
@@ -73,37 +43,23 @@ pub fn diff(arguments: &DiffArguments) -> u8 {
         return WRONG;
     };
     let breaking = changes.iter().filter(|change| change.breaking).count();
-    report::out(&match arguments.format {
-        Output::Text => text(&changes),
-        Output::Json => format!(
+    report::out(&match arguments.input.format {
+        Format::Text | Format::Html => text(&changes),
+        Format::Json => format!(
             "{}\n",
             serde_json::json!({ "breaking": breaking, "changes": changes })
         ),
-        Output::Markdown => changelog::section(&changes),
+        Format::Markdown => changelog::section(&changes),
     });
     if breaking == 0 { DONE } else { DIFFERS }
 }
 
 fn changes(arguments: &DiffArguments) -> Option<Vec<Change>> {
-    let input = InputArguments {
-        spec: arguments.spec.clone(),
-        overlay: arguments.overlay.clone(),
-        mapping: arguments.mapping.clone(),
-        name: arguments.name.clone(),
-        ref_root: arguments.ref_root.clone(),
-        allow_remote: arguments.allow_remote,
-        strict: false,
-        verbose: arguments.verbose,
-        format: if arguments.format == Output::Json {
-            Format::Json
-        } else {
-            Format::Text
-        },
-    };
-    let lock = Lock::preview(load(&arguments.old, &input)?);
+    let input = &arguments.input;
+    let lock = Lock::preview(load(&arguments.old, input)?);
     let new = match &arguments.new {
-        Some(path) => load(path, &input)?,
-        None => run::read_locked(&input, &lock)?.model,
+        Some(path) => load(path, input)?,
+        None => input::understand(input, &lock, &mut Vec::new())?.model,
     };
     Some(evolve::diff(lock.previous()?, &new))
 }

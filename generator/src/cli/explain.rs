@@ -22,12 +22,20 @@ pub struct Arguments {
 }
 
 pub fn run(Arguments { subject, input }: &Arguments) -> u8 {
-    let Some((analysis, sink)) = input::analyse(input) else { return WRONG };
+    let Some((analysis, sink)) = input::analyse(input) else {
+        return WRONG;
+    };
     match crate::report::explain(&analysis, subject) {
         Ok(explanation) if input.format == Format::Json => report::json(&explanation),
         Ok(explanation) => report::out(&explanation.to_string()),
         Err(unknown) => {
-            return report::problem(&Problem { sentence: unknown.message, help: unknown.help }, input.format);
+            return report::problem(
+                &Problem {
+                    sentence: unknown.message,
+                    help: unknown.help,
+                },
+                input.format,
+            );
         }
     }
     report::strictly(input, report::is_complete(&sink, &analysis.model), DONE)

@@ -3,12 +3,12 @@
 use super::arguments::{Format, InputArguments};
 use super::progress::Progress;
 use super::{DONE, WRONG, input, report};
+use crate::Inputs;
 use crate::diagnostic::Sink;
 use crate::draft::{self, Draft, Origin, SCHEMA_FILE};
 use crate::files::Problem;
 use crate::report::{Analysis, one_line};
 use crate::source::Sources;
-use crate::{Inputs, mapping};
 use std::path::{Path, PathBuf};
 
 const EXAMPLES: &str = "\
@@ -48,7 +48,9 @@ pub fn run(arguments: &Arguments) -> u8 {
 
 fn init(arguments: &Arguments) -> Result<u8, Problem> {
     let input = &arguments.input;
-    let Some((sources, inputs)) = input::open(input, None, &mut Vec::new()) else { return Ok(WRONG) };
+    let Some((sources, inputs)) = input::open(input, None, &mut Vec::new()) else {
+        return Ok(WRONG);
+    };
     let path = input::mapping_path(input).unwrap_or_else(|| match input.spec.first() {
         Some(document) if document.is_file() => document.with_file_name("mapping.yaml"),
         _ => "mapping.yaml".into(),
@@ -74,24 +76,44 @@ fn init(arguments: &Arguments) -> Result<u8, Problem> {
                     return Ok(WRONG);
                 }
             };
-            if config.tree.get("resources").or(config.tree.get("data_sources")).is_none() {
+            if config
+                .tree
+                .get("resources")
+                .or(config.tree.get("data_sources"))
+                .is_none()
+            {
                 return Err(Problem {
-                    sentence: format!("`{}` has neither `resources` nor `data_sources`", file.display()),
+                    sentence: format!(
+                        "`{}` has neither `resources` nor `data_sources`",
+                        file.display()
+                    ),
                     help: FROM.to_owned(),
                 });
             }
             Origin::HashiCorp(&config.tree)
         }
     };
-    let trial = Trial { input, sources: &sources, inputs: &inputs, path: &path };
+    let trial = Trial {
+        input,
+        sources: &sources,
+        inputs: &inputs,
+        path: &path,
+    };
     let mut draft = Draft::start(origin);
-    let Some((analysis, _)) = trial.settle(&mut draft)? else { return Ok(WRONG) };
+    let Some((analysis, _)) = trial.settle(&mut draft)? else {
+        return Ok(WRONG);
+    };
     draft.add_resources(origin, &analysis);
-    let Some((analysis, sink)) = trial.settle(&mut draft)? else { return Ok(WRONG) };
+    let Some((analysis, sink)) = trial.settle(&mut draft)? else {
+        return Ok(WRONG);
+    };
     draft.add_advice(&analysis, &sink);
     if !arguments.print {
         write(&path, &draft.text())?;
-        write(&path.with_file_name(SCHEMA_FILE), &mapping::schema_text())?;
+        write(
+            &path.with_file_name(SCHEMA_FILE),
+            &super::print::schema_text(),
+        )?;
     }
     conclude(arguments, &draft, &analysis, &path);
     Ok(report::strictly(input, draft.not_carried.is_empty(), DONE))
@@ -113,8 +135,13 @@ impl Trial<'_> {
         let progress = Progress::start("inferring resources");
         loop {
             let (sources, mut sink) = (self.sources.clone(), Sink::default());
-            let file = sources.add(self.path, draft.text()).map_err(|error| Problem::bug(&error.message))?;
-            let inputs = Inputs { mapping: Some(file), ..self.inputs.clone() };
+            let file = sources
+                .add(self.path, draft.text())
+                .map_err(|error| Problem::bug(&error.message))?;
+            let inputs = Inputs {
+                mapping: Some(file),
+                ..self.inputs.clone()
+            };
             match crate::analyse(sources, &inputs, &mut sink) {
                 (_, Ok(analysis)) => return Ok(Some((analysis, sink))),
                 _ if draft.withdraw_errors(file, &sink) => {}
@@ -130,10 +157,12 @@ impl Trial<'_> {
 
 fn write(path: &Path, text: &str) -> Result<(), Problem> {
     let folder = path.parent().map_or(Ok(()), std::fs::create_dir_all);
-    folder.and_then(|()| std::fs::write(path, text)).map_err(|error| Problem {
-        sentence: format!("cannot write `{}`: {error}", path.display()),
-        help: "`--mapping FILE` writes the draft elsewhere".to_owned(),
-    })
+    folder
+        .and_then(|()| std::fs::write(path, text))
+        .map_err(|error| Problem {
+            sentence: format!("cannot write `{}`: {error}", path.display()),
+            help: "`--mapping FILE` writes the draft elsewhere".to_owned(),
+        })
 }
 
 fn conclude(arguments: &Arguments, draft: &Draft, analysis: &Analysis, path: &Path) {
@@ -147,7 +176,9 @@ fn conclude(arguments: &Arguments, draft: &Draft, analysis: &Analysis, path: &Pa
         }));
     }
     if let (None, Some(tool)) = (&arguments.from, draft::detect(analysis)) {
-        report::err(&format!("note: the document has annotations that `--from {tool}` carries over\n"));
+        report::err(&format!(
+            "note: the document has annotations that `--from {tool}` carries over\n"
+        ));
     }
     if arguments.print {
         return report::out(&draft.text());
@@ -159,7 +190,11 @@ fn conclude(arguments: &Arguments, draft: &Draft, analysis: &Analysis, path: &Pa
         "{}: {}, {} to check, {} more commented out\nnext: gen provider {}\n",
         path.display(),
         report::count(model.resources.len(), "resource"),
-        model.resources.values().filter(|one| !one.doubts.is_empty()).count(),
+        model
+            .resources
+            .values()
+            .filter(|one| !one.doubts.is_empty())
+            .count(),
         model.candidates.len(),
         input.spelled().join(" "),
     ));

@@ -25,7 +25,13 @@ pub fn run(arguments: &Arguments) -> u8 {
         Ok(()) => DONE,
         Err(error) => {
             let sentence = format!("cannot write into `{}`: {error}", folder.display());
-            report::problem(&Problem { sentence, help: "check the path and its permissions".to_owned() }, Format::Text)
+            report::problem(
+                &Problem {
+                    sentence,
+                    help: "check the path and its permissions".to_owned(),
+                },
+                Format::Text,
+            )
         }
     }
 }

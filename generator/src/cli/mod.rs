@@ -1,11 +1,19 @@
 //! The command line.
 
 mod arguments;
+mod coverage;
 mod diff;
+mod explain;
+mod init;
+mod input;
+mod manual;
+mod print;
+mod progress;
+mod provider;
 mod regenerate;
 mod report;
-mod run;
 mod sdk;
+mod watch;
 
 pub use arguments::{Arguments, Command};
 
@@ -30,11 +38,15 @@ pub fn main() -> ExitCode {
         }
     };
     let code = match arguments.command {
-        Command::Provider(arguments) => run::provider(&arguments),
+        Command::Provider(arguments) => provider::run(&arguments),
+        Command::Init(arguments) => init::run(&arguments),
+        Command::Explain(arguments) => explain::run(&arguments),
+        Command::Coverage(arguments) => coverage::run(&arguments),
+        Command::Man(arguments) => manual::run(&arguments),
         Command::Diff(arguments) => diff::diff(&arguments),
-        Command::Model(arguments) => run::model(&arguments),
-        Command::Schema => run::schema(),
-        Command::Completions(arguments) => run::completions(&arguments),
+        Command::Model(arguments) => print::model(&arguments),
+        Command::Schema => print::schema(),
+        Command::Completions(arguments) => print::completions(&arguments),
     };
     ExitCode::from(code)
 }

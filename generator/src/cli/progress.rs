@@ -15,7 +15,9 @@ impl Progress {
     pub fn start(work: &'static str) -> Self {
         let style = ProgressStyle::with_template("{spinner} {msg} ({elapsed})");
         let style = style.unwrap_or_else(|_| ProgressStyle::default_spinner());
-        let bar = ProgressBar::new_spinner().with_style(style).with_message(work);
+        let bar = ProgressBar::new_spinner()
+            .with_style(style)
+            .with_message(work);
         if bar.is_hidden() {
             return Self(None);
         }

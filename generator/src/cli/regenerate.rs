@@ -1,8 +1,8 @@
 //! What `gen provider` does with models on disk: the one it replays, and the one it replaces.
 
 use super::arguments::{InputArguments, ProviderArguments};
+use super::input::Understood;
 use super::report;
-use super::run::Understood;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::evolve::{self, AFRESH, Change, Lock};
 use crate::model::Provider;
@@ -27,6 +27,7 @@ pub const GENERATED: &str = "generated";
 pub fn lock(arguments: &ProviderArguments) -> Lock {
     match &arguments.out {
         _ if arguments.no_lock => Lock::default(),
+        _ if arguments.input.lock.is_some() => super::input::lock(&arguments.input),
         Some(folder) => Lock::in_crate(folder),
         None => Lock::below(Path::new(GENERATED)),
     }
@@ -96,4 +97,28 @@ pub fn tally(changes: &[Change]) -> String {
         "{}, {breaking} breaking",
         report::count(changes.len(), "change")
     )
+}
+
+/// The crate's changelog over the runs of one process: each run's entries replace those of the last.
+#[derive(Default)]
+pub struct Changelog {
+    original: Option<String>,
+    written: Option<String>,
+}
+
+impl Changelog {
+    pub fn was_amended(&self) -> bool {
+        self.written.is_some()
+    }
+
+    pub fn amend(&mut self, present: Option<&str>, changes: &[Change]) -> String {
+        if present != self.written.as_deref() {
+            self.original = present.map(str::to_owned);
+        }
+        let text = match (&self.original, changes) {
+            (Some(original), []) => original.clone(),
+            (original, _) => evolve::changelog::merged(original.as_deref(), changes),
+        };
+        self.written.insert(text).clone()
+    }
 }

@@ -1,7 +1,9 @@
 //! What is said to the user, in text or in JSON. A closed pipe is no error.
 
+use super::WRONG;
 use super::arguments::{Format, InputArguments};
 use crate::diagnostic::{Severity, Sink, Style, brief, digest, harmless, locate_all, to_json};
+use crate::files::Problem;
 use crate::model::Provider;
 use crate::source::{Sources, visible_json};
 use crate::view::plain;
@@ -54,7 +56,9 @@ pub fn hosts(sources: &Sources, input: &InputArguments) {
         let host = harmless(&host);
         let documents = count(documents, "document");
         err(&match input.format {
-            Format::Text => format!("{documents} fetched from {host}\n"),
+            Format::Text | Format::Markdown | Format::Html => {
+                format!("{documents} fetched from {host}\n")
+            }
             Format::Json => {
                 let message = format!("{documents} fetched from {host}");
                 let said = serde_json::json!({ "severity": "note", "message": message });
@@ -127,4 +131,35 @@ pub fn summary(model: &Provider, how_many: usize) -> String {
 /// How many things left out are named.
 pub fn shown(verbose: bool) -> usize {
     if verbose { usize::MAX } else { SHOWN }
+}
+
+/// `code`, unless `--strict` refuses.
+pub fn strictly(input: &InputArguments, complete: bool, code: u8) -> u8 {
+    if input.strict && !complete {
+        let refusal = Problem {
+            sentence: "with `--strict`, warnings and things left out are errors".to_owned(),
+            help: "settle each in the mapping; `ignore` takes what is not wanted".to_owned(),
+        };
+        return problem(&refusal, input.format);
+    }
+    code
+}
+
+/// Prints a result as one line of JSON.
+pub fn json(result: &impl serde::Serialize) {
+    match serde_json::to_string(result) {
+        Ok(text) => out(&(visible_json(&text) + "\n")),
+        Err(error) => err(&format!("error: {}\n", Problem::bug(&error.to_string()))),
+    }
+}
+
+/// Prints an error that has no place in a file, and returns the exit code.
+pub fn problem(problem: &Problem, format: Format) -> u8 {
+    err(&if format == Format::Json {
+        let said = serde_json::json!({"severity": "error", "message": problem.sentence, "help": problem.help});
+        visible_json(&said.to_string()) + "\n"
+    } else {
+        format!("error: {}\n", harmless(&problem.to_string()))
+    });
+    WRONG
 }

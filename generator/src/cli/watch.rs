@@ -19,16 +19,23 @@ pub fn repeat(format: Format, mut run: impl FnMut(&mut Vec<PathBuf>)) -> ! {
         let (start, mut read) = (Instant::now(), Vec::new());
         let (before, mut seen) = (SystemTime::now(), stamps(&watched));
         run(&mut read);
-        let folders: Vec<_> = read.iter().map(|file| Path::new(".").join(file).with_file_name("")).collect();
+        let folders: Vec<_> = read
+            .iter()
+            .map(|file| Path::new(".").join(file).with_file_name(""))
+            .collect();
         for path in read.into_iter().chain(folders) {
             if watched.insert(path.clone()) {
                 // A file that is saved while it is read for the first time counts as changed.
-                let stamp = Stamp::of(&path).filter(|stamp| !matches!(stamp, Stamp::File(saved, _) if *saved > before));
+                let stamp = Stamp::of(&path)
+                    .filter(|stamp| !matches!(stamp, Stamp::File(saved, _) if *saved > before));
                 seen.insert((path, stamp));
             }
         }
         if format == Format::Text {
-            report::err(&format!("took {} ms; watching for changes, Ctrl-C ends\n", start.elapsed().as_millis()));
+            report::err(&format!(
+                "took {} ms; watching for changes, Ctrl-C ends\n",
+                start.elapsed().as_millis()
+            ));
         }
         wait_for_change(&watched, &seen);
     }
@@ -50,7 +57,10 @@ fn wait_for_change(watched: &BTreeSet<PathBuf>, seen: &Stamps) {
 type Stamps = BTreeSet<(PathBuf, Option<Stamp>)>;
 
 fn stamps(paths: &BTreeSet<PathBuf>) -> Stamps {
-    paths.iter().map(|path| (path.clone(), Stamp::of(path))).collect()
+    paths
+        .iter()
+        .map(|path| (path.clone(), Stamp::of(path)))
+        .collect()
 }
 
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
@@ -66,7 +76,10 @@ impl Stamp {
         if !metadata.is_dir() {
             return Some(Self::File(metadata.modified().ok()?, metadata.len()));
         }
-        let is_document = |path: &PathBuf| path.extension().is_some_and(|ending| ending == "yaml" || ending == "yml" || ending == "json");
+        let is_document = |path: &PathBuf| {
+            path.extension()
+                .is_some_and(|ending| ending == "yaml" || ending == "yml" || ending == "json")
+        };
         let entries = path.read_dir().ok()?.flatten().map(|entry| entry.path());
         Some(Self::Folder(entries.filter(is_document).collect()))
     }

@@ -62,7 +62,7 @@ impl Diagnostic {
             message: message.into(),
             labels: Vec::new(),
             help: None,
-subjects: Vec::new(),
+            subjects: Vec::new(),
         }
     }
 

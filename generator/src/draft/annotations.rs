@@ -2,11 +2,11 @@
 
 use super::Draft;
 use crate::model::Resource;
-use crate::report::Analysis;
-use std::rc::Rc;
 use crate::openapi::{Api, Schema, is_known_extension};
+use crate::report::Analysis;
 use crate::source::{Pointer, Position, Tree};
 use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 
 /// Reads extensions and remembers those that reached the draft.
 pub struct Annotations<'a> {
@@ -16,15 +16,26 @@ pub struct Annotations<'a> {
 
 impl<'a> Annotations<'a> {
     pub fn new(api: &'a Api) -> Self {
-        Self { api, carried: BTreeSet::new() }
+        Self {
+            api,
+            carried: BTreeSet::new(),
+        }
     }
 
     pub fn root(&self) -> Position {
-        Position { file: self.api.file, pointer: Pointer::root() }
+        Position {
+            file: self.api.file,
+            pointer: Pointer::root(),
+        }
     }
 
     /// The extension counts as carried over when `convert` understands its value.
-    pub fn take<T>(&mut self, at: &Position, name: &'static str, convert: impl FnOnce(&Tree) -> Option<T>) -> Option<T> {
+    pub fn take<T>(
+        &mut self,
+        at: &Position,
+        name: &'static str,
+        convert: impl FnOnce(&Tree) -> Option<T>,
+    ) -> Option<T> {
         let converted = convert(&self.api.stated(at, name)?)?;
         self.carried.insert((name, at.clone()));
         Some(converted)
@@ -42,7 +53,10 @@ impl<'a> Annotations<'a> {
                 Some((_, key)) => format!("see `{key}` in the mapping reference"),
                 None => "it has no equivalent".to_owned(),
             };
-            draft.not_carried.push(format!("`{name}` ({} of {total} uses): {advice}", total - carried));
+            draft.not_carried.push(format!(
+                "`{name}` ({} of {total} uses): {advice}",
+                total - carried
+            ));
         }
     }
 }
@@ -83,5 +97,9 @@ pub fn number(value: &Tree) -> Option<u32> {
 pub fn object(analysis: &Analysis, resource: &Resource) -> Option<Rc<Schema>> {
     let read = resource.operations.read.as_ref()?;
     let response = analysis.api.schema(analysis.documented(read)?.success()?);
-    Pointer::parse(&read.unwraps).segments().try_fold(response, |schema, name| Some(analysis.api.schema(&schema.property(&name)?.schema)))
+    Pointer::parse(&read.unwraps)
+        .segments()
+        .try_fold(response, |schema, name| {
+            Some(analysis.api.schema(&schema.property(&name)?.schema))
+        })
 }

@@ -24,9 +24,15 @@ const EQUIVALENTS: &[(&str, &str)] = &[
 
 pub fn import(draft: &mut Draft, analysis: &Analysis) {
     let mut annotations = Annotations::new(&analysis.api);
-    regions(draft.root.entry("provider"), &analysis.api, &mut annotations);
+    regions(
+        draft.root.entry("provider"),
+        &analysis.api,
+        &mut annotations,
+    );
     let resources = draft.root.entry("resources");
-    resources.introduce("Named as terraform-provider-openapi names them, so that configurations keep their types.");
+    resources.introduce(
+        "Named as terraform-provider-openapi names them, so that configurations keep their types.",
+    );
     let mut taken = std::collections::BTreeSet::new();
     for (inferred, resource) in &analysis.model.resources {
         let name = name(&analysis.api, &resource.at).filter(|name| taken.insert(name.clone()));
@@ -43,13 +49,21 @@ fn name(api: &Api, path: &str) -> Option<String> {
     let (mut words, mut above) = (Vec::new(), String::new());
     for part in key.split_terminator("/{}") {
         above += part;
-        let mut creates = api.operations.iter().filter(|one| one.method == Method::Post);
+        let mut creates = api
+            .operations
+            .iter()
+            .filter(|one| one.method == Method::Post);
         let create = creates.find(|one| infer::key(&one.path) == above);
-        let stated = create.and_then(|create| text(&api.stated(&create.position, "x-terraform-resource-name")?));
+        let stated = create
+            .and_then(|create| text(&api.stated(&create.position, "x-terraform-resource-name")?));
         let mut segments = part.rsplit('/');
         let collection = segments.next()?;
         words.push(naming::attribute(stated.as_deref().unwrap_or(collection)).ok()?);
-        let is_version = |segment: &&str| segment.strip_prefix('v').is_some_and(|rest| rest.parse::<u32>().is_ok());
+        let is_version = |segment: &&str| {
+            segment
+                .strip_prefix('v')
+                .is_some_and(|rest| rest.parse::<u32>().is_ok())
+        };
         words.extend(segments.next().filter(is_version).map(str::to_owned));
         above += "/{}";
     }
@@ -62,32 +76,62 @@ fn regions(provider: &mut Node, api: &Api, annotations: &mut Annotations<'_>) ->
     let base = rest.find('/').map_or("", |start| &rest[start..]);
     let host = annotations.take(&root, "x-terraform-provider-multiregion-fqdn", text)?;
     let server = provider.entry("server");
-    server.entry("url").text(&format!("{scheme}://{}{base}", host.replace("${", "{")));
+    server
+        .entry("url")
+        .text(&format!("{scheme}://{}{base}", host.replace("${", "{")));
     let regions = annotations.take(&root, "x-terraform-provider-regions", text)?;
-    server.entry("variables").entry("region").entry("default").text(regions.split(',').next()?.trim());
+    server
+        .entry("variables")
+        .entry("region")
+        .entry("default")
+        .text(regions.split(',').next()?.trim());
     Some(())
 }
 
-fn waits(entry: &mut Node, analysis: &Analysis, resource: &Resource, annotations: &mut Annotations<'_>) {
+fn waits(
+    entry: &mut Node,
+    analysis: &Analysis,
+    resource: &Resource,
+    annotations: &mut Annotations<'_>,
+) {
     let own = &resource.operations;
     let mut waits = Vec::new();
-    for (step, call) in [("create", Some(&own.create)), ("read", own.read.as_ref()), ("update", own.update.as_ref()), ("delete", own.delete.as_ref())] {
-        let Some(operation) = call.and_then(|call| analysis.documented(call)) else { continue };
-        if let Some(timeout) = annotations.take(&operation.position, "x-terraform-resource-timeout", text) {
+    for (step, call) in [
+        ("create", Some(&own.create)),
+        ("read", own.read.as_ref()),
+        ("update", own.update.as_ref()),
+        ("delete", own.delete.as_ref()),
+    ] {
+        let Some(operation) = call.and_then(|call| analysis.documented(call)) else {
+            continue;
+        };
+        if let Some(timeout) =
+            annotations.take(&operation.position, "x-terraform-resource-timeout", text)
+        {
             entry.entry("timeouts").entry(step).text(&timeout);
         }
         for response in &operation.responses {
-            let at = operation.position.child("responses").child(&response.status);
-            if annotations.take(&at, "x-terraform-resource-poll-enabled", Tree::as_bool) != Some(true) {
+            let at = operation
+                .position
+                .child("responses")
+                .child(&response.status);
+            if annotations.take(&at, "x-terraform-resource-poll-enabled", Tree::as_bool)
+                != Some(true)
+            {
                 continue;
             }
-            waits.push(match annotations.take(&at, "x-terraform-resource-poll-completed-statuses", text) {
-                Some(done) if step != "delete" => {
-                    let field = status(analysis, resource, annotations);
-                    format!("{{after: [{step}], field: {field}, done: {}}}", list(done.split(',').map(str::trim)))
-                }
-                _ => format!("{{after: [{step}]}}"),
-            });
+            waits.push(
+                match annotations.take(&at, "x-terraform-resource-poll-completed-statuses", text) {
+                    Some(done) if step != "delete" => {
+                        let field = status(analysis, resource, annotations);
+                        format!(
+                            "{{after: [{step}], field: {field}, done: {}}}",
+                            list(done.split(',').map(str::trim))
+                        )
+                    }
+                    _ => format!("{{after: [{step}]}}"),
+                },
+            );
         }
     }
     if !waits.is_empty() {
@@ -101,15 +145,25 @@ fn status(analysis: &Analysis, resource: &Resource, annotations: &mut Annotation
     let mut level = annotations::object(analysis, resource).zip(Some(&resource.attributes));
     while let Some((schema, attributes)) = level.take() {
         let marked = schema.properties().iter().find(|property| {
-            let places = [property.schema.clone(), analysis.api.schema(&property.schema).position.clone()];
-            places.iter().any(|at| annotations.take(at, "x-terraform-field-status", Tree::as_bool) == Some(true))
+            let places = [
+                property.schema.clone(),
+                analysis.api.schema(&property.schema).position.clone(),
+            ];
+            places.iter().any(|at| {
+                annotations.take(at, "x-terraform-field-status", Tree::as_bool) == Some(true)
+            })
         });
         if let Some(property) = marked.or(schema.property("status"))
-            && let Some((name, attribute)) = attributes.iter().find(|(_, one)| one.wire == property.name)
+            && let Some((name, attribute)) =
+                attributes.iter().find(|(_, one)| one.wire == property.name)
         {
             names.push(name.as_str());
             level = Some(analysis.api.schema(&property.schema)).zip(attribute.kind.object());
         }
     }
-    if names.is_empty() { "status".to_owned() } else { names.join(".") }
+    if names.is_empty() {
+        "status".to_owned()
+    } else {
+        names.join(".")
+    }
 }

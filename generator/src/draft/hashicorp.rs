@@ -7,7 +7,9 @@ use crate::source::Tree;
 use crate::{infer, naming};
 
 pub fn provider(root: &mut Node, config: &Tree) {
-    let name = config.get("provider").and_then(|provider| provider.get("name")?.as_str());
+    let name = config
+        .get("provider")
+        .and_then(|provider| provider.get("name")?.as_str());
     if let Some(Ok(name)) = name.map(naming::attribute) {
         root.entry("provider").entry("name").text(&name);
     }
@@ -15,12 +17,23 @@ pub fn provider(root: &mut Node, config: &Tree) {
 
 pub fn import(draft: &mut Draft, analysis: &Analysis, config: &Tree) {
     let Draft { root, not_carried } = draft;
-    root.entry("generate").raw("{resources: listed, data_sources: listed}");
-    others(Some(config), "", &["provider", "resources", "data_sources"], not_carried);
+    root.entry("generate")
+        .raw("{resources: listed, data_sources: listed}");
+    others(
+        Some(config),
+        "",
+        &["provider", "resources", "data_sources"],
+        not_carried,
+    );
     others(config.get("provider"), "provider.", &["name"], not_carried);
     for (name, own) in members(config, "resources") {
         let place = format!("resources.{name}.");
-        others(Some(own), &place, &["create", "read", "update", "delete", "schema"], not_carried);
+        others(
+            Some(own),
+            &place,
+            &["create", "read", "update", "delete", "schema"],
+            not_carried,
+        );
         let entry = root.entry("resources").entry(name);
         operations(entry, analysis, own, &place, not_carried);
         entry.entry("data_sources").raw("false");
@@ -44,11 +57,19 @@ pub fn import(draft: &mut Draft, analysis: &Analysis, config: &Tree) {
 }
 
 /// States only what differs from the resource that inference finds.
-fn operations(entry: &mut Node, analysis: &Analysis, own: &Tree, place: &str, not_carried: &mut Vec<String>) {
+fn operations(
+    entry: &mut Node,
+    analysis: &Analysis,
+    own: &Tree,
+    place: &str,
+    not_carried: &mut Vec<String>,
+) {
     let spelled = |operation| analysis.documented(operation).map(|found| found.call());
     let read = call(own, "read");
     let mut resources = analysis.model.resources.values();
-    let inferred = resources.find(|resource| read.is_some() && resource.operations.read.as_ref().and_then(spelled) == read);
+    let inferred = resources.find(|resource| {
+        read.is_some() && resource.operations.read.as_ref().and_then(spelled) == read
+    });
     if let Some(resource) = inferred {
         entry.entry("at").text(&resource.at);
     }
@@ -60,7 +81,9 @@ fn operations(entry: &mut Node, analysis: &Analysis, own: &Tree, place: &str, no
         ("delete", found.and_then(|found| found.delete.as_ref())),
     ] {
         match (call(own, step), found.and_then(spelled)) {
-            (Some(stated), found) if Some(&stated) != found.as_ref() => entry.entry(step).text(&stated),
+            (Some(stated), found) if Some(&stated) != found.as_ref() => {
+                entry.entry(step).text(&stated)
+            }
             (None, _) if own.get(step).is_some() || ["create", "read"].contains(&step) => {
                 not_carried.push(format!("`{place}{step}` needs a `path` and a `method`"));
             }
@@ -71,43 +94,85 @@ fn operations(entry: &mut Node, analysis: &Analysis, own: &Tree, place: &str, no
     }
 }
 
-fn schema(entry: &mut Node, own: &Tree, is_resource: bool, place: &str, not_carried: &mut Vec<String>) {
-    let Some(schema) = own.get("schema") else { return };
-    others(Some(schema), &format!("{place}schema."), &["ignores", "attributes"], not_carried);
+fn schema(
+    entry: &mut Node,
+    own: &Tree,
+    is_resource: bool,
+    place: &str,
+    not_carried: &mut Vec<String>,
+) {
+    let Some(schema) = own.get("schema") else {
+        return;
+    };
+    others(
+        Some(schema),
+        &format!("{place}schema."),
+        &["ignores", "attributes"],
+        not_carried,
+    );
     let attributes = schema.get("attributes").unwrap_or(&Tree::Null);
     let place = format!("{place}schema.attributes.");
-    others(Some(attributes), &place, &["aliases", "overrides"], not_carried);
-    let id = call(own, "read").filter(|read| read.ends_with('}')).and_then(|read| infer::parameters(&read).pop());
+    others(
+        Some(attributes),
+        &place,
+        &["aliases", "overrides"],
+        not_carried,
+    );
+    let id = call(own, "read")
+        .filter(|read| read.ends_with('}'))
+        .and_then(|read| infer::parameters(&read).pop());
     for (parameter, alias) in members(attributes, "aliases") {
         let alias = address(alias.as_str().unwrap_or_default());
         match id.as_deref() == Some(parameter) {
             true if is_resource => entry.entry("id").text(&alias),
             // A data source's last parameter is bound to `id` already.
             true if alias == "id" => {}
-            _ => entry.entry("attributes").entry(&address(parameter)).entry("rename").text(&alias),
+            _ => entry
+                .entry("attributes")
+                .entry(&address(parameter))
+                .entry("rename")
+                .text(&alias),
         }
     }
     for ignored in schema.get("ignores").map_or(&[][..], Tree::elements) {
         let ignored = address(ignored.as_str().unwrap_or_default());
-        entry.entry("attributes").entry(&ignored).raw("{ignore: true}");
+        entry
+            .entry("attributes")
+            .entry(&ignored)
+            .raw("{ignore: true}");
     }
     for (name, changes) in members(attributes, "overrides") {
-        others(Some(changes), &format!("{place}overrides.{name}."), &["description"], not_carried);
+        others(
+            Some(changes),
+            &format!("{place}overrides.{name}."),
+            &["description"],
+            not_carried,
+        );
         if let Some(description) = changes.get("description").and_then(Tree::as_str) {
-            entry.entry("attributes").entry(&address(name)).entry("description").text(description);
+            entry
+                .entry("attributes")
+                .entry(&address(name))
+                .entry("description")
+                .text(description);
         }
     }
 }
 
 /// `category.displayName` as Terraform spells it.
 fn address(dotted: &str) -> String {
-    let names = dotted.split('.').map(|name| naming::attribute(name).unwrap_or_else(|_| name.to_owned()));
+    let names = dotted
+        .split('.')
+        .map(|name| naming::attribute(name).unwrap_or_else(|_| name.to_owned()));
     names.collect::<Vec<_>>().join(".")
 }
 
 fn call(own: &Tree, step: &str) -> Option<String> {
     let text = |key| own.get(step)?.get(key)?.as_str();
-    Some(format!("{} {}", text("method")?.to_ascii_uppercase(), text("path")?))
+    Some(format!(
+        "{} {}",
+        text("method")?.to_ascii_uppercase(),
+        text("path")?
+    ))
 }
 
 /// Sorted, so that the order of keys does not reach the output.
@@ -119,8 +184,14 @@ fn members<'a>(node: &'a Tree, key: &str) -> Vec<(&'a str, &'a Tree)> {
 }
 
 fn others(node: Option<&Tree>, place: &str, known: &[&str], not_carried: &mut Vec<String>) {
-    let keys = node.into_iter().flat_map(Tree::members).map(|(key, _)| &**key);
+    let keys = node
+        .into_iter()
+        .flat_map(Tree::members)
+        .map(|(key, _)| &**key);
     let mut keys: Vec<_> = keys.filter(|key| !known.contains(key)).collect();
     keys.sort_unstable();
-    not_carried.extend(keys.iter().map(|key| format!("`{place}{key}` has no equivalent")));
+    not_carried.extend(
+        keys.iter()
+            .map(|key| format!("`{place}{key}` has no equivalent")),
+    );
 }

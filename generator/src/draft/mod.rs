@@ -44,14 +44,20 @@ impl Draft {
             Origin::HashiCorp(config) => hashicorp::provider(&mut root, config),
             Origin::Inference => {}
         }
-        Self { root, not_carried: Vec::new() }
+        Self {
+            root,
+            not_carried: Vec::new(),
+        }
     }
 
     /// Lists the resources. `analysis` is that of the draft so far.
     pub fn add_resources(&mut self, origin: Origin<'_>, analysis: &Analysis) {
         let provider = self.root.entry("provider");
         provider.entry("name").text(&analysis.model.name);
-        provider.entry("registry").suggested().text(&format!("your-namespace/{}", analysis.model.name));
+        provider
+            .entry("registry")
+            .suggested()
+            .text(&format!("your-namespace/{}", analysis.model.name));
         match origin {
             Origin::Inference => inferred::resources(self, analysis),
             Origin::HashiCorp(config) => hashicorp::import(self, analysis, config),
@@ -64,14 +70,20 @@ impl Draft {
     /// the number of the draft's text. Returns whether there were any.
     pub fn withdraw_errors(&mut self, file: usize, sink: &Sink) -> bool {
         let before = self.not_carried.len();
-        for error in sink.diagnostics().iter().filter(|one| one.severity == Severity::Error) {
-            let pointer: Option<&Pointer> = error.labels.iter().find_map(|label| match &label.target {
-                Target::Node(position, _) if position.file == file => Some(&position.pointer),
-                _ => None,
-            });
+        for error in sink
+            .diagnostics()
+            .iter()
+            .filter(|one| one.severity == Severity::Error)
+        {
+            let pointer: Option<&Pointer> =
+                error.labels.iter().find_map(|label| match &label.target {
+                    Target::Node(position, _) if position.file == file => Some(&position.pointer),
+                    _ => None,
+                });
             let path: Vec<_> = pointer.into_iter().flat_map(Pointer::segments).collect();
             if let Some(keys) = self.root.withdraw(&path) {
-                self.not_carried.push(format!("`{keys}` is commented out: {}", error.message));
+                self.not_carried
+                    .push(format!("`{keys}` is commented out: {}", error.message));
             }
         }
         self.not_carried.len() > before
@@ -84,11 +96,16 @@ impl Draft {
 
     pub fn text(&self) -> String {
         let mut text = format!("# yaml-language-server: $schema={SCHEMA_FILE}\n");
-        text += "# `gen explain NAME` shows what is inferred for a resource, and how to change it.\n";
+        text +=
+            "# `gen explain NAME` shows what is inferred for a resource, and how to change it.\n";
         if !self.not_carried.is_empty() {
             text += "#\n# Not carried over:\n";
         }
-        text.extend(self.not_carried.iter().map(|note| node::comment(&format!("- {note}"), "")));
+        text.extend(
+            self.not_carried
+                .iter()
+                .map(|note| node::comment(&format!("- {note}"), "")),
+        );
         text + &self.root.document()
     }
 }
@@ -96,5 +113,10 @@ impl Draft {
 /// The value of `--from` that fits the document's annotations, if it has any.
 pub fn detect(analysis: &Analysis) -> Option<&'static str> {
     let has = |prefix| !annotations::count(&analysis.api, prefix).is_empty();
-    [("x-speakeasy-entity", "speakeasy"), (dikhan::FAMILY, "dikhan")].into_iter().find_map(|(prefix, tool)| has(prefix).then_some(tool))
+    [
+        ("x-speakeasy-entity", "speakeasy"),
+        (dikhan::FAMILY, "dikhan"),
+    ]
+    .into_iter()
+    .find_map(|(prefix, tool)| has(prefix).then_some(tool))
 }

@@ -28,10 +28,17 @@ enum Remark {
 impl Node {
     /// The entry `key`, added at the end unless it is there. An empty entry is not printed.
     pub fn entry(&mut self, key: &str) -> &mut Self {
-        let index = self.entries.iter().position(|entry| entry.key == key).unwrap_or_else(|| {
-            self.entries.push(Self { key: key.to_owned(), ..Self::default() });
-            self.entries.len() - 1
-        });
+        let index = self
+            .entries
+            .iter()
+            .position(|entry| entry.key == key)
+            .unwrap_or_else(|| {
+                self.entries.push(Self {
+                    key: key.to_owned(),
+                    ..Self::default()
+                });
+                self.entries.len() - 1
+            });
         &mut self.entries[index]
     }
 
@@ -68,8 +75,15 @@ impl Node {
     /// Comments out the deepest entry on `path`, and returns its keys unless it was so before.
     pub fn withdraw(&mut self, path: &[String]) -> Option<String> {
         let (key, rest) = path.split_first()?;
-        let entry = self.entries.iter_mut().find(|entry| entry.key == *key && !entry.commented_out)?;
-        if entry.entries.iter().any(|inner| Some(&inner.key) == rest.first()) {
+        let entry = self
+            .entries
+            .iter_mut()
+            .find(|entry| entry.key == *key && !entry.commented_out)?;
+        if entry
+            .entries
+            .iter()
+            .any(|inner| Some(&inner.key) == rest.first())
+        {
             return entry.withdraw(rest).map(|keys| format!("{key}.{keys}"));
         }
         entry.commented_out = true;
@@ -87,15 +101,32 @@ impl Node {
 
     pub fn document(&self) -> String {
         let sections = self.entries.iter().filter(|entry| !entry.is_empty());
-        sections.map(|entry| entry.print("")).collect::<Vec<_>>().join("\n")
+        sections
+            .map(|entry| entry.print(""))
+            .collect::<Vec<_>>()
+            .join("\n")
     }
 
     fn print(&self, margin: &str) -> String {
-        let mut text: String = self.above.iter().map(|prose| comment(prose, margin)).collect();
-        let mark = if self.is_active() || margin.contains('#') { "" } else { "# " };
-        let entries: Vec<_> = self.entries.iter().filter(|entry| !entry.is_empty()).collect();
+        let mut text: String = self
+            .above
+            .iter()
+            .map(|prose| comment(prose, margin))
+            .collect();
+        let mark = if self.is_active() || margin.contains('#') {
+            ""
+        } else {
+            "# "
+        };
+        let entries: Vec<_> = self
+            .entries
+            .iter()
+            .filter(|entry| !entry.is_empty())
+            .collect();
         let value = match entries[..] {
-            [only] if only.key == "at" && only.value.is_some() && self.below.is_empty() => &only.value,
+            [only] if only.key == "at" && only.value.is_some() && self.below.is_empty() => {
+                &only.value
+            }
             _ => &self.value,
         };
         text += &format!("{margin}{mark}{}:", scalar(&self.key));
@@ -130,15 +161,25 @@ pub fn comment(prose: &str, margin: &str) -> String {
 pub fn scalar(text: &str) -> String {
     const KEYWORDS: [&str; 9] = ["true", "false", "null", "yes", "no", "on", "off", "y", "n"];
     let is_plain = text.starts_with(|first: char| first.is_ascii_alphabetic() || first == '/')
-        && text.chars().all(|one| one.is_ascii_alphanumeric() || " /{}_-.,'()".contains(one))
+        && text
+            .chars()
+            .all(|one| one.is_ascii_alphanumeric() || " /{}_-.,'()".contains(one))
         && !text.ends_with(' ')
         && !KEYWORDS.contains(&text.to_ascii_lowercase().as_str());
-    if is_plain { text.to_owned() } else { quoted(text) }
+    if is_plain {
+        text.to_owned()
+    } else {
+        quoted(text)
+    }
 }
 
 /// For flow style, in which braces and commas have a meaning.
 pub fn flow(text: &str) -> String {
-    if text.contains(['{', '}', ',']) { quoted(text) } else { scalar(text) }
+    if text.contains(['{', '}', ',']) {
+        quoted(text)
+    } else {
+        scalar(text)
+    }
 }
 
 pub fn list<T: AsRef<str>>(texts: impl IntoIterator<Item = T>) -> String {

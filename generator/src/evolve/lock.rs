@@ -61,7 +61,8 @@ impl Lock {
 
     /// Reads the model of the provider `name`, unless that was done.
     pub fn open(&self, name: &str, sources: &Sources, sink: &mut Sink) -> Option<&Provider> {
-        let read = || {
+        let mut faults = Sink::default();
+        let mut read = || {
             let path = match self.place.as_ref()? {
                 Place::Crate(folder) => folder.join("model.yaml"),
                 Place::Below(folder) => folder.join(view::package(name)).join("model.yaml"),
@@ -70,7 +71,6 @@ impl Lock {
             path.symlink_metadata()
                 .ok()
                 .filter(|entry| entry.is_file())?;
-            let mut faults = Sink::default();
             let number = sources.read(&path).map_err(|fault| faults.push(*fault));
             let model = number
                 .ok()
@@ -82,7 +82,14 @@ impl Lock {
             }
             model
         };
-        self.model.get_or_init(read).as_ref()
+        if self.model.get().is_none() {
+            let model = read();
+            // With `--watch` the next run must not take a broken lock for none.
+            if !faults.has_errors() {
+                self.model.get_or_init(|| model);
+            }
+        }
+        self.previous()
     }
 
     /// The previous model, once it is open.

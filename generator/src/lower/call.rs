@@ -2,8 +2,8 @@
 
 use super::attributes::Sides;
 use super::kind::{Surroundings, Updatable};
-use super::rules::Owner;
 use super::objects::Objects;
+use super::rules::Owner;
 use super::{
     Context, alone, budget, collision, contradiction, data_source, envelope, filters, missing,
     operation, overrides, parameter, renaming, secrets, select, sendable,

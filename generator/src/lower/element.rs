@@ -28,11 +28,8 @@ pub fn propose(api: &Api, name: &str, own: &ElementMapping, sink: &mut Sink) -> 
         noun: name.to_owned(),
         create: Some(write?),
         read: Some(of?),
-        update: None,
-        delete: None,
-        list: None,
         form: Form::Singleton,
-        reasons: Vec::new(),
+        ..Proposal::default()
     })
 }
 
@@ -192,6 +189,7 @@ pub fn lower(
             parent,
             at: pointer,
         }),
+        at: String::new(),
         doubts: Vec::new(),
         schema_version: 0,
         hooks: Vec::new(),

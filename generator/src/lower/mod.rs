@@ -12,11 +12,13 @@ mod budget;
 mod call;
 mod calls;
 mod collision;
+mod confidence;
 mod connection;
 mod constraints;
 mod contradiction;
 mod custom;
 mod data_source;
+mod decisions;
 mod description;
 mod destroy;
 mod element;
@@ -235,7 +237,7 @@ pub fn lower_after(
             of_forms.extend(names);
             continue;
         }
-        match resource::lower(context, proposal, own, None, sink) {
+        match confidence::lower(context, &mut provider, proposal, own, sink) {
             Ok(resource) => {
                 let mut resource = provided::resource(context, resource);
                 objects.known.borrow_mut().unite(&mut resource.attributes);

@@ -3,6 +3,7 @@
 use super::keys;
 use super::read::Reader;
 use super::{Extent, Mapping};
+use crate::model::Confidence;
 use crate::source::{Position, Tree};
 
 impl Reader<'_> {
@@ -11,6 +12,14 @@ impl Reader<'_> {
         for (key, value, place) in self.members(tree, at, &keys::GENERATE) {
             let generate = &mut mapping.generate;
             match key {
+                "confidence" => {
+                    let mut levels =
+                        [Confidence::High, Confidence::Medium, Confidence::Low].into_iter();
+                    match levels.find(|level| value.as_str() == Some(level.as_str())) {
+                        Some(level) => generate.confidence = level,
+                        None => self.wrong(&place, value, "`high`, `medium` or `low`"),
+                    }
+                }
                 "resources" => generate.resources = self.extent(value, &place),
                 "data_sources" => generate.data_sources = self.extent(value, &place),
                 "list" => generate.list = self.extent(value, &place),

@@ -68,7 +68,7 @@ pub use state::StateMapping;
 pub use then::ThenMapping;
 pub use waiting::WaitingMapping;
 
-use crate::model::{Gone, OnDestroy, SoftDelete};
+use crate::model::{Confidence, Gone, OnDestroy, SoftDelete};
 use crate::source::Position;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -112,6 +112,8 @@ pub struct Generate {
     pub tests: bool,
     pub actions: Extent,
     pub ephemeral: Extent,
+    /// The least confidence of resources that are generated without being listed.
+    pub confidence: Confidence,
 }
 
 impl Default for Generate {
@@ -125,6 +127,7 @@ impl Default for Generate {
             // Nothing in a document says that somebody wants to do it with Terraform.
             actions: Extent::Listed,
             ephemeral: Extent::Listed,
+            confidence: Confidence::Medium,
         }
     }
 }

@@ -20,5 +20,7 @@ pub fn coverage_page(coverage: &Coverage) -> Result<String, Problem> {
     templates.set_strict_mode(true);
     templates.register_escape_fn(no_escape);
     let page = include_str!("../../../templates/coverage/page.html.hbs");
-    templates.render_template(page, &view).map_err(|error| Problem::bug(&error.to_string()))
+    templates
+        .render_template(page, &view)
+        .map_err(|error| Problem::bug(&error.to_string()))
 }

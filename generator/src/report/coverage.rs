@@ -69,14 +69,28 @@ impl Coverage {
         let (mut total, mut tags) = (Counts::default(), BTreeMap::<String, Counts>::new());
         for operation in &operations {
             total.add(operation.status);
-            tags.entry(operation.tag.clone()).or_default().add(operation.status);
+            tags.entry(operation.tag.clone())
+                .or_default()
+                .add(operation.status);
         }
-        let secrets = sink.diagnostics().iter().filter(|note| note.code == Code::LikelySecret);
+        let secrets = sink
+            .diagnostics()
+            .iter()
+            .filter(|note| note.code == Code::LikelySecret);
         let mut unmarked_secrets: Vec<_> = secrets.flat_map(|note| note.subjects.clone()).collect();
         unmarked_secrets.sort();
         unmarked_secrets.dedup();
         let (types, schemas) = types::describe(&entities);
-        Self { provider: analysis.model.name.clone(), total, tags, operations, types, candidates: analysis.model.candidates.clone(), unmarked_secrets, schemas }
+        Self {
+            provider: analysis.model.name.clone(),
+            total,
+            tags,
+            operations,
+            types,
+            candidates: analysis.model.candidates.clone(),
+            unmarked_secrets,
+            schemas,
+        }
     }
 }
 
@@ -95,7 +109,10 @@ fn operations(analysis: &Analysis, entities: &[Entity<'_>]) -> Vec<Operation> {
     for entity in entities {
         for (role, call) in &entity.calls {
             for index in analysis.indexes(call) {
-                uses[*index].push(Use { address: entity.address(), role });
+                uses[*index].push(Use {
+                    address: entity.address(),
+                    role,
+                });
             }
         }
     }
@@ -113,7 +130,11 @@ fn operations(analysis: &Analysis, entities: &[Entity<'_>]) -> Vec<Operation> {
                 method: operation.method.as_str(),
                 path: operation.path.clone(),
                 summary: operation.summary.clone(),
-                tag: operation.tags.first().map_or("(no tag)", String::as_str).to_owned(),
+                tag: operation
+                    .tags
+                    .first()
+                    .map_or("(no tag)", String::as_str)
+                    .to_owned(),
                 status,
                 used_by,
                 reason,

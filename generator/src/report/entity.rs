@@ -49,13 +49,23 @@ impl<'a> Entity<'a> {
                 ("find", resource.find.as_ref()),
             ]);
             calls.extend(own.then.iter().map(|then| ("then", &then.call)));
-            Self { mode: Mode::Resource, name, schemas: vec![&resource.attributes], calls, reasons: &resource.reasons, doubts: &resource.doubts }
+            Self {
+                mode: Mode::Resource,
+                name,
+                schemas: vec![&resource.attributes],
+                calls,
+                reasons: &resource.reasons,
+                doubts: &resource.doubts,
+            }
         });
         let data_sources = model.data_sources.iter().map(|(name, source)| Self {
             mode: Mode::DataSource,
             name,
             schemas: vec![&source.arguments, &source.attributes],
-            calls: present([("read", Some(&source.read)), ("search", source.search.as_ref().map(|search| &search.list))]),
+            calls: present([
+                ("read", Some(&source.read)),
+                ("search", source.search.as_ref().map(|search| &search.list)),
+            ]),
             reasons: &source.reasons,
             doubts: &[],
         });
@@ -71,11 +81,19 @@ impl<'a> Entity<'a> {
             mode: Mode::EphemeralResource,
             name,
             schemas: vec![&one.attributes],
-            calls: present([("open", Some(&one.open)), ("renew", one.renew.as_ref()), ("close", one.close.as_ref())]),
+            calls: present([
+                ("open", Some(&one.open)),
+                ("renew", one.renew.as_ref()),
+                ("close", one.close.as_ref()),
+            ]),
             reasons: &one.reasons,
             doubts: &[],
         });
-        resources.chain(data_sources).chain(actions).chain(ephemeral).collect()
+        resources
+            .chain(data_sources)
+            .chain(actions)
+            .chain(ephemeral)
+            .collect()
     }
 
     /// `data.acme_pet`
@@ -90,7 +108,9 @@ impl<'a> Entity<'a> {
     /// The top-level attributes by name. An argument hides the attribute of the same name.
     pub fn attributes(&self) -> Vec<Member<'a>> {
         let schemas = self.schemas.iter().enumerate();
-        let mut all: Vec<_> = schemas.flat_map(|(index, schema)| Member::of(schema, index > 0)).collect();
+        let mut all: Vec<_> = schemas
+            .flat_map(|(index, schema)| Member::of(schema, index > 0))
+            .collect();
         all.sort_by_key(|member| member.name);
         all.dedup_by_key(|member| member.name);
         all
@@ -108,15 +128,26 @@ pub struct Member<'a> {
 
 impl<'a> Member<'a> {
     fn of(schema: &'a AttributeMap, is_result: bool) -> impl Iterator<Item = Self> {
-        schema.iter().map(move |(name, attribute)| Self { name, attribute, is_result })
+        schema.iter().map(move |(name, attribute)| Self {
+            name,
+            attribute,
+            is_result,
+        })
     }
 
     pub fn members(self) -> Vec<Self> {
         let object = self.attribute.kind.object().into_iter();
-        object.flat_map(|object| Self::of(object, self.is_result)).collect()
+        object
+            .flat_map(|object| Self::of(object, self.is_result))
+            .collect()
     }
 }
 
-fn present<'a, const N: usize>(calls: [(&'static str, Option<&'a Operation>); N]) -> Vec<(&'static str, &'a Operation)> {
-    calls.into_iter().filter_map(|(role, call)| Some((role, call?))).collect()
+fn present<'a, const N: usize>(
+    calls: [(&'static str, Option<&'a Operation>); N],
+) -> Vec<(&'static str, &'a Operation)> {
+    calls
+        .into_iter()
+        .filter_map(|(role, call)| Some((role, call?)))
+        .collect()
 }

@@ -37,7 +37,11 @@ pub struct Decision {
 
 impl Decision {
     fn new(rule: &str, because: &str) -> Self {
-        Self { rule: rule.to_owned(), because: because.to_owned(), ..Self::default() }
+        Self {
+            rule: rule.to_owned(),
+            because: because.to_owned(),
+            ..Self::default()
+        }
     }
 }
 
@@ -56,7 +60,11 @@ pub struct Location {
 impl Location {
     /// File, line and column follow in [`locate`].
     fn at(position: &Position, role: &str) -> Self {
-        Self { position: position.clone(), role: role.to_owned(), ..Self::default() }
+        Self {
+            position: position.clone(),
+            role: role.to_owned(),
+            ..Self::default()
+        }
     }
 }
 
@@ -74,7 +82,12 @@ pub struct Unknown {
 pub fn explain(analysis: &Analysis, subject: &str) -> Result<Explanation, Unknown> {
     let entities = Entity::all(&analysis.model);
     let (entity, mut path) = entity(analysis, &entities, subject)?;
-    if let Some(Lookup::Many(list)) = analysis.model.data_sources.get(entity.name).map(|source| &source.lookup) {
+    if let Some(Lookup::Many(list)) = analysis
+        .model
+        .data_sources
+        .get(entity.name)
+        .map(|source| &source.lookup)
+    {
         path = below(path, list).unwrap_or(path);
     }
     let chain = chain(entity, path)?;
@@ -94,32 +107,56 @@ fn below<'a>(path: &'a str, name: &str) -> Option<&'a str> {
     }
 }
 
-fn entity<'a>(analysis: &Analysis, entities: &'a [Entity<'a>], subject: &'a str) -> Result<(&'a Entity<'a>, &'a str), Unknown> {
+fn entity<'a>(
+    analysis: &Analysis,
+    entities: &'a [Entity<'a>],
+    subject: &'a str,
+) -> Result<(&'a Entity<'a>, &'a str), Unknown> {
     let named = |entity: &'a Entity<'a>, subject: &'a str| {
-        let path = below(subject, entity.name).or_else(|| below(subject, analysis.short(entity.name)))?;
+        let path =
+            below(subject, entity.name).or_else(|| below(subject, analysis.short(entity.name)))?;
         Some((entity, path))
     };
-    let addressed = entities.iter().find_map(|entity| named(entity, subject.strip_prefix(entity.mode.prefix())?));
+    let addressed = entities
+        .iter()
+        .find_map(|entity| named(entity, subject.strip_prefix(entity.mode.prefix())?));
     if let Some(found) = addressed {
         return Ok(found);
     }
     let mut words = subject.split('.');
-    let name = words.find(|word| !["data", "action", "ephemeral"].contains(word)).unwrap_or(subject);
+    let name = words
+        .find(|word| !["data", "action", "ephemeral"].contains(word))
+        .unwrap_or(subject);
     let name = analysis.short(name);
     if let Some(candidate) = analysis.model.candidates.get(name) {
-        let doubts: Vec<_> = candidate.doubts.iter().map(|doubt| doubt.because.as_str()).collect();
+        let doubts: Vec<_> = candidate
+            .doubts
+            .iter()
+            .map(|doubt| doubt.because.as_str())
+            .collect();
         return Err(Unknown {
             message: format!("`{name}` is not generated: {}", doubts.join("; ")),
-            help: format!("to have it, write `{name}: {}` under `resources`", candidate.at),
+            help: format!(
+                "to have it, write `{name}: {}` under `resources`",
+                candidate.at
+            ),
         });
     }
-    entities.iter().find_map(|entity| named(entity, subject)).ok_or_else(|| Unknown {
-        message: format!("the provider has no `{subject}`"),
-        help: match nearest(entities.iter().map(|entity| analysis.short(entity.name)), name) {
-            Some(nearest) => format!("did you mean `{nearest}`? `gen coverage --verbose` lists what there is"),
-            None => "all its types are written by hand".to_owned(),
-        },
-    })
+    entities
+        .iter()
+        .find_map(|entity| named(entity, subject))
+        .ok_or_else(|| Unknown {
+            message: format!("the provider has no `{subject}`"),
+            help: match nearest(
+                entities.iter().map(|entity| analysis.short(entity.name)),
+                name,
+            ) {
+                Some(nearest) => format!(
+                    "did you mean `{nearest}`? `gen coverage --verbose` lists what there is"
+                ),
+                None => "all its types are written by hand".to_owned(),
+            },
+        })
 }
 
 /// The attributes from the top down to the one that `path` names.
@@ -128,7 +165,11 @@ fn chain<'a>(entity: &Entity<'a>, path: &str) -> Result<Vec<Member<'a>>, Unknown
     let (mut owner, mut members) = (entity.address(), entity.attributes());
     for name in path.split_terminator('.') {
         let by_wire = || members.iter().find(|member| member.attribute.wire == name);
-        let Some(&member) = members.iter().find(|member| member.name == name).or_else(by_wire) else {
+        let Some(&member) = members
+            .iter()
+            .find(|member| member.name == name)
+            .or_else(by_wire)
+        else {
             return Err(Unknown {
                 message: format!("`{owner}` has no attribute `{name}`"),
                 help: match nearest(members.iter().map(|member| member.name), name) {
@@ -145,9 +186,14 @@ fn chain<'a>(entity: &Entity<'a>, path: &str) -> Result<Vec<Member<'a>>, Unknown
 
 /// All at once: finding a line parses the file again.
 fn locate(sources: &Sources, decisions: &mut [Decision]) {
-    let locations = decisions.iter_mut().flat_map(|decision| decision.document.iter_mut().chain(&mut decision.mapping));
+    let locations = decisions
+        .iter_mut()
+        .flat_map(|decision| decision.document.iter_mut().chain(&mut decision.mapping));
     let locations: Vec<_> = locations.collect();
-    let wanted: Vec<_> = locations.iter().map(|location| (location.position.clone(), Place::Key)).collect();
+    let wanted: Vec<_> = locations
+        .iter()
+        .map(|location| (location.position.clone(), Place::Key))
+        .collect();
     sources.locate_all(&wanted);
     for location in locations {
         let (file, bytes) = sources.locate(&location.position, Place::Key);

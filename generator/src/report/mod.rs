@@ -28,9 +28,17 @@ impl Analysis {
     pub fn new(api: Api, mapping: Mapping, model: Provider) -> Self {
         let mut operations = BTreeMap::<_, Vec<usize>>::new();
         for (index, operation) in api.operations.iter().enumerate() {
-            operations.entry(crate::lower::spelled(operation)).or_default().push(index);
+            operations
+                .entry(crate::lower::spelled(operation))
+                .or_default()
+                .push(index);
         }
-        Self { api, mapping, model, operations }
+        Self {
+            api,
+            mapping,
+            model,
+            operations,
+        }
     }
 
     /// Several where paths differ only in a `#variant` suffix.
@@ -41,13 +49,16 @@ impl Analysis {
 
     /// The operation of the document that `call` stands for.
     pub fn documented(&self, call: &model::Operation) -> Option<&openapi::Operation> {
-        self.indexes(call).first().map(|index| &self.api.operations[*index])
+        self.indexes(call)
+            .first()
+            .map(|index| &self.api.operations[*index])
     }
 
     /// A type name without the provider's prefix, as the mapping has it.
     pub fn short<'a>(&self, type_name: &'a str) -> &'a str {
         let rest = type_name.strip_prefix(&self.model.name);
-        rest.and_then(|rest| rest.strip_prefix('_')).unwrap_or(type_name)
+        rest.and_then(|rest| rest.strip_prefix('_'))
+            .unwrap_or(type_name)
     }
 }
 

@@ -15,13 +15,26 @@ pub struct Summary {
 
 impl Summary {
     pub fn of(member: Member<'_>) -> Self {
-        let Member { name, attribute, is_result } = member;
+        let Member {
+            name,
+            attribute,
+            is_result,
+        } = member;
         let managed = [
             (attribute.default.is_some(), "has a default"),
-            (attribute.plan == PlanRule::KeepsPriorValue, "keeps its prior value"),
-            (attribute.plan == PlanRule::ChangesOnUpdate, "changes on update"),
+            (
+                attribute.plan == PlanRule::KeepsPriorValue,
+                "keeps its prior value",
+            ),
+            (
+                attribute.plan == PlanRule::ChangesOnUpdate,
+                "changes on update",
+            ),
             (attribute.replaces, "forces replacement"),
-            (!attribute.replaces_when.is_empty(), "some changes force replacement"),
+            (
+                !attribute.replaces_when.is_empty(),
+                "some changes force replacement",
+            ),
             (attribute.write_only, "write-only"),
         ];
         let general = [
@@ -41,13 +54,17 @@ impl Summary {
                 Presence::Computed => "computed",
                 Presence::OptionalComputed => "optional and computed",
             },
-            marks: marks.filter_map(|(holds, mark)| holds.then_some(mark)).collect(),
+            marks: marks
+                .filter_map(|(holds, mark)| holds.then_some(mark))
+                .collect(),
         }
     }
 
     /// `string, required, forces replacement`
     pub fn words(&self) -> String {
-        [&[self.r#type.as_str(), self.presence], &self.marks[..]].concat().join(", ")
+        [&[self.r#type.as_str(), self.presence], &self.marks[..]]
+            .concat()
+            .join(", ")
     }
 }
 

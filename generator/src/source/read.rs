@@ -151,8 +151,13 @@ impl Sources {
 
     /// Every path that was asked for, also those that could not be read.
     pub fn paths(&self) -> Vec<PathBuf> {
-        self.known.borrow().keys().map(PathBuf::from).collect()
-}
+        let (known, files) = (self.known.borrow(), self.files.borrow());
+        known
+            .keys()
+            .map(PathBuf::from)
+            .chain(files.iter().map(|file| file.path.clone()))
+            .collect()
+    }
 
     /// Records a file that was read and not parsed.
     pub(super) fn list(&self, path: &Path) {

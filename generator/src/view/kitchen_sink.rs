@@ -305,7 +305,8 @@ pub fn provider(text: &str) -> Provider {
         element: None,
         schema_version: 0,
         state: State::default(),
-doubts: Vec::new(),
+        at: String::new(),
+        doubts: Vec::new(),
         hooks: [
             "after_delete after_read before_create before_delete before_list before_read before_then",
             "before_update decode.string encode.string plan",

@@ -4,7 +4,7 @@ use super::files;
 
 /// The generator's modules in the order of the pipeline; those of one row do not see each other,
 /// but for the first, whose messages need places and whose reading needs messages.
-const ROWS: [&[&str]; 11] = [
+const ROWS: [&[&str]; 12] = [
     &["source", "diagnostic", "naming"],
     &["model"],
     &["openapi", "mapping"],
@@ -12,7 +12,8 @@ const ROWS: [&[&str]; 11] = [
     &["lower"],
     &["check"],
     &["replay", "view"],
-    &["evolve"],
+    &["evolve", "report"],
+    &["draft"],
     &["files"],
     &["render"],
     &["cli"],

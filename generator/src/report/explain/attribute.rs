@@ -8,7 +8,12 @@ use crate::report::entity::{Entity, Member, Mode};
 use crate::report::summary::Summary;
 use std::collections::BTreeMap;
 
-pub fn explain(analysis: &Analysis, entity: &Entity<'_>, chain: &[Member<'_>], member: Member<'_>) -> Explanation {
+pub fn explain(
+    analysis: &Analysis,
+    entity: &Entity<'_>,
+    chain: &[Member<'_>],
+    member: Member<'_>,
+) -> Explanation {
     let attribute = member.attribute;
     let entry = resource::entry(analysis, entity);
     let key = key(entry.attributes, chain);
@@ -16,13 +21,26 @@ pub fn explain(analysis: &Analysis, entity: &Entity<'_>, chain: &[Member<'_>], m
     let managed = entity.mode == Mode::Resource;
     let mut decisions = vec![Decision {
         document: origin::of(analysis, entity, chain),
-        mapping: own.and_then(|own| stated(analysis, &own.position, &["rename", "rename_from", "from"])),
-        ..Decision::new("name.wire", &format!("the API calls it `{}`", attribute.wire))
+        mapping: own
+            .and_then(|own| stated(analysis, &own.position, &["rename", "rename_from", "from"])),
+        ..Decision::new(
+            "name.wire",
+            &format!("the API calls it `{}`", attribute.wire),
+        )
     }];
-    let of_lifecycle = |reason: &&Reason| ["presence", "plan", "replace", "sent", "clear"].contains(&family(&reason.rule));
-    let reasons = attribute.reasons.iter().filter(|reason| !(member.is_result && of_lifecycle(reason)));
+    let of_lifecycle = |reason: &&Reason| {
+        ["presence", "plan", "replace", "sent", "clear"].contains(&family(&reason.rule))
+    };
+    let reasons = attribute
+        .reasons
+        .iter()
+        .filter(|reason| !(member.is_result && of_lifecycle(reason)));
     decisions.extend(reasons.map(|reason| decision(analysis, reason, own)));
-    if managed && attribute.presence != Presence::Computed && !chain.iter().any(|member| member.attribute.replaces) && attribute.replaces_when.is_empty() {
+    if managed
+        && attribute.presence != Presence::Computed
+        && !chain.iter().any(|member| member.attribute.replaces)
+        && attribute.replaces_when.is_empty()
+    {
         decisions.push(Decision::new("replace.never", "a change is made in place"));
     }
     if attribute.kind.is_text() && !chain.iter().any(|member| member.attribute.sensitive) {
@@ -30,7 +48,10 @@ pub fn explain(analysis: &Analysis, entity: &Entity<'_>, chain: &[Member<'_>], m
     }
     for decision in &mut decisions {
         let settings = settings(&decision.rule, attribute, managed);
-        decision.change = settings.iter().map(|setting| format!("attributes: {{{key}: {{{setting}}}}}")).collect();
+        decision.change = settings
+            .iter()
+            .map(|setting| format!("attributes: {{{key}: {{{setting}}}}}"))
+            .collect();
         let of_resource = match family(&decision.rule) {
             "identity" if managed => Some("id: ATTRIBUTE"),
             "together" if managed => Some("relations: [{exactly_one: [ATTRIBUTE, ATTRIBUTE]}]"),
@@ -61,12 +82,26 @@ fn decision(analysis: &Analysis, reason: &Reason, own: Option<&AttributeMapping>
     } else if let Some(own) = own.filter(|_| reason.rule.contains("mapping")) {
         decision.mapping = Some(Location::at(&own.position, ""));
         let file = analysis.api.sources.file(own.position.file);
-        if let Some(node) = file.at(&own.position.pointer).filter(|_| reason.rule == "mapping.attribute") {
-            let keys: Vec<_> = node.members().iter().map(|(key, _)| format!("`{key}`")).collect();
-            decision.because = format!("the mapping sets {}, which overrides the above", keys.join(", "));
+        if let Some(node) = file
+            .at(&own.position.pointer)
+            .filter(|_| reason.rule == "mapping.attribute")
+        {
+            let keys: Vec<_> = node
+                .members()
+                .iter()
+                .map(|(key, _)| format!("`{key}`"))
+                .collect();
+            decision.because = format!(
+                "the mapping sets {}, which overrides the above",
+                keys.join(", ")
+            );
         }
     } else if reason.rule == "provider.parameter" {
-        decision.mapping = stated(analysis, &analysis.mapping.provider.position, &["parameters"]);
+        decision.mapping = stated(
+            analysis,
+            &analysis.mapping.provider.position,
+            &["parameters"],
+        );
     }
     decision
 }
@@ -88,12 +123,19 @@ fn key(entries: Option<&BTreeMap<String, AttributeMapping>>, chain: &[Member<'_>
 
 /// What the attribute's entry would say to decide otherwise than `rule` did.
 fn settings(rule: &str, attribute: &Attribute, managed: bool) -> &'static [&'static str] {
-    let in_path = attribute.reasons.iter().any(|reason| reason.rule.ends_with(".path_parameter"));
+    let in_path = attribute
+        .reasons
+        .iter()
+        .any(|reason| reason.rule.ends_with(".path_parameter"));
     match family(rule) {
         "name" if in_path => &["rename: NAME"],
         "name" => &["rename: NAME", "ignore: true"],
         "sensitive" if !attribute.sensitive => &["sensitive: true"],
-        "sensitive" if managed && !attribute.write_only && attribute.presence != Presence::Computed => &["sensitive: false", "write_only: true"],
+        "sensitive"
+            if managed && !attribute.write_only && attribute.presence != Presence::Computed =>
+        {
+            &["sensitive: false", "write_only: true"]
+        }
         "sensitive" => &["sensitive: false"],
         "kind" if attribute.kind == Kind::Json => &["type: dynamic"],
         "kind" => &["type: json"],
@@ -114,8 +156,12 @@ fn settings(rule: &str, attribute: &Attribute, managed: bool) -> &'static [&'sta
         "replace" | "sent" => &["replace: true"],
         "returned" => &["read: always"],
         "clear" => &["clear: send_empty", "clear: omit"],
-        "equality" => &["equal: exact"],
-        "collection" if matches!(attribute.kind, Kind::List(_)) && attribute.equality == Equality::Exact => &["order: ignore"],
+        "equality" | "format" if attribute.equality != Equality::Exact => &["equal: exact"],
+        "collection"
+            if matches!(attribute.kind, Kind::List(_)) && attribute.equality == Equality::Exact =>
+        {
+            &["order: ignore"]
+        }
         "collection" => &["order: keep"],
         _ => &[],
     }

@@ -18,20 +18,32 @@ pub fn of(analysis: &Analysis, entity: &Entity<'_>, chain: &[Member<'_>]) -> Vec
     let within = element.map_or(Vec::new(), |element| segments(&element.at));
     let mut found: Vec<Location> = Vec::new();
     for (role, call) in &entity.calls {
-        let Some(operation) = analysis.documented(call) else { continue };
+        let Some(operation) = analysis.documented(call) else {
+            continue;
+        };
         let inside = |body: Option<&Position>, envelope: &str, sent: bool| {
             let api = &analysis.api;
             // The document may omit the envelope.
             let object = descend(api, body?, &segments(envelope)).or(body.cloned())?;
-            descend(api, &descend(api, &object, &within)?, &wire_path(chain, sent))
+            descend(
+                api,
+                &descend(api, &object, &within)?,
+                &wire_path(chain, sent),
+            )
         };
         let request = operation.body().and_then(|body| body.schema.as_ref());
         let mut parameters = operation.parameters.iter();
         let parameter = parameters.find(|parameter| fills(call, chain, &parameter.name));
         for (part, position) in [
             ("request", inside(request, &call.wraps, true)),
-            ("response", inside(operation.success(), &call.unwraps, false)),
-            ("parameter", parameter.map(|parameter| parameter.position.clone())),
+            (
+                "response",
+                inside(operation.success(), &call.unwraps, false),
+            ),
+            (
+                "parameter",
+                parameter.map(|parameter| parameter.position.clone()),
+            ),
         ] {
             let Some(position) = position else { continue };
             let role = format!("{role} {part}");
@@ -48,7 +60,12 @@ fn fills(call: &Operation, chain: &[Member<'_>], parameter: &str) -> bool {
     let [member] = chain else { return false };
     match call.path_parameters.get(parameter) {
         Some(attribute) => attribute == member.name,
-        None => member.attribute.wire == parameter && [&call.query, &call.headers, &call.cookies].iter().any(|sent| sent.contains_key(parameter)),
+        None => {
+            member.attribute.wire == parameter
+                && [&call.query, &call.headers, &call.cookies]
+                    .iter()
+                    .any(|sent| sent.contains_key(parameter))
+        }
     }
 }
 
@@ -72,7 +89,9 @@ fn segments(place: &str) -> Vec<String> {
 }
 
 fn descend(api: &Api, schema: &Position, path: &[String]) -> Option<Position> {
-    path.iter().try_fold(schema.clone(), |schema, name| property(api, &schema, name, DEEPEST))
+    path.iter().try_fold(schema.clone(), |schema, name| {
+        property(api, &schema, name, DEEPEST)
+    })
 }
 
 fn property(api: &Api, position: &Position, name: &str, depth: usize) -> Option<Position> {

@@ -21,12 +21,14 @@ struct Topic {
     change: &'static [&'static str],
 }
 
+/// The first that has a word of the rule counts.
 #[rustfmt::skip]
 const TOPICS: &[Topic] = &[
     Topic { rules: &["version_field", "if_match"], role: "update", keys: &["etag"], change: &["etag: never"] },
-    Topic { rules: &["unwrap", "wrap", "envelope"], role: "read", keys: &["unwrap"], change: &["unwrap: PROPERTY"] },
+    Topic { rules: &["wrap"], role: "create", keys: &["create"], change: &["create: {wrap: PROPERTY}", "update: {wrap: PROPERTY}"] },
+    Topic { rules: &["unwrap"], role: "read", keys: &["unwrap"], change: &["unwrap: PROPERTY"] },
     Topic { rules: &["data_source"], role: "read", keys: &["data_sources"], change: &["data_sources: false"] },
-    Topic { rules: &["pagination"], role: "list", keys: &["list"], change: &["list: {pagination: none}"] },
+    Topic { rules: &["pagination"], role: "list", keys: &["list"], change: &["list: {pagination: none}", "list: {pagination: {cursor: PARAMETER, next: PROPERTY}}"] },
     Topic { rules: &["identity", "parent"], role: "read", keys: &["id", "find"], change: &["id: ATTRIBUTE"] },
     Topic { rules: &["wait"], role: "create", keys: &["wait"], change: &["wait: none", "wait: {field: ATTRIBUTE, done: [VALUE]}"] },
     Topic { rules: &["destroy"], role: "delete", keys: &["on_destroy"], change: &["on_destroy: error", "delete: OPERATION"] },
@@ -50,44 +52,108 @@ pub fn entry<'a>(analysis: &'a Analysis, entity: &Entity<'_>) -> Entry<'a> {
     let mapping = &analysis.mapping;
     let mut name = analysis.short(entity.name);
     if entity.mode == Mode::DataSource && !mapping.data_sources.contains_key(name) {
-        let mut resources = analysis.model.resources.keys().map(|resource| analysis.short(resource));
-        name = resources.find(|resource| naming::plural(resource) == name).unwrap_or(name);
+        let mut resources = analysis
+            .model
+            .resources
+            .keys()
+            .map(|resource| analysis.short(resource));
+        name = resources
+            .find(|resource| naming::plural(resource) == name)
+            .unwrap_or(name);
     }
-    let has_resource = analysis.model.resources.keys().any(|resource| analysis.short(resource) == name) || mapping.resources.contains_key(name);
+    let has_resource = analysis
+        .model
+        .resources
+        .keys()
+        .any(|resource| analysis.short(resource) == name)
+        || mapping.resources.contains_key(name);
     let (section, found) = match entity.mode {
-        Mode::Action => ("actions", mapping.actions.get(name).map(|own| (&own.position, &own.about.attributes))),
-        Mode::EphemeralResource => ("ephemeral", mapping.ephemeral.get(name).map(|own| (&own.position, &own.about.attributes))),
-        Mode::DataSource if !has_resource || mapping.data_sources.contains_key(name) => ("data_sources", mapping.data_sources.get(name).map(|own| (&own.position, &own.attributes))),
-        Mode::Resource | Mode::DataSource => ("resources", mapping.resources.get(name).map(|own| (&own.position, &own.attributes))),
+        Mode::Action => (
+            "actions",
+            mapping
+                .actions
+                .get(name)
+                .map(|own| (&own.position, &own.about.attributes)),
+        ),
+        Mode::EphemeralResource => (
+            "ephemeral",
+            mapping
+                .ephemeral
+                .get(name)
+                .map(|own| (&own.position, &own.about.attributes)),
+        ),
+        Mode::DataSource if !has_resource || mapping.data_sources.contains_key(name) => (
+            "data_sources",
+            mapping
+                .data_sources
+                .get(name)
+                .map(|own| (&own.position, &own.attributes)),
+        ),
+        Mode::Resource | Mode::DataSource => (
+            "resources",
+            mapping
+                .resources
+                .get(name)
+                .map(|own| (&own.position, &own.attributes)),
+        ),
     };
     let (position, attributes) = found.unzip();
-    Entry { under: vec![section.to_owned(), name.to_owned()], position, attributes }
+    Entry {
+        under: vec![section.to_owned(), name.to_owned()],
+        position,
+        attributes,
+    }
 }
 
 pub fn explain(analysis: &Analysis, entity: &Entity<'_>) -> Explanation {
     let entry = entry(analysis, entity);
     let located = |role: &str, call: &Operation| {
         let operation = analysis.documented(call)?;
-        Some(Location::at(&operation.position, &format!("{role}: {}", operation.call())))
+        Some(Location::at(
+            &operation.position,
+            &format!("{role}: {}", operation.call()),
+        ))
     };
     let decide = |reason: &Reason| {
         let words: Vec<_> = reason.rule.split('.').collect();
-        let topic = TOPICS.iter().find(|topic| topic.rules.contains(&words[0]) || topic.keys == ["etag"] && words.iter().any(|word| topic.rules.contains(word)));
-        let calls = entity.calls.iter().filter(|(role, _)| topic.is_some_and(|topic| topic.role == *role));
+        let topic = TOPICS
+            .iter()
+            .find(|topic| words.iter().any(|word| topic.rules.contains(word)));
+        let is_role = entity.calls.iter().any(|(role, _)| *role == words[0]);
+        let concerned = topic
+            .filter(|_| !is_role)
+            .map_or(words[0], |topic| topic.role);
+        let calls = entity.calls.iter().filter(|(role, _)| *role == concerned);
         let mapping = entry.position.and_then(|position| {
             let key = stated(analysis, position, topic.map_or(&words, |topic| topic.keys));
-            key.or_else(|| words.contains(&"mapping").then(|| Location::at(position, "")))
+            key.or_else(|| {
+                words
+                    .contains(&"mapping")
+                    .then(|| Location::at(position, ""))
+            })
         });
-        let change = topic.iter().flat_map(|topic| topic.change).filter(|_| entry.under[0] != "data_sources");
+        let change = topic
+            .iter()
+            .flat_map(|topic| topic.change)
+            .filter(|_| entry.under[0] != "data_sources");
+        // What is absent cannot be switched off.
+        let switches_off = |line: &str| line.contains("none") || line.starts_with("skip");
+        let change = change.filter(|line| !(words.contains(&"none") && switches_off(line)));
         Decision {
-            document: calls.filter_map(|(role, call)| located(role, call)).collect(),
+            document: calls
+                .filter_map(|(role, call)| located(role, call))
+                .collect(),
             mapping,
             change: change.map(|line| (*line).to_owned()).collect(),
             ..Decision::new(&reason.rule, &reason.because)
         }
     };
     let mut decisions = vec![Decision {
-        document: entity.calls.iter().filter_map(|(role, call)| located(role, call)).collect(),
+        document: entity
+            .calls
+            .iter()
+            .filter_map(|(role, call)| located(role, call))
+            .collect(),
         mapping: entry.position.map(|position| Location::at(position, "")),
         ..Decision::new("operations", "what it calls")
     }];

@@ -1,0 +1,179 @@
+//! From the arguments to the model: opens the files, runs the pipeline, prints its messages.
+
+use super::arguments::InputArguments;
+use super::progress::Progress;
+use super::report;
+use crate::diagnostic::Sink;
+use crate::evolve::Lock;
+use crate::model::Provider;
+use crate::report::Analysis;
+use crate::source::{Limits, Remote, Sources};
+use crate::{Inputs, mapping, naming, view};
+use std::path::{Path, PathBuf};
+
+/// What became of the input.
+pub struct Understood {
+    pub model: Provider,
+    /// Whether nothing is left out and nothing was warned of.
+    pub complete: bool,
+    /// What the provider's name was made of, when nobody gave it.
+    pub named: Option<String>,
+}
+
+fn named(model: &Provider, inputs: &Inputs, sources: &Sources) -> Option<String> {
+    let given = inputs.mapping.is_some_and(|number| {
+        let file = sources.file(number);
+        let provider = file.tree.get("provider");
+        provider.and_then(|entry| entry.get("name")).is_some()
+    });
+    if given || inputs.name.is_some() || inputs.lock.previous().is_some() {
+        return None;
+    }
+    let short = |text: &str| view::plain(text).chars().take(60).collect::<String>();
+    Some(match naming::provider(&model.title) == model.name {
+        true => format!("the title `{}`", short(&model.title)),
+        false => format!("the file's name `{}`", short(&inputs.fallback_name)),
+    })
+}
+
+/// Reads the input as the successor of the model in `lock`. `read` gets the paths that were tried.
+pub fn understand(
+    input: &InputArguments,
+    lock: &Lock,
+    read: &mut Vec<PathBuf>,
+) -> Option<Understood> {
+    let (sources, mut inputs) = open(input, mapping_path(input), read)?;
+    inputs.lock = lock.clone();
+    let mut sink = Sink::default();
+    let progress = Progress::start("inferring resources");
+    let (sources, model) = crate::understand(sources, &inputs, &mut sink);
+    drop(progress);
+    read.extend(sources.paths());
+    report::hosts(&sources, input);
+    report::diagnostics(&sink, &sources, input);
+    let model = model.ok()?;
+    Some(Understood {
+        named: named(&model, &inputs, &sources),
+        complete: report::is_complete(&sink, &model),
+        model,
+    })
+}
+
+/// For reports. Warnings and notes would bury them, so those are printed only when asked for.
+pub fn analyse(input: &InputArguments) -> Option<(Analysis, Sink)> {
+    let (sources, inputs) = open(input, mapping_path(input), &mut Vec::new())?;
+    let mut sink = Sink::default();
+    let progress = Progress::start("inferring resources");
+    let (sources, analysis) = crate::analyse(sources, &inputs, &mut sink);
+    drop(progress);
+    report::hosts(&sources, input);
+    if analysis.is_err() || input.verbose || input.strict {
+        report::diagnostics(&sink, &sources, input);
+    }
+    Some((analysis.ok()?, sink))
+}
+
+pub fn mapping_path(input: &InputArguments) -> Option<PathBuf> {
+    input
+        .mapping
+        .clone()
+        .or_else(|| mapping_beside(input.spec.first()?))
+}
+
+/// The lock that `--lock` names.
+pub fn lock(input: &InputArguments) -> Lock {
+    input
+        .lock
+        .as_deref()
+        .map(Lock::in_crate)
+        .unwrap_or_default()
+}
+
+/// Parses the files that the arguments name, or prints why it cannot.
+pub fn open(
+    input: &InputArguments,
+    mapping_path: Option<PathBuf>,
+    read: &mut Vec<PathBuf>,
+) -> Option<(Sources, Inputs)> {
+    let mut sources = Sources::default().with_reference_root(input.ref_root.clone());
+    if input.allow_remote {
+        match Remote::new(Limits::default()) {
+            Ok(remote) => sources = sources.with_remote(remote),
+            Err(error) => {
+                report::err(&format!("error: nothing can be fetched: {error}\n"));
+                return None;
+            }
+        }
+    }
+    let mut sink = Sink::default();
+    let progress = Progress::start("reading the document");
+    let mut open = |path: &Path| match sources.read(path) {
+        Ok(number) => Some(number),
+        Err(diagnostic) => {
+            sink.push(*diagnostic);
+            None
+        }
+    };
+    let mut documents: Vec<_> = input.spec.iter().map(|path| open(path)).collect();
+    let overlays: Vec<_> = input.overlay.iter().map(|path| open(path)).collect();
+    let mapping = mapping_path.as_deref().map(|path| {
+        sources.read(path).map_or_else(
+            |message| {
+                sink.push(match Sources::is_about_nothing(&message) {
+                    true => message.help(mapping::NOTHING),
+                    false => *message,
+                });
+                None
+            },
+            Some,
+        )
+    });
+    if let (true, Some(Some(number))) = (documents.is_empty(), mapping) {
+        documents.push(mapping::first_spec(&sources, number, &mut sink));
+    }
+    drop(progress);
+    read.extend(sources.paths());
+    let opened = documents.into_iter().collect::<Option<Vec<usize>>>();
+    let overlays = overlays.into_iter().collect::<Option<Vec<usize>>>();
+    let (Some(documents), Some(overlays), None | Some(Some(_))) = (opened, overlays, mapping)
+    else {
+        report::hosts(&sources, input);
+        report::diagnostics(&sink, &sources, input);
+        return None;
+    };
+    let (document, more_documents) = documents.split_first()?;
+    let inputs = Inputs {
+        document: *document,
+        more_documents: more_documents.to_vec(),
+        overlays,
+        mapping: mapping.flatten(),
+        fallback_name: fallback_name(&sources.file(*document).path),
+        name: input.name.clone(),
+        lock: lock(input),
+    };
+    Some((sources, inputs))
+}
+
+/// `mapping.yaml` or `<stem>.mapping.yaml` in the folder of the document.
+fn mapping_beside(document: &Path) -> Option<PathBuf> {
+    let stem = document.file_stem()?.to_str()?;
+    [format!("{stem}.mapping.yaml"), "mapping.yaml".to_owned()]
+        .into_iter()
+        .map(|name| document.with_file_name(name))
+        .find(|path| path.is_file())
+}
+
+/// The folder's name, or the document's when that says more.
+fn fallback_name(document: &Path) -> String {
+    let name = |part: Option<&std::ffi::OsStr>| {
+        part.and_then(std::ffi::OsStr::to_str)
+            .unwrap_or_default()
+            .to_owned()
+    };
+    let stem = name(document.file_stem());
+    if !["openapi", "swagger", "api", "spec", "schema"].contains(&stem.as_str()) {
+        return stem;
+    }
+    let folder = name(document.parent().and_then(Path::file_name));
+    if folder.is_empty() { stem } else { folder }
+}

@@ -1,0 +1,54 @@
+//! The commands that print one thing: `gen model`, `gen schema`, `gen completions`.
+
+use super::arguments::{Arguments, CompletionArguments, Format, ModelArguments};
+use super::input::{self, Understood};
+use super::{DONE, WRONG, report};
+use crate::{mapping, source};
+use clap::CommandFactory as _;
+
+/// `gen model`
+pub fn model(arguments: &ModelArguments) -> u8 {
+    let Some(Understood {
+        model, complete, ..
+    }) = input::understand(
+        &arguments.input,
+        &input::lock(&arguments.input),
+        &mut Vec::new(),
+    )
+    else {
+        return WRONG;
+    };
+    let text = match arguments.input.format {
+        Format::Json => serde_json::to_string_pretty(&model)
+            .map(|text| source::visible_json(&text) + "\n")
+            .map_err(|error| error.to_string()),
+        _ => source::to_yaml(&model),
+    };
+    match text {
+        Ok(text) => report::out(&text),
+        Err(error) => {
+            report::err(&format!("this is a bug in gen: {error}\n"));
+            return WRONG;
+        }
+    }
+    report::strictly(&arguments.input, complete, DONE)
+}
+
+/// `gen schema`
+pub fn schema() -> u8 {
+    report::out(&schema_text());
+    DONE
+}
+
+/// `gen completions`
+pub fn completions(arguments: &CompletionArguments) -> u8 {
+    let mut script = Vec::new();
+    let mut command = Arguments::command();
+    clap_complete::generate(arguments.shell, &mut command, "gen", &mut script);
+    report::out(&String::from_utf8_lossy(&script));
+    DONE
+}
+
+pub fn schema_text() -> String {
+    format!("{:#}\n", mapping::schema().as_value())
+}

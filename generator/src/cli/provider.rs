@@ -1,0 +1,171 @@
+//! `gen provider`: writes, compares or prints the crate.
+
+use super::arguments::{Format, ProviderArguments};
+use super::input::{self, Understood};
+use super::progress::Progress;
+use super::regenerate::{self, Changelog};
+use super::{DIFFERS, DONE, WRONG, report, sdk, watch};
+use crate::evolve::{Change, Lock, changelog};
+use crate::files::{self, Comparison, FileSet, Problem, Writing};
+use crate::model::Provider;
+use crate::render::render;
+use crate::view::Sdk;
+use crate::{generate, view};
+use std::path::{Path, PathBuf};
+
+pub fn run(arguments: &ProviderArguments) -> u8 {
+    // One baseline for all runs of `--watch`: what is tried and undone leaves no upgrade behind.
+    let (lock, mut changelog) = (regenerate::lock(arguments), Changelog::default());
+    if !arguments.watch {
+        return once(arguments, lock, &mut changelog, &mut Vec::new());
+    }
+    let output = arguments
+        .out
+        .as_deref()
+        .unwrap_or(Path::new(regenerate::GENERATED));
+    watch::repeat(arguments.input.format, |read| {
+        once(arguments, lock.clone(), &mut changelog, read);
+        read.retain(|path| !(path.starts_with(output) && path.ends_with("model.yaml")));
+    })
+}
+
+fn once(
+    arguments: &ProviderArguments,
+    lock: Lock,
+    changelog: &mut Changelog,
+    read: &mut Vec<PathBuf>,
+) -> u8 {
+    let understood = match &arguments.model {
+        Some(path) => regenerate::replayed(path, &arguments.input, &lock),
+        None => input::understand(&arguments.input, &lock, read),
+    };
+    let Some(Understood {
+        model,
+        complete,
+        named,
+    }) = understood
+    else {
+        return WRONG;
+    };
+    if let (Some(origin), Format::Text) = (named, arguments.input.format) {
+        report::err(&format!(
+            "the provider is called `{}`, after {origin}; `--name` gives another name\n",
+            model.name
+        ));
+    }
+    let Some(changes) = regenerate::changes(lock, &model, &arguments.input) else {
+        return WRONG;
+    };
+    if report::strictly(&arguments.input, complete, DONE) != DONE {
+        report::err(&report::summary(&model, usize::MAX));
+        return WRONG;
+    }
+    let default = || Path::new(regenerate::GENERATED).join(view::package(&model.name));
+    let folder = arguments.out.clone().unwrap_or_else(default);
+    let result = sdk::choose(&arguments.sdk, &folder)
+        .and_then(|sdk| deliver(arguments, &model, &changes, changelog, &folder, &sdk));
+    if !arguments.watch {
+        // The process ends; freeing a large model takes time.
+        std::mem::forget(model);
+    }
+    result.unwrap_or_else(|problem| report::problem(&problem, arguments.input.format))
+}
+
+fn deliver(
+    arguments: &ProviderArguments,
+    model: &Provider,
+    changes: &[Change],
+    changelog: &mut Changelog,
+    folder: &Path,
+    sdk: &Sdk,
+) -> Result<u8, Problem> {
+    let format = arguments.input.format;
+    if arguments.print {
+        print(&generate(model, sdk)?, format);
+        return Ok(DONE);
+    }
+    let mut summary = report::summary(model, report::shown(arguments.input.verbose));
+    let is_noted = !changes.is_empty() || changelog.was_amended();
+    let noted = |old: Option<&str>| changelog.amend(old, changes);
+    let progress = Progress::start("rendering the crate");
+    if !changes.is_empty() {
+        summary += &format!("{}: {}\n", changelog::FILE, regenerate::tally(changes));
+    }
+    if arguments.check {
+        let mut comparison = Comparison::new(folder)?;
+        render(model, sdk, &mut comparison)?;
+        if is_noted {
+            comparison.amend(changelog::FILE, noted)?;
+        }
+        let differences = comparison.finish()?;
+        drop(progress);
+        match format {
+            Format::Text | Format::Markdown | Format::Html => {
+                report::out(&files::summary(&differences));
+                report::out(&summary);
+            }
+            Format::Json => report::out(&format!(
+                "{}\n",
+                serde_json::json!({ "differences": differences })
+            )),
+        }
+        return Ok(if differences.is_empty() {
+            DONE
+        } else {
+            DIFFERS
+        });
+    }
+    let mut writing = Writing::new(folder)?;
+    render(model, sdk, &mut writing)?;
+    if is_noted {
+        writing.amend(changelog::FILE, noted)?;
+    }
+    let written = writing.finish()?;
+    drop(progress);
+    match format {
+        Format::Text | Format::Markdown | Format::Html => {
+            report::out(&summary);
+            report::out(&format!(
+                "{}: {} written, {} removed, {} unchanged\n",
+                folder.display(),
+                report::count(written.changed.len(), "file"),
+                written.removed.len(),
+                written.unchanged
+            ));
+        }
+        Format::Json => {
+            let result = serde_json::json!({
+                "folder": folder.display().to_string(),
+                "resources": model.resources.keys().collect::<Vec<_>>(),
+                "data_sources": model.data_sources.keys().collect::<Vec<_>>(),
+                "actions": model.actions.keys().collect::<Vec<_>>(),
+                "ephemeral_resources": model.ephemeral.keys().collect::<Vec<_>>(),
+                "custom": model.custom,
+                "skipped": model.skipped,
+                "changes": changes,
+                "written": written.changed,
+                "removed": written.removed,
+                "unchanged": written.unchanged,
+            });
+            report::out(&format!("{result}\n"));
+        }
+    }
+    Ok(DONE)
+}
+
+fn print(files: &FileSet, format: Format) {
+    match format {
+        Format::Text | Format::Markdown | Format::Html => {
+            for (path, text) in files.iter() {
+                report::out(&format!("==> {path} <==\n{text}\n"));
+            }
+        }
+        Format::Json => {
+            let files: serde_json::Map<_, _> = files
+                .iter()
+                .map(|(path, text)| (path.to_owned(), text.into()))
+                .collect();
+            report::out(&format!("{}\n", serde_json::json!({ "files": files })));
+        }
+    }
+}
