@@ -72,7 +72,8 @@ fn name(api: &Api, path: &str) -> Option<String> {
 
 fn regions(provider: &mut Node, api: &Api, annotations: &mut Annotations<'_>) -> Option<()> {
     let root = annotations.root();
-    let (scheme, rest) = api.servers.first()?.url.split_once("://")?;
+    let url = api.servers.first().map_or("", |server| &server.url);
+    let (scheme, rest) = url.split_once("://").unwrap_or(("https", url));
     let base = rest.find('/').map_or("", |start| &rest[start..]);
     let host = annotations.take(&root, "x-terraform-provider-multiregion-fqdn", text)?;
     let server = provider.entry("server");

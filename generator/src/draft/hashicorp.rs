@@ -51,7 +51,7 @@ pub fn import(draft: &mut Draft, analysis: &Analysis, config: &Tree) {
             entry.text(&read);
             continue;
         }
-        entry.entry("read").text(&read);
+        entry.entry("call").text(&read);
         schema(entry, own, false, &place, not_carried);
     }
 }

@@ -37,7 +37,12 @@ pub fn advise(root: &mut Node, analysis: &Analysis, coverage: &Coverage) {
     for (name, resource) in &analysis.model.resources {
         let entry = root.entry("resources").entry(analysis.short(name));
         for doubt in &resource.doubts {
-            entry.remark(&format!("Check: {}.", doubt.because));
+            let settle = if doubt.alternatives.is_empty() {
+                ""
+            } else {
+                " To settle it:"
+            };
+            entry.remark(&format!("Check: {}.{settle}", doubt.because));
             for line in &doubt.alternatives {
                 entry.suggest(line);
             }

@@ -151,6 +151,7 @@ pub fn comment(prose: &str, margin: &str) -> String {
     for word in one_line(prose).split(' ') {
         match lines.last_mut() {
             Some(line) if line.len() + word.len() < WIDTH => *line += &format!(" {word}"),
+            Some(_) if prose.starts_with("- ") => lines.push(format!("{margin}#   {word}")),
             _ => lines.push(format!("{margin}# {word}")),
         }
     }
@@ -160,7 +161,11 @@ pub fn comment(prose: &str, margin: &str) -> String {
 /// For block style: plain where YAML 1.1 and 1.2 both read that as the same string.
 pub fn scalar(text: &str) -> String {
     const KEYWORDS: [&str; 9] = ["true", "false", "null", "yes", "no", "on", "off", "y", "n"];
-    let is_plain = text.starts_with(|first: char| first.is_ascii_alphabetic() || first == '/')
+    let is_duration = text
+        .strip_suffix(['s', 'm', 'h'])
+        .is_some_and(|number| number.parse::<u32>().is_ok());
+    let is_plain = (is_duration
+        || text.starts_with(|first: char| first.is_ascii_alphabetic() || first == '/'))
         && text
             .chars()
             .all(|one| one.is_ascii_alphanumeric() || " /{}_-.,'()".contains(one))

@@ -3,12 +3,12 @@
 
 use super::Draft;
 use super::annotations::{self, Annotations, number};
-use super::node::{Node, list};
+use super::node::{Node, flow, list};
 use crate::model::Resource;
 use crate::naming;
 use crate::report::Analysis;
 use crate::source::Tree;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 pub const FAMILY: &str = "x-speakeasy";
 
@@ -46,6 +46,7 @@ pub fn import(draft: &mut Draft, analysis: &Analysis) {
             .raw(&codes);
     }
     draft.root.entry("generate").raw("{resources: listed}");
+    let mut further = BTreeMap::<String, BTreeMap<String, String>>::new();
     let mut created = BTreeSet::new();
     for operation in &analysis.api.operations {
         let stated = analysis
@@ -54,9 +55,12 @@ pub fn import(draft: &mut Draft, analysis: &Analysis) {
         for (name, steps, is_first) in stated.iter().flat_map(entity_operations) {
             let call = operation.call();
             match steps.as_str() {
-                _ if !is_first => draft.not_carried.push(format!(
-                    "`{call}` is a further call of `{name}`: see `then` in the mapping reference"
-                )),
+                _ if !is_first => further
+                    .entry(name)
+                    .or_default()
+                    .entry(call)
+                    .or_default()
+                    .push_str(&steps),
                 "invoke" => draft.root.entry("actions").entry(&name).text(&call),
                 "open" | "close" | "renew" => draft
                     .root
@@ -81,7 +85,36 @@ pub fn import(draft: &mut Draft, analysis: &Analysis) {
             None => entry.raw("{}"),
         }
     }
+    for (name, calls) in &further {
+        follow_ups(draft, name, calls);
+    }
     annotations.finish(draft, FAMILY, EQUIVALENTS);
+}
+
+/// `calls` has the steps that each call follows. The attributes of a `then` must be the resource's,
+/// which Speakeasy does not demand, so the entry is offered and not made.
+fn follow_ups(draft: &mut Draft, name: &str, calls: &BTreeMap<String, String>) {
+    let named: Vec<_> = calls.keys().map(|call| format!("`{call}`")).collect();
+    draft
+        .not_carried
+        .push(format!("further calls of `{name}`: {}", named.join(", ")));
+    let lines = calls.iter().filter_map(|(call, steps)| {
+        let when = match (steps.contains("create"), steps.contains("update")) {
+            (true, true) => "",
+            (true, false) => "when: create, ",
+            (false, true) => "when: update, ",
+            (false, false) => return None,
+        };
+        Some(format!("- {{{when}call: {}}}", flow(call)))
+    });
+    for line in lines {
+        draft
+            .root
+            .entry("resources")
+            .entry(name)
+            .entry("then")
+            .suggest(&line);
+    }
 }
 
 /// Of `Pet#create,update#2`: the name, the steps, and whether it is their first call.

@@ -21,7 +21,6 @@ pub struct StateMapping {
     pub moved_from: Vec<String>,
 }
 
-const STEPS: [&str; 6] = ["rename", "move", "convert", "drop", "wrap", "unwrap"];
 const PATH: &str = "the path of an attribute, such as `recipe.steps` or `prices.*.net`";
 
 impl Reader<'_> {
@@ -79,7 +78,7 @@ impl Reader<'_> {
 
     fn migrations(&mut self, tree: &Tree, at: &Position) -> Vec<Placed<Migration>> {
         let mut steps = Vec::new();
-        for (key, value, place) in self.members(tree, at, &STEPS) {
+        for (key, value, place) in self.members(tree, at, &super::keys::UPGRADE) {
             let step: fn(String) -> Migration = match key {
                 "drop" => Migration::Drop,
                 "wrap" => Migration::Wrap,
