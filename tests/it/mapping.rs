@@ -6,9 +6,12 @@ use generator::model::{Presence, Provider};
 use generator::source::Sources;
 use generator::view::Sdk;
 use generator::{Inputs, generate, mapping, understand};
+use serde_json::json;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use tests::build::root;
+use tfsdk_rest::RestProvider;
+use tfsdk_testing::{Core, Failure};
 
 /// The model of a mapping that lies in `tests/language/` and names its documents.
 fn model(text: &str) -> Provider {
@@ -70,6 +73,39 @@ fn the_whole_vocabulary_takes_effect() {
     }
 }
 
+#[tokio::test]
+async fn the_provider_enforces_checks_and_relations() -> Result<(), Failure> {
+    let model = model(&read("tests/language/mapping.yaml"));
+    let provider = RestProvider::new(tests::declared::provider(&model));
+    let mut core = Core::attach(tfsdk::serve::service(provider)).await?;
+    for (config, valid) in [
+        (
+            json!({"name": "a", "masts": 7, "labels": {"a": "b"}, "force": true}),
+            true,
+        ),
+        (json!({"name": "a", "masts": 8}), false),
+        (json!({"name": "a", "name_prefix": "b"}), false),
+        (json!({"name": "a", "radio": {"channel": 1}}), false),
+    ] {
+        let failure = core.validate("harbour_boat.a", config.clone()).await.err();
+        assert_eq!(failure.is_none(), valid, "{config}: {failure:?}");
+    }
+    core.shut_down().await
+}
+
+#[test]
+fn rules_that_exclude_each_other_on_some_attributes_are_no_error() {
+    let model = model(
+        "provider: {specs: [api.yaml]}\nrules:\n\
+        - {match: '*:**', clear: send_empty, volatile: true}\n\
+        - {match: 'boat:crew.rank', type: dynamic}",
+    );
+    assert_eq!(
+        model.resources["harbour_boat"].attributes["paint"].presence,
+        Presence::Optional
+    );
+}
+
 #[test]
 fn docs_tests_and_lists_can_be_turned_off() {
     let model =
@@ -117,6 +153,12 @@ fn later_rules_override_earlier_ones_and_entries_override_rules() {
             "sensitive: true",
             "name: {required: true}",
             Some((Required, true)),
+        ),
+        (
+            "default: server, volatile: true",
+            "default: server",
+            "name: {clear: send_null}",
+            Some((Optional, false)),
         ),
         ("ignore: true", "sensitive: true", "", None),
         ("ignore: true", "ignore: false", "", Some((Optional, false))),

@@ -9,8 +9,8 @@ use super::{constraints, ignored, moved, relations, secrets};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::mapping::{AttributeMapping, Order, ResourceMapping, Typed};
 use crate::model::{
-    Attribute, AttributeMap, Change, Clear, Equality, Kind, Literal, PlanRule, Presence, Returned,
-    Sent, Validator,
+    Attribute, AttributeMap, Change, Clear, Equality, Kind, Literal, PlanRule, Presence, Reason,
+    Returned, Sent, Validator,
 };
 use std::rc::Rc;
 
@@ -123,7 +123,14 @@ fn change(
     constraints::validate(attribute, entry);
     set(attribute, entry);
     if let Some(of) = entry.of {
-        retype(attribute, of, around).map_err(Refusal::NoType)?;
+        match retype(attribute, of, around) {
+            Ok(()) => {}
+            Err(why) if entry.typed_by_rule => attribute.reasons.push(Reason {
+                rule: "kind.kept".to_owned(),
+                because: format!("the rule's `type` is skipped: {why}"),
+            }),
+            Err(why) => return Err(Refusal::NoType(why)),
+        }
         attribute.sensitive = entry.sensitive.unwrap_or(attribute.sensitive);
         if !entry.validators.is_empty() {
             constraints::validate(attribute, entry);

@@ -311,10 +311,14 @@ impl Settings<'_> {
             all.collect()
         };
         matching.first()?;
-        // Type and presence first: they decide which of the other settings fit.
-        let basis = combine(own, &layers(None));
-        let outcome = overrides::preview(attribute, basis.as_ref().or(own));
-        let combined = combine(own, &layers(Some(&outcome)));
+        // Type and presence decide which other settings fit, and `clear` can change the presence again.
+        let mut combined = combine(own, &layers(None));
+        let first = overrides::preview(attribute, combined.as_ref().or(own));
+        combined = combine(own, &layers(Some(&first)));
+        let second = overrides::preview(attribute, combined.as_ref().or(own));
+        if second.presence != first.presence {
+            combined = combine(own, &layers(Some(&second)));
+        }
         let states_ignore = |rule: &&Rule| {
             rule.settings
                 .written

@@ -116,6 +116,8 @@ pub struct AttributeMapping {
     pub order: Option<Order>,
     /// The type, where that of the document is not wanted.
     pub of: Option<Typed>,
+    /// Whether a rule gave that type, so that it is skipped where it does not fit.
+    pub typed_by_rule: bool,
     /// How one of several forms is spelled.
     pub variants: Option<Variants>,
     /// So many times a schema that contains itself is spelled out.

@@ -99,6 +99,7 @@ pub fn combine(
     };
     Some(AttributeMapping {
         reasons,
+        typed_by_rule: own.is_none_or(|own| own.of.is_none()),
         ..reader.attribute(&Tree::Object(written), position)
     })
 }
