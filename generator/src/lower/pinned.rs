@@ -254,7 +254,7 @@ fn settle(mut claims: Vec<(&mut String, Option<String>, &str)>) {
     // Where two share a former name, it stays with the one that has it anyway.
     claims.sort_by_key(|(name, former, _)| former.as_ref() != Some(&**name));
     claims.retain_mut(|(name, former, _)| match former.take() {
-        Some(former) if pinned.insert(former.clone()) || **name == former => {
+        Some(former) if pinned.insert(former.clone()) => {
             **name = former;
             false
         }
@@ -263,7 +263,8 @@ fn settle(mut claims: Vec<(&mut String, Option<String>, &str)>) {
     let mut taken = pinned.clone();
     taken.extend(claims.iter().map(|(name, ..)| (**name).clone()));
     for (name, _, path) in claims {
-        if !pinned.contains(name.as_str()) {
+        // Equal inferred names are told apart without a lock too, or the second run would differ.
+        if pinned.insert(name.clone()) {
             continue;
         }
         let words = infer::fixed_segments(path).into_iter().rev().skip(1);
