@@ -2,7 +2,9 @@
 
 use crate::infer::{self, Proposal};
 use crate::mapping::{Mapping, ResourceMapping};
-use crate::model::{Argument, Attribute, AttributeMap, Attributes, Lookup, Operation, Provider};
+use crate::model::{
+    Argument, Attribute, AttributeMap, Attributes, Lookup, Operation, Provider, Reason,
+};
 use crate::naming;
 use crate::openapi::Api;
 use std::cell::RefCell;
@@ -179,6 +181,22 @@ impl Pinned {
         })
     }
 
+    /// What was read as one object stays so when a new collection makes it look like a list.
+    fn keep_single(&self, proposal: &mut Proposal) {
+        let mut rules = proposal.reasons.iter().map(|reason| reason.rule.as_str());
+        if rules.any(|rule| rule == "data_source.everywhere")
+            && self.name(proposal.list, Role::One).is_some()
+            && self.name_of(proposal).is_none()
+        {
+            proposal.read = proposal.list.take();
+            proposal.form = infer::Form::Singleton;
+            proposal.reasons = vec![Reason {
+                rule: "data_source.locked".to_owned(),
+                because: "the previous model reads it as one object".to_owned(),
+            }];
+        }
+    }
+
     /// Gives proposals the names that they had. Names that the mapping gives are left to it.
     pub fn proposals(&self, api: &Api, mapping: &Mapping, mut all: Vec<Proposal>) -> Vec<Proposal> {
         let gives_name = |own: &ResourceMapping| {
@@ -190,6 +208,7 @@ impl Pinned {
         };
         let is_inferred = |name: &String| !mapping.resources.get(name).is_some_and(gives_name);
         let claims = all.iter_mut().map(|proposal| {
+            self.keep_single(proposal);
             let former = self.name_of(proposal).filter(is_inferred);
             let path = infer::path(api, proposal);
             (&mut proposal.name, former, path)
