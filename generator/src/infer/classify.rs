@@ -8,11 +8,11 @@ pub fn key(path: &str) -> String {
     let path = path.split('#').next().unwrap_or(path);
     path.trim_end_matches('/')
         .split('/')
-        .map(|segment| match segment.split_once("}:") {
+        .map(|segment| match segment.split_once('}') {
             _ if is_parameter(segment) => Cow::Borrowed("{}"),
             // One object and a verb.
-            Some((parameter, verb)) if is_parameter(&format!("{parameter}}}")) => {
-                Cow::Owned(format!("{{}}:{verb}"))
+            Some((_, verb)) if segment.starts_with('{') && verb.starts_with([':', '.']) => {
+                Cow::Owned(format!("{{}}{verb}"))
             }
             _ => Cow::Borrowed(segment),
         })

@@ -94,7 +94,7 @@ impl<'a> Paths<'a> {
     fn verb(&self, key: &str, verbs: &[&str]) -> Option<usize> {
         let mut keys = verbs
             .iter()
-            .flat_map(|verb| ['/', ':'].map(|mark| format!("{key}{mark}{verb}")));
+            .flat_map(|verb| ['/', ':', '.'].map(|mark| format!("{key}{mark}{verb}")));
         keys.find_map(|key| self.at(&key, Method::Post))
     }
 }

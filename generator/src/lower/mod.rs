@@ -42,6 +42,7 @@ mod kind;
 mod lint;
 mod listing;
 mod lock;
+mod long_running;
 mod methods;
 mod missing;
 mod moved;

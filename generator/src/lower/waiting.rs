@@ -1,10 +1,10 @@
 //! What takes its time: as the mapping says, or as the document shows beyond doubt.
 
 use super::collision;
-use super::lock;
 use super::select::unmatched;
 use super::then;
 use super::tracked::{self, Begun};
+use super::{lock, long_running};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::mapping::{Mapping, Placed, ResourceMapping};
 use crate::model::{
@@ -206,7 +206,7 @@ fn explanation(status: &str, attributes: &AttributeMap) -> Option<String> {
 /// What is certain: a state that only the API sets and that names the making of the object, and a
 /// deletion that is only accepted.
 fn inferred(facts: Facts<'_>, reasons: &mut Vec<Reason>) -> Vec<Wait> {
-    let mut waits = Vec::new();
+    let mut waits = of_operations(facts, reasons);
     let accepted = |operation: &Operation| {
         let mut responses = operation.responses.iter();
         let success = responses.find(|response| response.status.starts_with('2'));
@@ -283,6 +283,36 @@ fn inferred(facts: Facts<'_>, reasons: &mut Vec<Reason>) -> Vec<Wait> {
         });
     }
     waits
+}
+
+fn of_operations(facts: Facts<'_>, reasons: &mut Vec<Reason>) -> Vec<Wait> {
+    let steps = [
+        (LifeStep::Create, Some(facts.create)),
+        (
+            LifeStep::Update,
+            facts.operations.update.as_ref().and(facts.update),
+        ),
+        (
+            LifeStep::Delete,
+            facts.operations.delete.as_ref().and(facts.delete),
+        ),
+    ];
+    let waits = steps.into_iter().filter_map(|(step, call)| {
+        let (wait, because) = long_running::wait(
+            facts.api,
+            call?,
+            Wait {
+                after: vec![step],
+                ..gone()
+            },
+        )?;
+        reasons.push(Reason {
+            rule: "wait.operation".to_owned(),
+            because,
+        });
+        Some(wait)
+    });
+    waits.collect()
 }
 
 fn gone() -> Wait {
