@@ -98,6 +98,7 @@ fn single(place: &str, attribute: &Attribute, owner: Owner, findings: &mut Findi
     }
     if !matches!(attribute.clear, Clear::ByBody | Clear::AlwaysNull)
         && attribute.presence == Presence::Required
+        && owner != Owner::DataSource
     {
         findings.add(place, "clear", "it is required, so it is never removed");
     }
