@@ -2755,7 +2755,6 @@ resources:
       - safes/{id}
       identity:
       - id
-      - label
       upgrades:
       - version: 1
         stated:

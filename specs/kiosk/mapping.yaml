@@ -92,7 +92,7 @@ resources:
     then: [{when: update, call: renameSafe, body: {to: "{label}"}}]
     on_destroy: error
     import: ["{id}", "safes/{id}"]
-    identity: [id, label]
+    identity: [id]
     moved_from: [strongbox]
     upgrades:
       "1": {convert: {shelves: string_to_int, weight: string_to_number, open: string_to_bool}, wrap: [key]}

@@ -55,5 +55,5 @@ static BINDING: Binding = Binding::new()
     )])
     .import_id("{id}")
     .other_import_ids(&["safes/{id}"])
-    .identity(&["id", "label"])
+    .identity(&["id"])
     .on_destroy(OnDestroy::Error);
