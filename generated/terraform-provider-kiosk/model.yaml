@@ -2990,7 +2990,6 @@ resources:
       - safes/{id}
       identity:
       - id
-      - label
       upgrades:
       - version: 1
         stated:
