@@ -6,6 +6,7 @@
 
 pub mod check;
 pub mod cli;
+pub mod declared;
 pub mod diagnostic;
 pub mod draft;
 pub mod evolve;

@@ -11,8 +11,8 @@ mod identity;
 mod parts;
 mod unknown;
 
+use generator::declared;
 use serde_json::{Map, Value as Json};
-use tests::declared;
 use tests::mock_api::{Behaviour, MockApi};
 use tfsdk_rest::RestProvider;
 use tfsdk_testing::{Core, Failure, Message};

@@ -80,7 +80,7 @@ fn drinks(previous: Option<&Provider>, properties: &str, entry: &str) -> Provide
 }
 
 async fn core(model: &Provider, endpoint: &str) -> Core {
-    let provider = RestProvider::new(tests::declared::provider(model));
+    let provider = RestProvider::new(generator::declared::provider(model));
     let mut core = Core::attach(tfsdk::serve::service(provider))
         .await
         .expect("valid schemas");

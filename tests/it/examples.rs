@@ -1,13 +1,13 @@
 //! Examples of generated providers pass the checks of their own provider: those of all small documents,
 //! and of the real ones beside the project where they are.
 
+use generator::declared;
 use generator::diagnostic::Sink;
 use generator::model::Provider;
 use generator::source::Sources;
 use generator::view::{Sdk, configuration};
 use generator::{Inputs, generate, understand};
 use std::path::{Path, PathBuf};
-use tests::declared;
 use tfsdk_rest::RestProvider;
 use tfsdk_testing::{Core, Failure};
 

@@ -9,13 +9,13 @@
 //!
 //! In the end the object is imported, which plans no change of the last configuration, and deleted.
 
+use generator::declared;
 use generator::diagnostic::Sink;
 use generator::model::Provider;
 use generator::source::Sources;
 use generator::{Inputs, understand};
 use serde_json::{Value as Json, json};
 use std::path::{Path, PathBuf};
-use tests::declared;
 use tests::mock_api::{Behaviour, MockApi};
 use tfsdk_rest::RestProvider;
 use tfsdk_testing::{Action, Core, Failure, Refreshed};

@@ -76,7 +76,7 @@ fn the_whole_vocabulary_takes_effect() {
 #[tokio::test]
 async fn the_provider_enforces_checks_and_relations() -> Result<(), Failure> {
     let model = model(&read("tests/language/mapping.yaml"));
-    let provider = RestProvider::new(tests::declared::provider(&model));
+    let provider = RestProvider::new(generator::declared::provider(&model));
     let mut core = Core::attach(tfsdk::serve::service(provider)).await?;
     for (config, valid) in [
         (

@@ -2,8 +2,8 @@
 //! documents in `tests/cases/`.
 
 use crate::lives::model;
+use generator::declared;
 use serde_json::{Value as Json, json};
-use tests::declared;
 use tests::mock_api::{Behaviour, Call, MockApi};
 use tfsdk_rest::RestProvider;
 use tfsdk_testing::{Action, Core, Failure};

@@ -2,7 +2,6 @@
 
 pub mod build;
 pub mod crate_files;
-pub mod declared;
 pub mod mock_api;
 pub mod real_life;
 pub mod real_provider;

@@ -24,6 +24,8 @@ pub fn lower(
     let worst = Confidence::despite(&proposal.doubts).min(Confidence::Medium);
     if own.is_none()
         && worst < threshold
+// What is released stays, whatever doubts the document raises later.
+&& context.objects.pinned.bound(proposal).is_none()
         && let Ok(Resource { at, doubts, .. }) =
             resource::lower(context, proposal, None, None, &mut Sink::default())
         && let Some(gravest) = doubts.iter().min_by_key(|doubt| doubt.confidence)

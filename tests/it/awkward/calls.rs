@@ -1,7 +1,7 @@
 //! Objects whose calls are not those of a collection and its items.
 
+use generator::declared;
 use serde_json::json;
-use tests::declared;
 use tests::scripted::Scripted;
 use tfsdk_rest::RestProvider;
 use tfsdk_testing::{Action, Core, Failure};

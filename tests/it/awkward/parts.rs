@@ -10,7 +10,7 @@ const CASE: &str = "parts-of-a-parent";
 
 async fn core(api: &Scripted) -> Result<Core, Failure> {
     let model = crate::lives::model(&tests::build::root().join("tests/cases").join(CASE));
-    let provider = RestProvider::new(tests::declared::provider(&model));
+    let provider = RestProvider::new(generator::declared::provider(&model));
     let mut core = Core::attach(tfsdk::serve::service(provider)).await?;
     core.configure(json!({"endpoint": api.url})).await?;
     Ok(core)

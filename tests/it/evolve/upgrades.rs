@@ -86,7 +86,7 @@ async fn served(model: &Provider) -> String {
         .await
         .expect("a port");
     let address = listener.local_addr().expect("an address").to_string();
-    let declaration = tests::declared::provider(model);
+    let declaration = generator::declared::provider(model);
     tokio::spawn(async move {
         while let Ok((stream, _)) = listener.accept().await {
             let service = tfsdk::serve::service(RestProvider::new(declaration));

@@ -12,7 +12,7 @@ const ROWS: [&[&str]; 12] = [
     &["lower"],
     &["check"],
     &["replay", "view"],
-    &["evolve", "report"],
+    &["evolve", "report", "declared"],
     &["draft"],
     &["files"],
     &["render"],

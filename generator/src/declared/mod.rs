@@ -5,7 +5,7 @@ mod paging;
 mod state;
 mod waiting;
 
-use generator::model::{self, Kind, Literal};
+use crate::model::{self, Kind, Literal};
 use std::collections::BTreeMap;
 use tfsdk_rest::declaration as declared;
 

@@ -1,7 +1,7 @@
 //! The version, upgrades and former names of a resource.
 
 use super::{leak, text, texts};
-use generator::model::{Migration, Resource};
+use crate::model::{Migration, Resource};
 use tfsdk_rest::declaration as declared;
 
 pub(super) fn history(made: declared::Resource, resource: &Resource) -> declared::Resource {

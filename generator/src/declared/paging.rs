@@ -1,7 +1,7 @@
 //! How lists go on.
 
 use super::{leak, text};
-use generator::model::{self, Pages};
+use crate::model::{self, Pages};
 use tfsdk_rest::declaration as declared;
 
 pub fn pages(paging: &model::Paging) -> &'static declared::Paging {

@@ -1,7 +1,7 @@
 //! What takes its time, as a binding declares it.
 
 use super::{leak, text};
-use generator::model;
+use crate::model;
 use std::time::Duration;
 use tfsdk_rest::declaration as declared;
 

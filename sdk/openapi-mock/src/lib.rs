@@ -1,0 +1,1 @@
+//! A stateful mock server for the API that an OpenAPI document describes.

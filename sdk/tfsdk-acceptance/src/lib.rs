@@ -1,0 +1,1 @@
+//! Lifecycle tests and sweepers for generated providers.

@@ -1,0 +1,184 @@
+name: garden
+registry: acme/garden
+version: 0.1.0
+title: Garden
+endpoint:
+  default: https://garden.example
+  environment: GARDEN_ENDPOINT
+resources:
+  garden_well:
+    at: /wells
+    attributes:
+      id:
+        wire: id
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request takes it
+        - rule: plan.never_updated
+          because: nothing changes the object once it is there
+        - rule: identity.path_parameter
+          because: '`{id}` of the path is filled from it'
+      name:
+        wire: name
+        kind: string
+        presence: required
+        plan: as_configured
+        replaces: true
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.required
+          because: the request that makes the object requires it
+        - rule: replace.create_only
+          because: the request that makes the object takes it, and the one that changes it does not
+    operations:
+      create:
+        method: POST
+        path: /wells.create
+        body: by_method
+      read:
+        method: GET
+        path: /wells/{id}
+        path_parameters:
+          id: id
+        body: by_method
+      delete:
+        method: POST
+        path: /wells/{wellId}.delete
+        path_parameters:
+          wellId: id
+        body: none
+    import:
+    - id
+    on_destroy: delete
+    waiting:
+      waits:
+      - after:
+        - create
+        sign:
+          path: /actions/{action.id}
+        field: action.status
+        done:
+        - success
+        fail:
+        - error
+      - after:
+        - delete
+        sign:
+          path: /actions/{action.id}
+        field: action.status
+        done:
+        - success
+        fail:
+        - error
+      timeouts:
+        create: 1200
+        read: 1200
+        delete: 1200
+    schema_version: 0
+    reasons:
+    - rule: group.item
+      because: '`/wells/{id}` is one item of a collection'
+    - rule: create.verb
+      because: '`POST /wells.create` scores 10: POST at a verb of the collection (10)'
+    - rule: read.get_item
+      because: '`GET /wells/{id}` scores 10: GET on the item (10)'
+    - rule: delete.verb
+      because: '`POST /wells/{wellId}.delete` scores 5: POST at a verb of the item (5)'
+    - rule: name.noun
+      because: '`well` is the last noun of its path'
+    - rule: wait.operation
+      because: '`POST /wells.create` returns `action`, whose state `GET /actions/{id}` reads'
+    - rule: wait.operation
+      because: '`POST /wells/{wellId}.delete` returns `action`, whose state `GET /actions/{id}` reads'
+    - rule: update.none
+      because: no operation is used to update it
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{id}`'
+data_sources:
+  garden_action:
+    lookup: one
+    arguments:
+      id:
+        wire: id
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: never
+        returned: never
+        equality: exact
+    attributes:
+      id:
+        wire: id
+        kind: integer
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request takes it
+        - rule: plan.never_updated
+          because: nothing changes the object once it is there
+      status:
+        wire: status
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request takes it
+        - rule: plan.never_updated
+          because: nothing changes the object once it is there
+    read:
+      method: GET
+      path: /actions/{id}
+      path_parameters:
+        id: id
+      body: by_method
+      unwraps: /action
+    reasons:
+    - rule: group.item
+      because: '`/actions/{id}` is one item of a collection'
+    - rule: read.get_item
+      because: '`GET /actions/{id}` scores 10: GET on the item (10)'
+    - rule: name.noun
+      because: '`action` is the last noun of its path'
+  garden_well:
+    lookup: one
+    arguments:
+      id:
+        wire: id
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: never
+        returned: always
+        equality: exact
+    attributes: garden_well
+    read:
+      method: GET
+      path: /wells/{id}
+      path_parameters:
+        id: id
+      body: by_method
+    reasons:
+    - rule: data_source.resource
+      because: it reads what the resource reads
+skipped:
+- subject: /actions/{id}
+  reason: 'only a data source: no operation makes it'
+  deliberate: true
