@@ -2,7 +2,7 @@
 //!
 //! Modules in order; each may use only what stands to its left:
 //! source, diagnostic, naming ▸ model ▸ openapi | mapping ▸ infer ▸ lower ▸ check ▸ replay | view ▸
-//! evolve | report ▸ draft ▸ files ▸ render ▸ cli
+//! evolve | report ▸ draft | lifecycle ▸ files ▸ render ▸ cli
 
 pub mod check;
 pub mod cli;
@@ -12,6 +12,7 @@ pub mod draft;
 pub mod evolve;
 pub mod files;
 pub mod infer;
+pub mod lifecycle;
 pub mod lower;
 pub mod mapping;
 pub mod model;
@@ -53,10 +54,21 @@ pub fn understand(
     inputs: &Inputs,
     sink: &mut Sink,
 ) -> (Sources, Result<model::Provider, Stopped>) {
+    understand_with(sources, inputs, sink, |_, _| {})
+}
+
+/// Like [`understand`], and shows the API to `inspect` before it is freed.
+pub fn understand_with(
+    sources: Sources,
+    inputs: &Inputs,
+    sink: &mut Sink,
+    inspect: impl FnOnce(&openapi::Api, &mapping::Mapping),
+) -> (Sources, Result<model::Provider, Stopped>) {
     let (api, mapping) = match load(sources, inputs, sink) {
         Ok(loaded) => loaded,
         Err(sources) => return (*sources, Err(Stopped)),
     };
+    inspect(&api, &mapping);
     let lowered = lower::lower_after(
         inputs.lock.previous(),
         &api,
@@ -152,7 +164,7 @@ fn complete(
     sink.stop_if_errors().map(|()| model)
 }
 
-/// From the model to text: all files of the crate, in memory.
+/// From the model to text: all files of the crate but [`render::test_document`], in memory.
 ///
 /// # Errors
 /// A mistake of ours.

@@ -2,8 +2,10 @@
 //! anywhere.
 
 mod coverage;
+mod lifecycle;
 
 pub use coverage::coverage_page;
+pub use lifecycle::test_document;
 
 use crate::files::{Destination, Problem};
 use crate::model::Provider;
@@ -26,6 +28,8 @@ const TEMPLATES: &[(&str, &str)] = &[
     template!("README.md"),
     template!("gitignore"),
     template!("model.yaml"),
+    template!("tests/cases.yaml"),
+    template!("tests/lifecycle.rs"),
     template!("src/main.rs"),
     template!("src/provider.rs"),
     template!("src/resources/mod.rs"),
@@ -106,6 +110,9 @@ pub fn render(
     for keys in whole.keys() {
         let path = format!("src/keys/{}.rs", keys.module);
         printer.print(path, "src/keys/keys.rs", &keys)?;
+    }
+    if model.tests {
+        printer.print_tests(model)?;
     }
     for object in whole.shared() {
         let path = format!("src/objects/{}.rs", object.module);

@@ -3,6 +3,7 @@
 mod coverage;
 mod explain;
 mod init;
+mod test;
 mod watch;
 
 use serde_json::Value;

@@ -1,11 +1,13 @@
 //! `generated/` is what `gen provider` makes of `specs/`, byte for byte, in rustfmt's form.
 
 use generator::diagnostic::Sink;
-use generator::files::{self, FileSet};
+use generator::files::{self, Destination, FileSet};
 use generator::model::Provider;
+use generator::openapi::Api;
+use generator::render::test_document;
 use generator::source::Sources;
 use generator::view::{Inherited, Sdk};
-use generator::{Inputs, generate, understand};
+use generator::{Inputs, generate, understand_with};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
@@ -24,6 +26,7 @@ pub(crate) fn sdk() -> Sdk {
     Sdk::Workspace(Inherited {
         fields: fields.map(str::to_owned).into(),
         lints: vec!["lints".to_owned()],
+        test_sdk: None,
     })
 }
 
@@ -41,6 +44,15 @@ fn specs() -> Vec<String> {
 }
 
 pub(crate) fn model_of(document: String, mapping: Option<String>, name: &str) -> Provider {
+    model_with(document, mapping, name, |_| {})
+}
+
+fn model_with(
+    document: String,
+    mapping: Option<String>,
+    name: &str,
+    inspect: impl FnOnce(&Api),
+) -> Provider {
     let sources = Sources::default();
     let document = sources
         .add(Path::new("openapi.yaml"), document)
@@ -58,7 +70,7 @@ pub(crate) fn model_of(document: String, mapping: Option<String>, name: &str) ->
         ..Inputs::default()
     };
     let mut sink = Sink::default();
-    let (_, model) = understand(sources, &inputs, &mut sink);
+    let (_, model) = understand_with(sources, &inputs, &mut sink, |api, _| inspect(api));
     model.unwrap_or_else(|_| panic!("{name}: {:#?}", sink.diagnostics()))
 }
 
@@ -71,9 +83,13 @@ pub(crate) fn inputs(name: &str) -> (String, Option<String>) {
 
 fn files_of(name: &str) -> (String, FileSet) {
     let (document, mapping) = inputs(name);
-    let model = model_of(document, mapping, name);
+    let mut bundled = String::new();
+    let model = model_with(document, mapping, name, |api| bundled = test_document(api));
     let folder = format!("terraform-provider-{}", model.name.replace('_', "-"));
-    let files = generate(&model, &sdk()).expect("templates fit their views");
+    let mut files = generate(&model, &sdk()).expect("templates fit their views");
+    files
+        .put(tfsdk_acceptance::DOCUMENT.to_owned(), bundled)
+        .expect("a marked file");
     (folder, files)
 }
 

@@ -1,5 +1,6 @@
 //! One binary for all tests that span crates.
 
+mod acceptance;
 mod awkward;
 mod commands;
 mod diagnostics;

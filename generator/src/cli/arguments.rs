@@ -31,6 +31,8 @@ pub enum Command {
     Coverage(super::coverage::Arguments),
     /// Compare two generations of a provider and report breaking changes
     Diff(super::diff::DiffArguments),
+    /// Run the lifecycle of every resource against a mock of the API, without compiling
+    Test(super::test::Arguments),
     /// Print what the provider would be: every resource, attribute and decision
     Model(ModelArguments),
     /// Print the JSON Schema of the mapping file, for editors

@@ -42,11 +42,21 @@ pub fn understand(
     lock: &Lock,
     read: &mut Vec<PathBuf>,
 ) -> Option<Understood> {
+    understand_with(input, lock, read, |_, _| {})
+}
+
+/// The same, showing the API to `inspect` on the way.
+pub fn understand_with(
+    input: &InputArguments,
+    lock: &Lock,
+    read: &mut Vec<PathBuf>,
+    inspect: impl FnOnce(&crate::openapi::Api, &mapping::Mapping),
+) -> Option<Understood> {
     let (sources, mut inputs) = open(input, mapping_path(input), read)?;
     inputs.lock = lock.clone();
     let mut sink = Sink::default();
     let progress = Progress::start("inferring resources");
-    let (sources, model) = crate::understand(sources, &inputs, &mut sink);
+    let (sources, model) = crate::understand_with(sources, &inputs, &mut sink, inspect);
     drop(progress);
     read.extend(sources.paths());
     report::hosts(&sources, input);

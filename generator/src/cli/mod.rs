@@ -13,6 +13,7 @@ mod provider;
 mod regenerate;
 mod report;
 mod sdk;
+mod test;
 mod watch;
 
 pub use arguments::{Arguments, Command};
@@ -45,6 +46,7 @@ pub fn main() -> ExitCode {
         Command::Man(arguments) => manual::run(&arguments),
         Command::Diff(arguments) => diff::diff(&arguments),
         Command::Model(arguments) => print::model(&arguments),
+        Command::Test(arguments) => test::run(&arguments),
         Command::Schema => print::schema(),
         Command::Completions(arguments) => print::completions(&arguments),
     };

@@ -6,11 +6,11 @@ use super::progress::Progress;
 use super::regenerate::{self, Changelog};
 use super::{DIFFERS, DONE, WRONG, report, sdk, watch};
 use crate::evolve::{Change, Lock, changelog};
-use crate::files::{self, Comparison, FileSet, Problem, Writing};
+use crate::files::{self, Comparison, Destination, FileSet, Problem, Writing};
 use crate::model::Provider;
-use crate::render::render;
+use crate::render::{render, test_document};
+use crate::view;
 use crate::view::Sdk;
-use crate::{generate, view};
 use std::path::{Path, PathBuf};
 
 pub fn run(arguments: &ProviderArguments) -> u8 {
@@ -35,9 +35,12 @@ fn once(
     changelog: &mut Changelog,
     read: &mut Vec<PathBuf>,
 ) -> u8 {
+    let mut document = None;
     let understood = match &arguments.model {
         Some(path) => regenerate::replayed(path, &arguments.input, &lock),
-        None => input::understand(&arguments.input, &lock, read),
+        None => input::understand_with(&arguments.input, &lock, read, |api, mapping| {
+            document = mapping.generate.tests.then(|| test_document(api));
+        }),
     };
     let Some(Understood {
         model,
@@ -62,8 +65,14 @@ fn once(
     }
     let default = || Path::new(regenerate::GENERATED).join(view::package(&model.name));
     let folder = arguments.out.clone().unwrap_or_else(default);
-    let result = sdk::choose(&arguments.sdk, &folder)
-        .and_then(|sdk| deliver(arguments, &model, &changes, changelog, &folder, &sdk));
+    if let (Some(path), true) = (&arguments.model, model.tests) {
+        document = regenerate::test_document(path, &folder);
+    }
+    let result = sdk::choose(&arguments.sdk, &folder).and_then(|sdk| {
+        deliver(
+            arguments, &model, document, &changes, changelog, &folder, &sdk,
+        )
+    });
     if !arguments.watch {
         // The process ends; freeing a large model takes time.
         std::mem::forget(model);
@@ -74,6 +83,7 @@ fn once(
 fn deliver(
     arguments: &ProviderArguments,
     model: &Provider,
+    document: Option<String>,
     changes: &[Change],
     changelog: &mut Changelog,
     folder: &Path,
@@ -81,7 +91,9 @@ fn deliver(
 ) -> Result<u8, Problem> {
     let format = arguments.input.format;
     if arguments.print {
-        print(&generate(model, sdk)?, format);
+        let mut files = FileSet::default();
+        render_all(model, document, sdk, &mut files)?;
+        print(&files, format);
         return Ok(DONE);
     }
     let mut summary = report::summary(model, report::shown(arguments.input.verbose));
@@ -93,7 +105,7 @@ fn deliver(
     }
     if arguments.check {
         let mut comparison = Comparison::new(folder)?;
-        render(model, sdk, &mut comparison)?;
+        render_all(model, document, sdk, &mut comparison)?;
         if is_noted {
             comparison.amend(changelog::FILE, noted)?;
         }
@@ -116,7 +128,7 @@ fn deliver(
         });
     }
     let mut writing = Writing::new(folder)?;
-    render(model, sdk, &mut writing)?;
+    render_all(model, document, sdk, &mut writing)?;
     if is_noted {
         writing.amend(changelog::FILE, noted)?;
     }
@@ -151,6 +163,18 @@ fn deliver(
         }
     }
     Ok(DONE)
+}
+
+fn render_all(
+    model: &Provider,
+    document: Option<String>,
+    sdk: &Sdk,
+    destination: &mut impl Destination,
+) -> Result<(), Problem> {
+    if let Some(text) = document {
+        destination.put(tfsdk_acceptance::DOCUMENT.to_owned(), text)?;
+    }
+    render(model, sdk, destination)
 }
 
 fn print(files: &FileSet, format: Format) {

@@ -61,6 +61,19 @@ pub fn replayed(path: &Path, input: &InputArguments, lock: &Lock) -> Option<Unde
     })
 }
 
+/// A model has no document, so the tests keep the one in the model's crate, or else in the output folder.
+pub fn test_document(model: &Path, out: &Path) -> Option<String> {
+    let own = if model.is_dir() {
+        model
+    } else {
+        model.parent()?
+    };
+    [own, out]
+        .into_iter()
+        .filter_map(|folder| std::fs::read_to_string(folder.join(tfsdk_acceptance::DOCUMENT)).ok())
+        .find(|text| crate::files::has_marker(text))
+}
+
 /// The changes since the lock. Breaking ones are reported; with `--strict` they end the run.
 pub fn changes(lock: Lock, model: &Provider, input: &InputArguments) -> Option<Vec<Change>> {
     let changes = lock

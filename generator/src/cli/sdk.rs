@@ -103,13 +103,24 @@ fn workspace_around(folder: &Path) -> Option<Inherited> {
         let text = std::fs::read_to_string(ancestor.join("Cargo.toml")).ok()?;
         let manifest: toml::Table = text.parse().ok()?;
         let workspace = manifest.get("workspace")?;
-        workspace.get("dependencies")?.get("tfsdk-rest")?;
+        let dependencies = workspace.get("dependencies")?;
+        let runtime = dependencies.get("tfsdk-rest")?;
+        let test_sdk = match runtime.get("path").and_then(toml::Value::as_str) {
+            _ if dependencies.get("tfsdk-acceptance").is_some() => None,
+            Some(path) => Some(Sdk::Path(relative(&folder, &ancestor.join(path)))),
+            None => runtime
+                .get("version")
+                .unwrap_or(runtime)
+                .as_str()
+                .map(|version| Sdk::Version(version.to_owned())),
+        };
         let keys = |name: &str| -> Vec<String> {
             let table = workspace.get(name).and_then(toml::Value::as_table);
             table.map_or_else(Vec::new, |table| table.keys().cloned().collect())
         };
         let has_lints = workspace.get("lints").is_some();
         Some(Inherited {
+            test_sdk: test_sdk.map(Box::new),
             fields: keys("package"),
             lints: has_lints.then(|| "lints".to_owned()).into_iter().collect(),
         })

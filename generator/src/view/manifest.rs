@@ -3,6 +3,8 @@
 use super::{ManifestView, name, prose};
 use crate::model;
 
+const RUNTIME: &str = "tfsdk-rest";
+
 /// Where the generated crate finds the SDK.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Sdk {
@@ -21,6 +23,8 @@ pub struct Inherited {
     pub fields: Vec<String>,
     /// `lints`, when the workspace has any.
     pub lints: Vec<String>,
+    /// Where the SDK is, if the workspace does not list `tfsdk-acceptance`.
+    pub test_sdk: Option<Box<Sdk>>,
 }
 
 /// Spells the manifest.
@@ -45,19 +49,35 @@ pub fn manifest(provider: &model::Provider, sdk: &Sdk) -> ManifestView {
         Sdk::Workspace(_) => Vec::new(),
         Sdk::Path(_) | Sdk::Version(_) => vec![name::package(&provider.name)],
     };
-    let sdk = match sdk {
-        Sdk::Workspace(_) => "tfsdk-rest.workspace = true".to_owned(),
-        Sdk::Path(path) => format!("tfsdk-rest = {{ path = {} }}", prose::quoted(path)),
-        Sdk::Version(version) => format!("tfsdk-rest = {}", prose::quoted(version)),
-    };
+    let test_sdk = dependency(
+        "tfsdk-acceptance",
+        inherited.test_sdk.as_deref().unwrap_or(sdk),
+    );
     ManifestView {
         package: name::package(&provider.name),
         version: prose::quoted(&provider.version),
         description: prose::quoted(&format!("Terraform provider for {}", title(provider))),
         fields: Vec::from(fields),
         standalone,
-        sdk,
+        sdk: dependency(RUNTIME, sdk),
+        test_sdk: provider.tests.then_some(test_sdk).into_iter().collect(),
         lints: inherited.lints,
+    }
+}
+
+/// The SDK's crates lie side by side and have the same version.
+fn dependency(package: &str, sdk: &Sdk) -> String {
+    match sdk {
+        Sdk::Workspace(_) => format!("{package}.workspace = true"),
+        Sdk::Version(version) => format!("{package} = {}", prose::quoted(version)),
+        Sdk::Path(runtime) => {
+            let path = match runtime.strip_suffix(RUNTIME) {
+                Some(folder) => format!("{folder}{package}"),
+                None if package == RUNTIME => runtime.clone(),
+                None => format!("{runtime}/../{package}"),
+            };
+            format!("{package} = {{ path = {} }}", prose::quoted(&path))
+        }
     }
 }
 

@@ -3,6 +3,7 @@
 mod action;
 mod attribute;
 mod authentication;
+mod cases;
 mod connection;
 mod custom;
 mod data_source;
@@ -36,6 +37,7 @@ mod waiting;
 
 use serde::Serialize;
 
+pub use cases::{cases, lifecycle};
 pub use manifest::{Inherited, Sdk};
 pub use name::package;
 pub use prose::plain;
@@ -100,6 +102,8 @@ pub struct ManifestView {
     /// Of length 1 for a crate that is a workspace of its own.
     pub standalone: Vec<String>,
     pub sdk: String,
+    /// Of length 1 for a crate with tests.
+    pub test_sdk: Vec<String>,
     /// Of length 1 for a member of a workspace that has lints.
     pub lints: Vec<String>,
 }

@@ -1,11 +1,13 @@
 //! Values for example configurations: the document's own, or made ones that pass the checks.
 
+mod change;
 mod members;
 mod number;
 mod pattern;
 mod text;
 
-pub use members::{Member, members};
+pub use change::{Change, change};
+pub use members::{Member, members, with};
 
 use crate::model::{Attribute, AttributeMap, Kind, Literal, Scalar, Validator};
 use serde_json::Value as Json;

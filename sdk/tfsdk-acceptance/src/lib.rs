@@ -1,1 +1,27 @@
 //! Lifecycle tests and sweepers for generated providers.
+//!
+//! A [`Case`] describes the test of one resource as data. [`run`] takes it through every [`Step`]
+//! against a mock that knows only the OpenAPI document. Generated crates call it through [`Suite`].
+#![deny(missing_docs)]
+
+mod case;
+mod driver;
+mod lifecycle;
+mod outcome;
+mod suite;
+pub mod sweep;
+
+pub use case::{Case, Cases, MOCK_URL, Values};
+pub use lifecycle::{Target, run};
+pub use outcome::{Cause, Failure, Outcome, Step, Verdict};
+pub use suite::{CASES, DOCUMENT, OVERRIDES, Suite};
+
+/// Runs `work` on a runtime of its own, and abandons the tasks that outlive it.
+fn block_on<T>(work: impl Future<Output = T>) -> std::io::Result<T> {
+    let runtime = tokio::runtime::Builder::new_current_thread()
+        .enable_all()
+        .build()?;
+    let result = runtime.block_on(work);
+    runtime.shutdown_background();
+    Ok(result)
+}

@@ -3,12 +3,14 @@
 use crate::golden::{root, sdk};
 use generator::diagnostic::Sink;
 use generator::evolve::{Lock, diff};
+use generator::files::Destination;
 use generator::model::Provider;
 use generator::source::{Sources, to_yaml};
 use generator::{Inputs, generate, replay, understand};
 use serde_json::{Value as Json, json};
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
+use tfsdk_acceptance::DOCUMENT;
 
 fn replayed(name: &str, text: String) -> Result<Provider, String> {
     let (sources, mut sink) = (Sources::default(), Sink::default());
@@ -32,7 +34,12 @@ fn committed(folder: &Path) -> Provider {
 #[test]
 fn the_committed_models_give_the_committed_crates() {
     for folder in folders("generated", "model.yaml") {
-        let files = generate(&committed(&folder), &sdk()).expect("files");
+        let mut files = generate(&committed(&folder), &sdk()).expect("files");
+        // The one file that does not come from the model: `--model` keeps it.
+        let document = std::fs::read_to_string(folder.join(DOCUMENT)).expect("a document");
+        files
+            .put(DOCUMENT.to_owned(), document)
+            .expect("a marked file");
         assert_eq!(tests::crate_files::compare(&folder, &files), []);
     }
 }

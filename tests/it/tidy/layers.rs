@@ -13,7 +13,7 @@ const ROWS: [&[&str]; 12] = [
     &["check"],
     &["replay", "view"],
     &["evolve", "report", "declared"],
-    &["draft"],
+    &["draft", "lifecycle"],
     &["files"],
     &["render"],
     &["cli"],
@@ -140,7 +140,7 @@ fn generated_code_uses_the_vocabulary_alone() {
     let mut faults = Vec::new();
     let is_generated = |text: &str| generator::files::has_marker(text);
     let all = files("generated", ".rs").into_iter();
-    for (name, text) in all.filter(|(_, text)| is_generated(text)) {
+    for (name, text) in all.filter(|(name, text)| is_generated(text) && !is_test(name)) {
         for (number, line) in code(&text) {
             let import = line
                 .strip_prefix("use ")

@@ -14,6 +14,11 @@ pub struct Member {
 
 /// The members of one of several different objects, by name.
 pub fn members(attributes: &AttributeMap, which: usize) -> Vec<Member> {
+    with(attributes, &[], which)
+}
+
+/// The same with the `wanted` attributes, as far as they can be set and the rules allow them.
+pub fn with(attributes: &AttributeMap, wanted: &[&str], which: usize) -> Vec<Member> {
     let mut chosen = Chosen {
         attributes,
         which,
@@ -23,6 +28,9 @@ pub fn members(attributes: &AttributeMap, which: usize) -> Vec<Member> {
         if attribute.presence == Presence::Required {
             chosen.take(name);
         }
+    }
+    for name in wanted {
+        chosen.take_one_of(&[name]);
     }
     // Each rule may want an attribute that has rules of its own.
     for _ in 0..=attributes.len() {

@@ -1,0 +1,196 @@
+//! `gen test`
+
+use super::arguments::{Format, InputArguments};
+use super::{DONE, WRONG, input, report};
+use crate::diagnostic::nearest;
+use crate::files::Problem;
+use crate::report::{Analysis, one_line};
+use crate::{lifecycle, openapi, view};
+use indicatif::{ProgressBar, ProgressStyle};
+use openapi_mock::Document;
+use std::collections::BTreeMap;
+use std::path::PathBuf;
+use std::time::Duration;
+use tfsdk_acceptance::{Cases, OVERRIDES, Outcome, Step, Verdict};
+
+const EXAMPLES: &str = "\
+Examples:
+  gen test --spec openapi.yaml
+  gen test pet --spec openapi.yaml --verbose    # with every request
+  gen test --spec openapi.yaml --lock generated/terraform-provider-acme";
+
+#[derive(Debug, clap::Args)]
+#[command(after_help = EXAMPLES)]
+pub struct Arguments {
+    /// The resources to test; the provider's prefix is optional [default: all]
+    #[arg(value_name = "RESOURCE")]
+    resources: Vec<String>,
+
+    /// Your own values and skips [default: `tests/overrides.yaml` in the crate of `--lock`]
+    #[arg(long, value_name = "FILE")]
+    overrides: Option<PathBuf>,
+
+    /// The time limit for one resource
+    #[arg(long, value_name = "SECONDS", default_value_t = 30)]
+    timeout: u32,
+
+    #[command(flatten)]
+    input: InputArguments,
+}
+
+type Outcomes = BTreeMap<String, Outcome>;
+
+pub fn run(arguments: &Arguments) -> u8 {
+    let input = &arguments.input;
+    let Some((analysis, sink)) = input::analyse(input) else {
+        return WRONG;
+    };
+    let complete = report::is_complete(&sink, &analysis.model);
+    let outcomes = match test(arguments, analysis) {
+        Ok(outcomes) => outcomes,
+        Err(problem) => return report::problem(&problem, input.format),
+    };
+    let failed = outcomes
+        .values()
+        .filter(|one| one.failure().is_some())
+        .count();
+    let skipped = outcomes
+        .values()
+        .filter(|one| one.skipped.is_some())
+        .count();
+    let passed = outcomes.len() - failed - skipped;
+    if input.format == Format::Json {
+        report::json(
+            &serde_json::json!({"passed": passed, "failed": failed, "skipped": skipped, "resources": outcomes}),
+        );
+    } else {
+        report::out(&table(&outcomes));
+        report::out(&details(&outcomes, input.verbose));
+        report::out(&format!(
+            "\n{passed} passed, {failed} failed, {skipped} skipped\n"
+        ));
+    }
+    report::strictly(input, complete, if failed == 0 { DONE } else { WRONG })
+}
+
+fn test(arguments: &Arguments, analysis: Analysis) -> Result<Outcomes, Problem> {
+    let cases = cases(arguments, &analysis)?;
+    let document = Document::new(openapi::bundle(&analysis.api))
+        .map_err(|error| Problem::bug(&error.to_string()))?;
+    let style = ProgressStyle::with_template("{bar:30} {pos}/{len} ({elapsed}) {wide_msg}");
+    let bar = ProgressBar::new(cases.resources.len() as u64)
+        .with_style(style.unwrap_or_else(|_| ProgressStyle::default_bar()));
+    bar.enable_steady_tick(Duration::from_millis(250));
+    let limit = Duration::from_secs(arguments.timeout.into());
+    let outcomes = lifecycle::run(analysis.model, &cases, &document, limit, |name| {
+        bar.set_message(name.to_owned());
+        bar.inc(1);
+    });
+    bar.finish_and_clear();
+    Ok(outcomes)
+}
+
+fn cases(arguments: &Arguments, analysis: &Analysis) -> Result<Cases, Problem> {
+    let mut cases = view::cases(&analysis.model);
+    let of_crate = arguments
+        .input
+        .lock
+        .as_ref()
+        .map(|folder| folder.join(OVERRIDES));
+    if let Some(path) = arguments
+        .overrides
+        .clone()
+        .or(of_crate.filter(|path| path.exists()))
+    {
+        let text = std::fs::read_to_string(&path).map_err(|error| error.to_string());
+        cases = text
+            .and_then(|text| cases.overridden(&text))
+            .map_err(|error| Problem {
+                sentence: format!("`{}`: {error}", path.display()),
+                help: "the file has the shape of `tests/cases.yaml` in a generated crate"
+                    .to_owned(),
+            })?;
+    }
+    let is_named = |name: &str, wanted: &str| name == wanted || analysis.short(name) == wanted;
+    for wanted in &arguments.resources {
+        if !cases.resources.keys().any(|name| is_named(name, wanted)) {
+            let known = cases.resources.keys().map(|name| analysis.short(name));
+            return Err(Problem {
+                sentence: format!("the provider has no resource `{wanted}`"),
+                help: match nearest(known, analysis.short(wanted)) {
+                    Some(name) => format!("did you mean `{name}`?"),
+                    None => "`gen coverage` lists the resources".to_owned(),
+                },
+            });
+        }
+    }
+    if !arguments.resources.is_empty() {
+        cases.resources.retain(|name, _| {
+            arguments
+                .resources
+                .iter()
+                .any(|wanted| is_named(name, wanted))
+        });
+    }
+    Ok(cases)
+}
+
+fn table(outcomes: &Outcomes) -> String {
+    let titles = Step::ALL.map(|step| step.to_string());
+    let width = outcomes
+        .keys()
+        .map(String::len)
+        .fold("resource".len(), usize::max);
+    let mut text = format!("{:width$}  {}  reason\n", "resource", titles.join("  "));
+    for (name, outcome) in outcomes {
+        let mut row = format!("{name:width$}  ");
+        for (step, title) in Step::ALL.iter().zip(&titles) {
+            let cell = match outcome.steps.get(step) {
+                Some(Verdict::Passed) => "ok",
+                Some(Verdict::NotApplicable(_)) => "n/a",
+                Some(Verdict::Failed(_)) => "FAIL",
+                None => "-",
+            };
+            row += &format!("{cell:0$}  ", title.len());
+        }
+        if let Some((_, failure)) = outcome.failure() {
+            row += &failure.cause.to_string();
+        } else if outcome.skipped.is_some() {
+            row += "skipped";
+        }
+        text += &format!("{}\n", row.trim_end());
+    }
+    text
+}
+
+/// Why steps do not apply, counted by reason, and then each failure and skip.
+fn details(outcomes: &Outcomes, verbose: bool) -> String {
+    let mut reasons = BTreeMap::<_, usize>::new();
+    for (step, verdict) in outcomes.values().flat_map(|outcome| &outcome.steps) {
+        if let Verdict::NotApplicable(reason) = verdict {
+            *reasons.entry((step, reason)).or_default() += 1;
+        }
+    }
+    let mut text = String::from(if reasons.is_empty() { "" } else { "\n" });
+    for ((step, reason), count) in reasons {
+        text += &format!(
+            "{step} does not apply to {}: {}\n",
+            report::count(count, "resource"),
+            one_line(reason)
+        );
+    }
+    for (name, outcome) in outcomes {
+        if verbose || outcome.skipped.is_some() || outcome.failure().is_some() {
+            text += &format!("\n{name}\n");
+            for line in outcome
+                .requests
+                .iter()
+                .filter(|_| verbose)
+                .chain(&outcome.remarks())
+            {
+                text += &format!("  {}\n", one_line(line));
+            }
+        }
+    }
+    text
+}

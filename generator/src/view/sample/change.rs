@@ -1,0 +1,113 @@
+//! Two small valid configurations that differ in one value that can change in place.
+
+use super::members::with;
+use super::{Sample, of};
+use crate::model::{Attribute, AttributeMap, Kind, Presence, Returned, Sent, Validator};
+use serde_json::{Value as Json, json};
+
+/// How deep inside objects the value may be.
+const DEPTH: usize = 3;
+
+/// Free text, which an API is least likely to interpret.
+const PREFERRED: [&str; 6] = [
+    "description",
+    "comment",
+    "display_name",
+    "title",
+    "label",
+    "name",
+];
+
+pub struct Change {
+    pub before: Json,
+    pub after: Json,
+    /// Whether responses show the value.
+    pub is_returned: bool,
+}
+
+/// Both configurations have the attributes `fixed`, with the same values.
+pub fn change(attributes: &AttributeMap, fixed: &[&str]) -> Option<Change> {
+    inside(attributes, fixed, DEPTH)
+}
+
+fn inside(attributes: &AttributeMap, fixed: &[&str], depth: usize) -> Option<Change> {
+    let mut candidates: Vec<_> = attributes
+        .iter()
+        .filter(|(name, one)| {
+            can_change(one) && !fixed.contains(&name.as_str()) && !selects_others(attributes, name)
+        })
+        .collect();
+    candidates.sort_by_key(|(name, one)| {
+        (
+            one.returned == Returned::Never,
+            one.sent != Sent::Always,
+            !one.deprecated.is_empty(),
+            !matches!(
+                one.kind,
+                Kind::String | Kind::Integer | Kind::Number | Kind::Boolean
+            ),
+            PREFERRED
+                .iter()
+                .position(|preferred| preferred == name)
+                .unwrap_or(usize::MAX),
+            *name == "id"
+                || name.ends_with("_id")
+                || ["kind", "type", "api_version", "status", "state"].contains(&name.as_str()),
+            one.presence != Presence::Required,
+        )
+    });
+    candidates.into_iter().find_map(|(name, attribute)| {
+        let values = values(attribute, depth)?;
+        let wanted = [fixed, &[name.as_str()]].concat();
+        let mut before = Sample::Object(with(attributes, &wanted, 0)).to_json()?;
+        let mut after = before.clone();
+        *before.get_mut(name)? = values.before;
+        after[name] = values.after;
+        let is_returned = values.is_returned && attribute.returned == Returned::Always;
+        Some(Change {
+            before,
+            after,
+            is_returned,
+        })
+    })
+}
+
+fn values(attribute: &Attribute, depth: usize) -> Option<Change> {
+    let is_unchecked = attribute.validators.is_empty();
+    let before = of(attribute, 0)?.to_json()?;
+    let after = match (&attribute.kind, attribute.kind.object()) {
+        (Kind::Object(members), _) => return inside(members, &[], depth.checked_sub(1)?),
+        (Kind::List(_) | Kind::Set(_), Some(members)) if is_unchecked && before[0].is_object() => {
+            let one = inside(members, &[], depth.checked_sub(1)?)?;
+            return Some(Change {
+                before: json!([one.before]),
+                after: json!([one.after]),
+                ..one
+            });
+        }
+        (_, Some(_)) => return None,
+        _ => (1..=2)
+            .filter_map(|which| of(attribute, which)?.to_json())
+            .find(|after| *after != before)?,
+    };
+    Some(Change {
+        before,
+        after,
+        is_returned: true,
+    })
+}
+
+fn can_change(attribute: &Attribute) -> bool {
+    !matches!(attribute.presence, Presence::Computed | Presence::Constant)
+        && matches!(attribute.sent, Sent::Always | Sent::OnUpdate)
+        && !attribute.replaces
+        && attribute.replaces_when.is_empty()
+        && !attribute.write_only
+}
+
+/// Whether the value of `name` decides which other attributes are allowed.
+fn selects_others(attributes: &AttributeMap, name: &str) -> bool {
+    attributes.values().flat_map(|one| &one.validators).any(|validator| {
+        matches!(validator, Validator::OnlyWith { attribute, .. } | Validator::NeededWith { attribute, .. } if attribute == name)
+    })
+}

@@ -1,0 +1,60 @@
+//! The driver that needs nothing but Rust.
+
+use super::{Driver, Plan, json};
+use crate::{Cause, Failure};
+use serde_json::Value as Json;
+use tfsdk_testing::{Core, Instance};
+
+pub(crate) struct Harness {
+    pub core: Core,
+    pub address: String,
+}
+
+impl Driver for Harness {
+    type State = Option<Instance>;
+
+    async fn plan(&mut self, config: &Json) -> Result<Plan, Failure> {
+        let state = self.state();
+        let plan = self.core.plan(&self.address, config.clone()).await?;
+        // Setting the state forgets the identity, which the harness should go on checking.
+        if self.state() != state {
+            self.set_state(state);
+        }
+        Ok(Plan::new(
+            plan.action,
+            &json(&plan.prior),
+            &json(&plan.planned),
+        ))
+    }
+
+    async fn apply(&mut self, config: &Json) -> Result<(), Failure> {
+        let valid = self.core.validate(&self.address, config.clone()).await;
+        valid.map_err(|failure| Cause::InvalidConfiguration.with(failure))?;
+        self.core.apply(&self.address, config.clone()).await?;
+        Ok(())
+    }
+
+    async fn import(&mut self, id: &str) -> Result<(), Failure> {
+        Ok(self.core.import(&self.address, id).await?)
+    }
+
+    async fn destroy(&mut self) -> Result<(), Failure> {
+        self.core.destroy(&self.address).await?;
+        Ok(())
+    }
+
+    fn attributes(&self) -> Json {
+        self.core
+            .state(&self.address)
+            .map(Instance::json)
+            .unwrap_or_default()
+    }
+
+    fn state(&self) -> Self::State {
+        self.core.state(&self.address).cloned()
+    }
+
+    fn set_state(&mut self, state: Self::State) {
+        self.core.set_state(&self.address, state);
+    }
+}

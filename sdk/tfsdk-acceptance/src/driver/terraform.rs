@@ -1,0 +1,133 @@
+//! The driver that runs the real `terraform` or `tofu`.
+
+use super::{Driver, Plan, UNKNOWN};
+use crate::{Cause, Failure};
+use serde_json::{Value as Json, json};
+use std::path::Path;
+use std::sync::Arc;
+use tfsdk_testing::Action;
+use tfsdk_testing::terraform::{HOST, Output, Workspace};
+
+const STATE: &str = "terraform.tfstate";
+const PROVIDER: &str = "tested";
+/// The exit code of a plan that is not empty.
+const HAS_CHANGES: i32 = 2;
+
+pub(crate) struct Terraform {
+    workspace: Arc<Workspace>,
+    type_name: String,
+}
+
+impl Terraform {
+    pub fn new(binary: &Path, type_name: &str, block: &Json) -> Self {
+        let workspace = Workspace::with_override(PROVIDER, binary);
+        let source = format!("{HOST}/test/{PROVIDER}");
+        let provider = json!({
+            "terraform": {"required_providers": {PROVIDER: {"source": source}}},
+            "provider": {PROVIDER: block},
+        });
+        workspace.write("provider.tf.json", &literal(&provider));
+        Self {
+            workspace: Arc::new(workspace),
+            type_name: type_name.to_owned(),
+        }
+    }
+
+    fn configure(&self, config: &Json) {
+        let mut config = config.clone();
+        config["provider"] = PROVIDER.into();
+        let file = json!({"resource": {&self.type_name: {"test": config}}});
+        self.workspace.write("main.tf.json", &literal(&file));
+    }
+
+    /// On another thread, because this one serves the mock.
+    async fn run(
+        &self,
+        command: impl FnOnce(&Workspace) -> Output + Send + 'static,
+    ) -> Result<Output, Failure> {
+        let workspace = self.workspace.clone();
+        let output = tokio::task::spawn_blocking(move || command(&workspace)).await;
+        let output = output.map_err(|error| Cause::Setup.with(error))?;
+        match output.code {
+            0 | HAS_CHANGES => Ok(output),
+            _ => Err(Cause::ProviderError.with(format!("`{}`: {}", output.command, output.stderr))),
+        }
+    }
+}
+
+/// JSON whose strings Terraform does not evaluate as templates.
+fn literal(file: &Json) -> String {
+    file.to_string().replace("${", "$${").replace("%{", "%%{")
+}
+
+fn mark_unknown(value: &mut Json, unknown: &Json) {
+    match (value, unknown) {
+        (value, Json::Bool(true)) => *value = UNKNOWN.into(),
+        (Json::Object(members), Json::Object(unknown)) => {
+            for (name, unknown) in unknown {
+                mark_unknown(members.entry(name).or_insert(Json::Null), unknown);
+            }
+        }
+        (Json::Array(elements), Json::Array(unknown)) => {
+            for (element, unknown) in elements.iter_mut().zip(unknown) {
+                mark_unknown(element, unknown);
+            }
+        }
+        _ => {}
+    }
+}
+
+impl Driver for Terraform {
+    type State = String;
+
+    async fn plan(&mut self, config: &Json) -> Result<Plan, Failure> {
+        self.configure(config);
+        if self.run(Workspace::plan).await?.code != HAS_CHANGES {
+            return Ok(Plan::new(Action::NoOp, &Json::Null, &Json::Null));
+        }
+        let shown = self
+            .run(|workspace| workspace.run(&["show", "-json", "plan"]))
+            .await?;
+        let plan: Json =
+            serde_json::from_str(&shown.stdout).map_err(|error| Cause::Setup.with(error))?;
+        let change = &plan["resource_changes"][0]["change"];
+        let action = match (change["actions"][0].as_str(), change["actions"].get(1)) {
+            (_, Some(_)) => Action::Replace,
+            (Some("create"), _) => Action::Create,
+            (Some("update"), _) => Action::Update,
+            _ => return Err(Cause::UnexpectedPlan.with(change)),
+        };
+        let mut after = change["after"].clone();
+        mark_unknown(&mut after, &change["after_unknown"]);
+        Ok(Plan::new(action, &change["before"], &after))
+    }
+
+    async fn apply(&mut self, config: &Json) -> Result<(), Failure> {
+        self.configure(config);
+        self.run(Workspace::apply).await.map(drop)
+    }
+
+    async fn import(&mut self, id: &str) -> Result<(), Failure> {
+        let (address, id) = (format!("{}.test", self.type_name), id.to_owned());
+        self.run(move |workspace| workspace.import(&address, &id))
+            .await
+            .map(drop)
+    }
+
+    async fn destroy(&mut self) -> Result<(), Failure> {
+        self.run(Workspace::destroy).await.map(drop)
+    }
+
+    fn attributes(&self) -> Json {
+        let state: Json = serde_json::from_str(&self.state()).unwrap_or_default();
+        state["resources"][0]["instances"][0]["attributes"].clone()
+    }
+
+    fn state(&self) -> String {
+        std::fs::read_to_string(self.workspace.path().join(STATE)).unwrap_or_default()
+    }
+
+    fn set_state(&mut self, state: String) {
+        self.workspace.write(STATE, &state);
+    }
+}

@@ -1,0 +1,163 @@
+//! The result of a test, step by step.
+
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+use std::fmt;
+
+/// A step of the lifecycle.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Step {
+    /// The configuration is applied.
+    Create,
+    /// After a refresh, the plan is empty.
+    Plan,
+    /// A changed configuration is applied in place, and the next plan is empty.
+    Update,
+    /// The object is imported into an empty state, and the plan is empty.
+    Import,
+    /// The update is undone on the server; the provider notices and repairs that.
+    Drift,
+    /// The object is removed on the server; the plan creates it again.
+    Disappears,
+    /// The object is destroyed, and a read no longer finds it.
+    Destroy,
+}
+
+impl Step {
+    /// In the order in which they run.
+    pub const ALL: [Self; 7] = [
+        Self::Create,
+        Self::Plan,
+        Self::Update,
+        Self::Import,
+        Self::Drift,
+        Self::Disappears,
+        Self::Destroy,
+    ];
+}
+
+impl fmt::Display for Step {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.serialize(f)
+    }
+}
+
+/// The kind of a failure.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Cause {
+    /// The mock or the provider did not start.
+    Setup,
+    /// The test's configuration does not pass validation.
+    InvalidConfiguration,
+    /// A request violates the document.
+    InvalidRequest,
+    /// The mock accepted a write but does not connect it with the provider's read.
+    NotModelled,
+    /// The provider reported an error.
+    ProviderError,
+    /// The provider broke a rule of Terraform's protocol.
+    ProtocolViolation,
+    /// The plan is not the one that the step expects.
+    UnexpectedPlan,
+    /// The object can still be read after it was destroyed.
+    NotDestroyed,
+    /// The time limit was reached.
+    Timeout,
+}
+
+impl fmt::Display for Cause {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.serialize(f)
+    }
+}
+
+/// Why a step failed.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct Failure {
+    /// The kind.
+    pub cause: Cause,
+    /// What was observed.
+    pub detail: String,
+}
+
+impl Cause {
+    pub(crate) fn with(self, detail: impl ToString) -> Failure {
+        Failure {
+            cause: self,
+            detail: detail.to_string(),
+        }
+    }
+}
+
+impl From<tfsdk_testing::Failure> for Failure {
+    fn from(failure: tfsdk_testing::Failure) -> Self {
+        match failure {
+            tfsdk_testing::Failure::Violations(_) => Cause::ProtocolViolation.with(failure),
+            tfsdk_testing::Failure::Errors(messages) => {
+                let errors = messages.iter().filter(|message| message.is_error);
+                let errors: Vec<_> = errors
+                    .map(|error| format!("{}: {}", error.summary, error.detail))
+                    .collect();
+                Cause::ProviderError.with(errors.join("\n"))
+            }
+            _ => Cause::ProviderError.with(failure),
+        }
+    }
+}
+
+/// The result of one step.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Verdict {
+    /// It ran, and its checks hold.
+    Passed,
+    /// It did not run, for this reason.
+    NotApplicable(String),
+    /// It failed, so later steps did not run.
+    Failed(Failure),
+}
+
+/// The result of one test.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+pub struct Outcome {
+    /// Why no step ran.
+    pub skipped: Option<String>,
+    /// The steps that were reached.
+    pub steps: BTreeMap<Step, Verdict>,
+    /// What the mock received, as in `POST /pets 201`.
+    pub requests: Vec<String>,
+    /// What the mock stored after each step.
+    #[serde(skip)]
+    pub stored: BTreeMap<Step, BTreeMap<String, serde_json::Value>>,
+}
+
+impl Outcome {
+    /// The step that failed.
+    pub fn failure(&self) -> Option<(Step, &Failure)> {
+        self.steps.iter().find_map(|(step, verdict)| match verdict {
+            Verdict::Failed(failure) => Some((*step, failure)),
+            _ => None,
+        })
+    }
+
+    /// One line for everything that did not pass.
+    pub fn remarks(&self) -> Vec<String> {
+        let steps = self
+            .steps
+            .iter()
+            .filter_map(|(step, verdict)| match verdict {
+                Verdict::Passed => None,
+                Verdict::NotApplicable(reason) => Some(format!("{step} does not apply: {reason}")),
+                Verdict::Failed(Failure { cause, detail }) => {
+                    Some(format!("{step}: {cause}: {detail}"))
+                }
+            });
+        self.skipped
+            .iter()
+            .map(|reason| format!("SKIPPED: {reason}"))
+            .chain(steps)
+            .collect()
+    }
+}

@@ -1,0 +1,158 @@
+//! The entry points of a generated crate's `tests/lifecycle.rs`.
+
+use crate::sweep::{self, Mode};
+use crate::{Cases, Cause, Outcome, Target, run};
+use openapi_mock::Document;
+use std::error::Error;
+use std::io::Write as _;
+use std::path::Path;
+use std::sync::OnceLock;
+use std::time::Duration;
+use tfsdk_testing::Core;
+use tfsdk_testing::terraform::terraform_binary;
+
+/// The generated cases, relative to the crate.
+pub const CASES: &str = "tests/cases.yaml";
+/// The owner's changes to them. The generator never writes this file.
+pub const OVERRIDES: &str = "tests/overrides.yaml";
+/// The bundled OpenAPI document.
+pub const DOCUMENT: &str = "tests/openapi.json";
+
+const LIMIT: Duration = Duration::from_secs(180);
+
+/// The tests of a generated crate. Its methods panic on failure, as tests do.
+pub struct Suite<'a> {
+    folder: &'a str,
+    binary: &'a str,
+    cases: OnceLock<Cases>,
+    document: OnceLock<Document>,
+}
+
+impl<'a> Suite<'a> {
+    /// For the crate in `folder`, whose provider is `binary`.
+    pub const fn new(folder: &'a str, binary: &'a str) -> Self {
+        Self {
+            folder,
+            binary,
+            cases: OnceLock::new(),
+            document: OnceLock::new(),
+        }
+    }
+
+    fn read<T>(&self, file: &str, parse: impl FnOnce(&str) -> Result<T, Box<dyn Error>>) -> T {
+        let text = std::fs::read_to_string(Path::new(self.folder).join(file));
+        let text =
+            text.unwrap_or_else(|error| panic!("{file}: {error}; run `gen provider --spec`"));
+        parse(&text).unwrap_or_else(|error| panic!("{file}: {error}"))
+    }
+
+    /// The cases, with the owner's changes.
+    pub fn cases(&self) -> &Cases {
+        self.cases.get_or_init(|| {
+            let cases: Cases = self.read(CASES, |text| Ok(serde_yaml::from_str(text)?));
+            match Path::new(self.folder).join(OVERRIDES).exists() {
+                true => self.read(OVERRIDES, |text| Ok(cases.overridden(text)?)),
+                false => cases,
+            }
+        })
+    }
+
+    /// The document that the mock serves.
+    pub fn document(&self) -> &Document {
+        self.document.get_or_init(|| {
+            self.read(DOCUMENT, |text| {
+                Ok(Document::new(serde_json::from_str(text)?)?)
+            })
+        })
+    }
+
+    /// Tests one resource with the harness, then with Terraform if it is installed and the case asks
+    /// for it. `LIFECYCLE_TERRAFORM=all` or `none` decides that for every case.
+    #[track_caller]
+    pub fn lifecycle(&self, type_name: &str) {
+        let binary = Path::new(self.binary);
+        let on = |target| run(self.cases(), type_name, self.document(), target, LIMIT);
+        let outcome = on(Target::Binary(binary));
+        if let Some((step, failure)) = outcome.failure()
+            && failure.cause == Cause::NotModelled
+        {
+            return announce(&format!(
+                "{type_name}: NOT TESTED from {step} on: {}",
+                failure.detail
+            ));
+        }
+        assert_passed(type_name, "the harness", &outcome);
+        for remark in outcome.remarks() {
+            announce(&format!("{type_name}: {remark}"));
+        }
+        let is_wanted = match std::env::var("LIFECYCLE_TERRAFORM").as_deref() {
+            Ok("all") => true,
+            Ok("none") => false,
+            Ok(other) => panic!("LIFECYCLE_TERRAFORM is `{other}`; expected `all` or `none`"),
+            Err(_) => self.cases().resources[type_name].terraform,
+        };
+        if !is_wanted || outcome.skipped.is_some() {
+            return;
+        }
+        let Some(terraform) = terraform_binary() else {
+            return announce(&format!(
+                "{type_name}: not repeated with Terraform, which is not installed"
+            ));
+        };
+        assert_passed(type_name, "Terraform", &on(Target::Terraform(binary)));
+        announce(&format!(
+            "{type_name}: also passed with {}",
+            terraform.display()
+        ));
+    }
+
+    /// Lists the objects whose names start with `SWEEP_PREFIX` (default `tf-acc-`) in the account that
+    /// the provider's environment variables select. Deletes them if `SWEEP_DELETE` repeats the prefix.
+    pub fn sweep(&self) {
+        let prefix = std::env::var("SWEEP_PREFIX").unwrap_or_else(|_| sweep::PREFIX.to_owned());
+        let mode = match std::env::var("SWEEP_DELETE") {
+            Ok(confirmed) if confirmed == prefix => Mode::Delete,
+            _ => Mode::DryRun,
+        };
+        let report = crate::block_on(async {
+            let mut core = Core::start(Path::new(self.binary))
+                .await
+                .expect("the provider starts");
+            sweep::run(&mut core, self.cases(), &prefix, mode).await
+        });
+        let report = report.expect("a runtime");
+        for line in &report.not_swept {
+            announce(&format!("not swept: {line}"));
+        }
+        let verb = if mode == Mode::Delete {
+            "deleted"
+        } else {
+            "would delete"
+        };
+        for line in &report.objects {
+            announce(&format!("{verb}: {line}"));
+        }
+        if mode == Mode::DryRun {
+            announce(&format!(
+                "This was a dry run. To delete, set SWEEP_DELETE={prefix}"
+            ));
+        }
+        assert!(report.errors.is_empty(), "{}", report.errors.join("\n"));
+    }
+}
+
+/// Unlike `eprintln!`, this is shown for a test that passes.
+fn announce(line: &str) {
+    let _ = std::io::stderr().write_all(format!("{line}\n").as_bytes());
+}
+
+#[track_caller]
+fn assert_passed(type_name: &str, driver: &str, outcome: &Outcome) {
+    assert!(
+        outcome.failure().is_none(),
+        "{type_name} failed with {driver}:\n  {}\nrequests:\n  {}\n\
+         Correct the mapping, or give other values or `skip: REASON` under `resources.{type_name}` in {OVERRIDES}.",
+        outcome.remarks().join("\n  "),
+        outcome.requests.join("\n  "),
+    );
+}

@@ -1,0 +1,94 @@
+//! `gen test`, and the test files of `gen provider`.
+
+use super::Project;
+use crate::acceptance::FARM;
+
+#[test]
+fn steps_that_do_not_apply_are_reported_with_the_reason() {
+    let text = Project::new(FARM).text("test");
+    assert!(
+        text.contains("ok      ok    n/a     ok      n/a    ok          ok"),
+        "{text}"
+    );
+    assert!(
+        text.contains("the resource has no update operation"),
+        "{text}"
+    );
+    assert!(text.ends_with("2 passed, 0 failed, 0 skipped\n"), "{text}");
+}
+
+#[test]
+fn owners_give_values_and_skip_tests() {
+    let project = Project::new(FARM);
+    let command = "test barn --overrides own.yaml";
+    project.write(
+        "own.yaml",
+        "resources: {farm_barn: {update: {name: far more than twenty letters}}}",
+    );
+    assert!(String::from_utf8_lossy(&project.output(command, 1).stdout).contains("FAIL"));
+    project.write(
+        "own.yaml",
+        "resources: {farm_barn: {skip: needs a licence}}",
+    );
+    assert!(
+        project
+            .text(command)
+            .ends_with("SKIPPED: needs a licence\n\n0 passed, 0 failed, 1 skipped\n")
+    );
+    project.write("own.yaml", "resources: {farm_barn: {skip: true}}");
+    assert!(project.error(command).contains("the reason"));
+    project.write("own.yaml", "resources: {farm_shed: {skip: gone}}");
+    assert!(project.error(command).contains("no resource `farm_shed`"));
+    assert!(project.error("test barns").contains("did you mean `barn`?"));
+}
+
+#[test]
+fn replaying_a_model_keeps_the_document() {
+    let project = Project::new(FARM);
+    project.text("provider --out first --sdk 0.1");
+    let document = project.read("first/tests/openapi.json");
+    for out in ["first", "second"] {
+        let mut replay = std::process::Command::new(tests::build::program("gen"));
+        replay.args([
+            "provider",
+            "--model",
+            "first/model.yaml",
+            "--sdk",
+            "0.1",
+            "--out",
+            out,
+        ]);
+        assert!(
+            replay
+                .current_dir(project.0.path())
+                .output()
+                .expect("gen runs")
+                .status
+                .success()
+        );
+        assert_eq!(project.read(&format!("{out}/tests/openapi.json")), document);
+    }
+}
+
+#[test]
+fn the_test_library_is_found_where_the_runtime_is() {
+    let project = Project::new(FARM);
+    for (listed, expected) in [
+        ("tfsdk-rest = '0.3'", "tfsdk-acceptance = \"0.3\""),
+        (
+            "tfsdk-rest.path = 'sdk/tfsdk-rest'",
+            "tfsdk-acceptance = { path = \"../sdk/tfsdk-acceptance\" }",
+        ),
+    ] {
+        project.write("Cargo.toml", &format!("[workspace.dependencies]\n{listed}"));
+        project.text("provider --out crate --sdk workspace");
+        assert!(
+            project.read("crate/Cargo.toml").contains(expected),
+            "{listed}"
+        );
+    }
+    project.write("mapping.yaml", "generate: {tests: none}");
+    project.text("provider --out crate --sdk workspace");
+    assert!(!project.read("crate/Cargo.toml").contains("acceptance"));
+    assert!(!project.0.path().join("crate/tests/openapi.json").exists());
+}
