@@ -56,7 +56,9 @@ async fn start(
             ..Outcome::default()
         });
     }
-    let mock = Mock::start(document.clone(), Options::default()).await?;
+    // To an endpoint without a path, a provider would add the base path of the real API.
+let options = Options { base_path: "/_mock/api", ..Options::default() };
+let mock = Mock::start(document.clone(), options).await?;
     for (path, object) in &case.given {
         mock.put(path, object.clone());
     }
