@@ -11,6 +11,7 @@ mod inference;
 mod lifecycle;
 mod lives;
 mod mapping;
+mod mock;
 mod model;
 mod names;
 mod parameters;

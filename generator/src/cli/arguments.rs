@@ -27,6 +27,8 @@ pub enum Command {
     Init(super::init::Arguments),
     /// Show why a resource or an attribute is as it is, and how to change it
     Explain(super::explain::Arguments),
+    /// Serve a stateful mock of the API, from the document alone
+    Mock(super::mock::Arguments),
     /// Report which operations are used, ignored and unused
     Coverage(super::coverage::Arguments),
     /// Compare two generations of a provider and report breaking changes

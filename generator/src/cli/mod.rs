@@ -7,6 +7,7 @@ mod explain;
 mod init;
 mod input;
 mod manual;
+mod mock;
 mod print;
 mod progress;
 mod provider;
@@ -42,6 +43,7 @@ pub fn main() -> ExitCode {
         Command::Init(arguments) => init::run(&arguments),
         Command::Explain(arguments) => explain::run(&arguments),
         Command::Coverage(arguments) => coverage::run(&arguments),
+        Command::Mock(arguments) => mock::run(&arguments),
         Command::Man(arguments) => manual::run(&arguments),
         Command::Diff(arguments) => diff::diff(&arguments),
         Command::Model(arguments) => print::model(&arguments),

@@ -7,6 +7,7 @@
 mod anchor;
 mod api;
 mod beside;
+mod bundle;
 mod conditional;
 mod demanded;
 mod derived;
@@ -45,6 +46,7 @@ pub use api::{
     RequestBody, Response, Written,
 };
 use api::{How, Joined};
+pub use bundle::bundle;
 pub use dialect::Dialect;
 pub use extension::{Families, LIST_KEY, is_known_extension};
 pub use media::{WHOLE, commands};

@@ -1,1 +1,36 @@
 //! A stateful mock server for the API that an OpenAPI document describes.
+//!
+//! It shares no code with the generator, so it can catch the generator's mistakes. A request is matched
+//! to a `route`, decoded by [`codec`], checked by `validate`, applied to the `store` by `read` or
+//! `write`, and shaped by `respond`. `docs/mock.md` describes the behaviour.
+
+pub mod codec;
+mod document;
+mod envelope;
+mod faults;
+mod page;
+pub mod patch;
+mod read;
+mod request;
+mod respond;
+mod route;
+mod sample;
+mod schema;
+mod server;
+mod store;
+mod validate;
+mod words;
+mod write;
+
+pub use document::Document;
+pub use faults::Faults;
+pub use server::{Exchange, Mock, Options};
+
+/// Why a mock cannot start.
+#[derive(Debug, thiserror::Error)]
+pub enum Error {
+    #[error("the document has no `paths` object")]
+    NoPaths,
+    #[error("cannot listen on port {port}: {source}")]
+    Listen { port: u16, source: std::io::Error },
+}

@@ -1,0 +1,155 @@
+//! `gen mock`
+
+use super::arguments::{Format, InputArguments};
+use super::{DONE, WRONG, input, report};
+use crate::diagnostic::Sink;
+use crate::files::Problem;
+use openapi_mock::{Document, Exchange, Faults, Mock, Options};
+use serde_json::{Value, json};
+use std::time::Duration;
+
+const EXAMPLES: &str = "\
+Examples:
+  gen mock --spec openapi.yaml --port 8080
+  gen mock --spec openapi.yaml --error-rate 0.2 --stale-reads 2 --seed 7
+  curl -X PATCH localhost:8080/_mock/faults -d '{\"latency_ms\": 500}'";
+
+#[derive(Debug, clap::Args)]
+#[command(after_help = EXAMPLES)]
+pub struct Arguments {
+    #[command(flatten)]
+    input: InputArguments,
+    /// The port on 127.0.0.1; 0 picks a free one
+    #[arg(long, default_value_t = 0)]
+    port: u16,
+    /// The same seed and requests give the same responses
+    #[arg(long, default_value_t = 0)]
+    seed: u64,
+    /// Log requests that violate the document, but accept them
+    #[arg(long)]
+    lenient: bool,
+    /// Delay every response
+    #[arg(
+        long,
+        value_name = "MILLISECONDS",
+        default_value_t = 0,
+        help_heading = "Faults"
+    )]
+    latency_ms: u64,
+    /// The share of requests, from 0 to 1, that fail with 503
+    #[arg(long, value_name = "SHARE", default_value_t = 0.0, value_parser = share, help_heading = "Faults")]
+    error_rate: f64,
+    /// How many reads after a write still see the previous state
+    #[arg(
+        long,
+        value_name = "COUNT",
+        default_value_t = 0,
+        help_heading = "Faults"
+    )]
+    stale_reads: u64,
+    /// How many reads after a create still see a transitional status
+    #[arg(
+        long,
+        value_name = "COUNT",
+        default_value_t = 0,
+        help_heading = "Faults"
+    )]
+    pending_reads: u64,
+    /// Reverse the arrays in responses
+    #[arg(long, help_heading = "Faults")]
+    reorder: bool,
+    /// Add an undocumented field to objects
+    #[arg(long, help_heading = "Faults")]
+    extra_fields: bool,
+    /// Respell timestamps, host names, e-mail addresses, UUIDs and embedded JSON
+    #[arg(long, help_heading = "Faults")]
+    normalise: bool,
+}
+
+fn share(text: &str) -> Result<f64, &'static str> {
+    text.parse()
+        .ok()
+        .filter(|share| (0.0..=1.0).contains(share))
+        .ok_or("expected a number from 0 to 1")
+}
+
+pub fn run(arguments: &Arguments) -> u8 {
+    let Some(document) = load(&arguments.input) else {
+        return WRONG;
+    };
+    match serve(document, arguments) {
+        Ok(()) => DONE,
+        Err(error) => report::problem(
+            &Problem {
+                sentence: error.to_string(),
+                help: "leave out `--port` to use any free port".to_owned(),
+            },
+            arguments.input.format,
+        ),
+    }
+}
+
+fn load(input: &InputArguments) -> Option<Value> {
+    let (sources, inputs) = input::open(input, input::mapping_path(input), &mut Vec::new())?;
+    let mut sink = Sink::default();
+    let loaded = crate::load(sources.clone(), &inputs, &mut sink);
+    let document = loaded.ok().map(|(api, _)| crate::openapi::bundle(&api));
+    report::hosts(&sources, input);
+    report::diagnostics(&sink, &sources, input);
+    document.filter(|_| !sink.has_errors())
+}
+
+fn serve(document: Value, arguments: &Arguments) -> Result<(), Box<dyn std::error::Error>> {
+    let as_json = arguments.input.format == Format::Json;
+    let options = Options {
+        port: arguments.port,
+        seed: arguments.seed,
+        lenient: arguments.lenient,
+        log: Some(if as_json { log_json } else { log_text }),
+        faults: Faults {
+            latency: Duration::from_millis(arguments.latency_ms),
+            error_rate: arguments.error_rate,
+            stale_reads: arguments.stale_reads,
+            pending_reads: arguments.pending_reads,
+            reorder: arguments.reorder,
+            extra_fields: arguments.extra_fields,
+            normalise: arguments.normalise,
+        },
+    };
+    let runtime = tokio::runtime::Builder::new_current_thread()
+        .enable_all()
+        .build()?;
+    runtime.block_on(async {
+        let mock = Mock::start(Document::new(document)?, options).await?;
+        report::out(&match as_json {
+            true => format!("{}\n", json!({"url": mock.url()})),
+            false => format!("Listening on {} (Ctrl-C to stop)\n", mock.url()),
+        });
+        Ok(tokio::signal::ctrl_c().await?)
+    })
+}
+
+fn log_text(exchange: &Exchange) {
+    report::out(&format!(
+        "{} {} {}\n",
+        exchange.status, exchange.method, exchange.path
+    ));
+    for violation in &exchange.violations {
+        report::out(&format!(
+            "    {}\n",
+            violation.replace(char::is_control, " ")
+        ));
+    }
+}
+
+fn log_json(
+    Exchange {
+        method,
+        path,
+        status,
+        violations,
+    }: &Exchange,
+) {
+    let line = json!({"method": method, "path": path, "status": status, "violations": violations});
+    report::out(&format!("{line}\n"));
+}

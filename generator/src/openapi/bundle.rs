@@ -1,0 +1,233 @@
+//! An API as one self-contained OpenAPI 3 document, for the mock server.
+//!
+//! Schemas are copied from the source files rather than from [`super::Schema`], so that a mistake in
+//! how the generator reads them is not repeated by the mock that tests it.
+
+use super::{
+    Api, Envelope, Location, MediaType, Operation, Parameter, SecurityScheme, Way, Written,
+    reference,
+};
+use crate::source::{Position, Tree};
+use serde_json::{Map, Value, json};
+use std::collections::BTreeMap;
+
+/// Keywords that are copied as they are. Prose and examples, which may hold secrets, are not among them.
+const COPIED: &str = "type format enum const default nullable x-nullable readOnly writeOnly pattern \
+    minimum maximum exclusiveMinimum exclusiveMaximum multipleOf minLength maxLength \
+    minItems maxItems uniqueItems minProperties maxProperties dependentRequired";
+
+/// All operations of `api` and the schemas that they reach, with sorted keys and only local references.
+pub fn bundle(api: &Api) -> Value {
+    let mut bundler = Bundler {
+        api,
+        names: BTreeMap::new(),
+        uses: BTreeMap::new(),
+        pending: Vec::new(),
+    };
+    let mut document =
+        json!({"openapi": "3.1.0", "info": {"title": api.title, "version": "0"}, "paths": {}});
+    for operation in &api.operations {
+        let method = operation.method.as_str().to_lowercase();
+        document["paths"][&operation.path][method] = bundler.operation(operation);
+    }
+    while let Some((name, position)) = bundler.pending.pop() {
+        document["components"]["schemas"][name] = bundler.schema_at(&position);
+    }
+    for (name, scheme) in &api.security_schemes {
+        let SecurityScheme::OAuth(flows) = scheme else {
+            continue;
+        };
+        for flow in flows {
+            let grant = match flow.way {
+                Way::Password => "password",
+                Way::ClientCredentials => "clientCredentials",
+            };
+            let scheme = &mut document["components"]["securitySchemes"][name];
+            scheme["type"] = json!("oauth2");
+            scheme["flows"][grant] = json!({"tokenUrl": flow.token_url, "scopes": {}});
+        }
+    }
+    if let Some(Envelope::Undocumented(pointer)) = &api.envelope {
+        document["x-mock-envelope"] = json!(pointer);
+    }
+    document
+}
+
+struct Bundler<'a> {
+    api: &'a Api,
+    names: BTreeMap<Position, String>,
+    /// How many schemas wanted each name.
+    uses: BTreeMap<String, usize>,
+    /// Schemas that are referenced and not yet copied.
+    pending: Vec<(String, Position)>,
+}
+
+impl Bundler<'_> {
+    fn operation(&mut self, operation: &Operation) -> Value {
+        let mut result = json!({"responses": {}});
+        if !operation.parameters.is_empty() {
+            result["parameters"] = operation
+                .parameters
+                .iter()
+                .map(|p| self.parameter(p))
+                .collect();
+        }
+        if let Some(body) = &operation.request {
+            result["requestBody"] =
+                json!({"required": body.required, "content": self.content(&body.content)});
+        }
+        for response in &operation.responses {
+            let mut entry = json!({"description": ""});
+            if !response.content.is_empty() {
+                entry["content"] = self.content(&response.content);
+            }
+            for header in &response.headers {
+                entry["headers"][header] = json!({"schema": {}});
+            }
+            result["responses"][&response.status] = entry;
+        }
+        result
+    }
+
+    fn parameter(&mut self, parameter: &Parameter) -> Value {
+        let location = match parameter.location {
+            Location::Path => "path",
+            Location::Query => "query",
+            Location::Header => "header",
+            Location::Cookie => "cookie",
+        };
+        let mut result =
+            json!({"name": parameter.name, "in": location, "required": parameter.required});
+        if let Some(schema) = &parameter.schema {
+            result["schema"] = self.schema_at(schema);
+        }
+        let file = self.api.sources.file(parameter.position.file);
+        let text = |key| file.at(&parameter.position.pointer)?.get(key)?.as_str();
+        let style = match text("collectionFormat") {
+            Some("ssv" | "tsv") => Some("spaceDelimited"),
+            Some("pipes") => Some("pipeDelimited"),
+            _ => text("style"),
+        };
+        if let Some(style) = style {
+            result["style"] = json!(style);
+        }
+        if parameter.written == Written::Slashes {
+            result["allowReserved"] = json!(true);
+        }
+        result
+    }
+
+    fn content(&mut self, content: &[MediaType]) -> Value {
+        let entries = content.iter().map(|media| {
+            let entry = match (&media.schema, media.whole) {
+                (Some(schema), None) => json!({"schema": self.schema_at(schema)}),
+                _ => json!({}),
+            };
+            (media.name.clone(), entry)
+        });
+        entries.collect()
+    }
+
+    fn reference(&mut self, target: Position) -> Value {
+        let name = self.names.entry(target).or_insert_with_key(|target| {
+            let mut name = target
+                .pointer
+                .last()
+                .replace(|c: char| !c.is_ascii_alphanumeric(), "_");
+            let uses = self.uses.entry(name.clone()).or_default();
+            *uses += 1;
+            if *uses > 1 || name.is_empty() {
+                name = format!("{name}-{uses}");
+            }
+            self.pending.push((name.clone(), target.clone()));
+            name
+        });
+        json!(format!("#/components/schemas/{name}"))
+    }
+
+    fn schema_at(&mut self, position: &Position) -> Value {
+        let file = self.api.sources.file(position.file);
+        match file.at(&position.pointer) {
+            Some(Tree::Array(parameters)) => self.form(position, parameters.len()),
+            Some(node) => self.schema(position, node),
+            None => json!({}),
+        }
+    }
+
+    /// The `formData` parameters of Swagger 2.0 as one object.
+    fn form(&mut self, list: &Position, count: usize) -> Value {
+        let (mut properties, mut required) = (Map::new(), Vec::new());
+        for index in 0..count {
+            let Ok(position) = reference::resolve(self.api, &list.child(&index.to_string())) else {
+                continue;
+            };
+            let file = self.api.sources.file(position.file);
+            if let Some(field) = file.at(&position.pointer)
+                && field.get("in").and_then(Tree::as_str) == Some("formData")
+                && let Some(name) = field.get("name").and_then(Tree::as_str)
+            {
+                properties.insert(name.to_owned(), self.schema(&position, field));
+                if field.get("required").and_then(Tree::as_bool) == Some(true) {
+                    required.push(name.to_owned());
+                }
+            }
+        }
+        json!({"type": "object", "properties": properties, "required": required})
+    }
+
+    fn schema(&mut self, position: &Position, node: &Tree) -> Value {
+        if let Tree::Boolean(allowed) = node {
+            return json!(allowed);
+        }
+        let mut result = Map::new();
+        if let Some(Ok(target)) = reference::step(self.api, position, node) {
+            result.insert("$ref".into(), self.reference(target));
+        }
+        for (key, value) in node.members() {
+            let copy = || serde_json::from_str(&value.to_json()).unwrap_or(Value::Null);
+            let here = position.child(key);
+            let converted = match &**key {
+                "properties" | "patternProperties" | "dependentSchemas" => value
+                    .members()
+                    .iter()
+                    .map(|(name, member)| {
+                        (name.to_string(), self.schema(&here.child(name), member))
+                    })
+                    .collect(),
+                "allOf" | "oneOf" | "anyOf" | "prefixItems" => value
+                    .elements()
+                    .iter()
+                    .enumerate()
+                    .map(|(index, branch)| self.schema(&here.child(&index.to_string()), branch))
+                    .collect(),
+                "items"
+                | "additionalProperties"
+                | "propertyNames"
+                | "contains"
+                | "not"
+                | "if"
+                | "then"
+                | "else" => self.schema(&here, value),
+                "discriminator" => self.discriminator(&here, value),
+                "required" if !value.elements().is_empty() => copy(),
+                other if COPIED.split(' ').any(|copied| copied == other) => copy(),
+                _ => continue,
+            };
+            result.insert(key.to_string(), converted);
+        }
+        Value::Object(result)
+    }
+
+    fn discriminator(&mut self, position: &Position, node: &Tree) -> Value {
+        let mut result = json!({"propertyName": node.get("propertyName").unwrap_or(node).as_str()});
+        for (tag, name) in node.get("mapping").map(Tree::members).unwrap_or_default() {
+            if let Some(target) = name
+                .as_str()
+                .and_then(|name| reference::named(self.api, position, name))
+            {
+                result["mapping"][&**tag] = self.reference(target);
+            }
+        }
+        result
+    }
+}

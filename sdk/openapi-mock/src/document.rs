@@ -1,0 +1,147 @@
+//! The document, indexed by route, and how its routes relate to each other.
+
+use crate::route::{Route, Verb, split};
+use crate::schema::{Schema, members};
+use crate::validate::Validators;
+use crate::{Error, envelope, words};
+use serde_json::Value;
+use std::sync::Arc;
+
+/// A bundled OpenAPI 3 document: only schemas are referenced, and only locally. Cheap to clone.
+#[derive(Clone)]
+pub struct Document(pub(crate) Arc<Index>);
+
+impl Document {
+    /// Indexes the routes. Validators are compiled when a request first needs them.
+    pub fn new(mut root: Value) -> Result<Self, Error> {
+        let Some(Value::Object(paths)) = root.get_mut("paths").map(Value::take) else {
+            return Err(Error::NoPaths);
+        };
+        let mut routes = Vec::new();
+        for (template, mut item) in paths {
+            let operations = item.as_object_mut().into_iter().flatten();
+            routes.extend(
+                operations.filter_map(|(method, operation)| {
+                    Route::new(method, &template, operation.take())
+                }),
+            );
+        }
+        Ok(Self(Arc::new(Index {
+            root,
+            routes,
+            validators: Validators::default(),
+        })))
+    }
+}
+
+pub(crate) struct Index {
+    pub root: Value,
+    pub routes: Vec<Route>,
+    pub validators: Validators,
+}
+
+/// The preferred media type of a request body or response, and its schema.
+pub fn media(body: &Value) -> Option<(&str, &Value)> {
+    let rank = |name: &str| (name != "application/json", !name.contains("json"));
+    members(&body["content"])
+        .min_by_key(|(name, _)| rank(name))
+        .map(|(name, media)| (name.as_str(), &media["schema"]))
+}
+
+impl Index {
+    pub fn schema<'a>(&'a self, node: &'a Value) -> Schema<'a> {
+        Schema::new(&self.root, vec![node])
+    }
+
+    pub fn body<'a>(&'a self, body: &'a Value) -> Schema<'a> {
+        self.schema(media(body).map_or(&Value::Null, |(_, schema)| schema))
+    }
+
+    pub fn route(&self, verb: Verb, shape: &str) -> Option<&Route> {
+        self.routes
+            .iter()
+            .find(|route| route.verb == verb && route.shape == shape)
+    }
+
+    /// The schema of a route's response, without the envelope.
+    pub fn payload<'a>(&'a self, route: &'a Route) -> Schema<'a> {
+        let schema = self.body(route.success(false).1);
+        schema.at(&envelope::object(&schema))
+    }
+
+    /// The schema of the elements, if reading `shape` returns a list.
+    pub fn element(&self, shape: &str) -> Option<Schema<'_>> {
+        let mut reads = self
+            .routes
+            .iter()
+            .filter(|route| route.verb == Verb::Get && route.shape == shape);
+        reads.find_map(|route| {
+            let schema = self.body(route.success(false).1);
+            Some(schema.at(&envelope::list(&schema, route.noun())?).items())
+        })
+    }
+
+    /// The schema of the object at the path of `route`.
+    pub fn object<'a>(&'a self, route: &'a Route) -> Schema<'a> {
+        let read = self
+            .route(Verb::Get, &route.shape)
+            .map(|read| self.payload(read));
+        let listed = || {
+            self.element(split(&route.shape).0)
+                .filter(|_| route.is_item())
+        };
+        read.filter(Schema::exists)
+            .or_else(listed)
+            .unwrap_or_else(|| self.payload(route))
+    }
+
+    /// A route to the items directly below a collection.
+    pub fn child(&self, collection: &Route) -> Option<&Route> {
+        let shape = collection.shape.trim_end_matches(".json");
+        let below = self
+            .routes
+            .iter()
+            .filter(|route| split(&route.shape).0 == shape && route.is_item());
+        below.min_by_key(|route| route.verb != Verb::Get)
+    }
+
+    /// A route elsewhere that reads what `create` returns: `/repos/{owner}/{repo}` for `/orgs/{org}/repos`.
+    pub fn distant_item(&self, create: &Route) -> Option<&Route> {
+        let (noun, fields) = (words::stem(create.noun()), self.payload(create).names());
+        let reads = self.routes.iter().filter(|route| {
+            route.verb == Verb::Get && route.is_item() && !create.shape.starts_with(&route.shape)
+        });
+        let related = reads.filter(|route| {
+            route.shape.starts_with(&format!("{}/", create.shape)) && route.noun() == create.noun()
+                || words::stem(route.noun()) == noun
+                    && (fields.len() < 3 || self.payload(route).names() == fields)
+        });
+        related.min_by_key(|route| {
+            let shared = route
+                .shape
+                .split('/')
+                .zip(create.shape.split('/'))
+                .take_while(|(a, b)| a == b)
+                .count();
+            (std::cmp::Reverse(shared), route.parameters.len())
+        })
+    }
+
+    /// Whether a route reads operation objects, which clients poll but do not create.
+    pub fn polls(&self, route: &Route) -> bool {
+        route.verb == Verb::Get
+            && route.is_item()
+            && words::among(route.noun(), "operations operation tasks task jobs actions")
+            && [Verb::Put, Verb::Patch]
+                .iter()
+                .all(|verb| self.route(*verb, &route.shape).is_none())
+            && self.route(Verb::Post, split(&route.shape).0).is_none()
+    }
+
+    pub fn is_token_path(&self, path: &str) -> bool {
+        let flows = members(&self.root["components"]["securitySchemes"])
+            .flat_map(|(_, scheme)| members(&scheme["flows"]));
+        let mut urls = flows.filter_map(|(_, flow)| flow["tokenUrl"].as_str());
+        path == "/_mock/token" || urls.any(|url| format!("/{url}").ends_with(path))
+    }
+}

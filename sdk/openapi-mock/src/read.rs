@@ -1,0 +1,63 @@
+//! Reads of items, lists and singletons.
+
+use crate::request::Request;
+use crate::respond::{self, Reply};
+use crate::route::{Verb, split};
+use crate::store::{Entry, Store};
+use crate::{codec, envelope, page, write};
+use serde_json::json;
+
+pub fn read(request: &Request, store: &mut Store) -> Reply {
+    let Request {
+        document,
+        route,
+        path,
+        ..
+    } = request;
+    let schema = document.body(route.success(false).1);
+    let supports = |verb| document.route(verb, &route.shape).is_some();
+    let list = envelope::list(&schema, route.noun())
+        .filter(|_| !(route.is_item() && supports(Verb::Delete)));
+    if let (Some(list), None) = (list, store.key(path)) {
+        let mut entries: Vec<_> = store
+            .children(path)
+            .iter()
+            .filter_map(|key| store.read(key))
+            .collect();
+        let filters = request
+            .query
+            .iter()
+            .filter(|(name, _)| !page::is_parameter(name));
+        for (name, wanted) in filters {
+            entries.retain(|entry| {
+                codec::text(&entry.value[name]).is_none_or(|value| value == *wanted)
+            });
+        }
+        return page::list(request, &schema, &list, &entries);
+    }
+    let key = store.find(request).unwrap_or_else(|| path.clone());
+    let object = document.payload(route);
+    if let Some(entry) = store.read(&key) {
+        return match request.header("if-none-match") == Some(&entry.etag())
+            && entry.pending.is_none()
+        {
+            true => Reply::new(304, None),
+            false => respond::object(request, &entry, &object, false),
+        };
+    }
+    let is_created = route.is_item() && !write::is_setting(request) || supports(Verb::Delete);
+    if store.deleted.contains(&key) || is_created && !document.polls(route) {
+        return respond::error(request, 404, "not found");
+    }
+    // A singleton that was never written shows its defaults and what its parent has.
+    let parent = store
+        .key(split(path).0)
+        .map(|key| store.objects[&key].clone());
+    let mut entry = parent.unwrap_or(Entry {
+        value: json!({}),
+        ..Entry::default()
+    });
+    write::complete(request, &mut entry, &object);
+    entry.pending = None;
+    respond::object(request, &entry, &object, false)
+}

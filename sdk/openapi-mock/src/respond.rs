@@ -1,0 +1,191 @@
+//! Responses in the shapes that the document describes.
+
+use crate::document::media;
+use crate::faults::{self, Faults};
+use crate::request::Request;
+use crate::sample::Sampler;
+use crate::schema::{Schema, members};
+use crate::store::Entry;
+use crate::{codec, envelope, words};
+use axum::http::{HeaderMap, HeaderName, HeaderValue};
+use serde_json::{Value, json};
+
+pub struct Reply {
+    pub status: u16,
+    pub headers: HeaderMap,
+    pub body: String,
+}
+
+impl Reply {
+    pub fn new(status: u16, body: Option<Value>) -> Self {
+        let empty = Self {
+            status,
+            headers: HeaderMap::new(),
+            body: String::new(),
+        };
+        match body {
+            Some(body) => Self {
+                body: body.to_string(),
+                ..empty
+            }
+            .with("content-type", "application/json"),
+            None => empty,
+        }
+    }
+
+    pub fn message(status: u16, message: &str) -> Self {
+        Self::new(status, Some(json!({"message": message})))
+    }
+
+    pub fn with(mut self, name: &str, value: impl AsRef<str>) -> Self {
+        if let (Ok(name), Ok(value)) = (
+            HeaderName::try_from(name),
+            HeaderValue::from_str(value.as_ref()),
+        ) {
+            self.headers.insert(name, value);
+        }
+        self
+    }
+}
+
+pub fn error(request: &Request, status: u16, message: &str) -> Reply {
+    let responses = &request.route.operation["responses"];
+    let described = responses
+        .get(status.to_string())
+        .or(responses.get("4XX"))
+        .unwrap_or(&responses["default"]);
+    let schema = request.document.body(described);
+    let field = ["message", "detail", "error"]
+        .into_iter()
+        .find(|name| schema.property(name).kind() == "string");
+    let mut body = json!({field.unwrap_or("message"): message});
+    if schema.has("success") {
+        body["success"] = json!(false);
+    }
+    Sampler::new(0).fill(&schema, &mut body);
+    Reply::new(status, Some(body))
+}
+
+pub fn object(request: &Request, entry: &Entry, object: &Schema, created: bool) -> Reply {
+    let (status, response) = request.route.success(created);
+    let reply = match (media(response), &entry.value) {
+        _ if matches!(status, 204 | 205) => Reply::new(status, None),
+        (None, _) if request.route.method != "GET" => Reply::new(status, None),
+        (Some((name, _)), Value::String(text)) if !name.contains("json") => Reply {
+            body: text.clone(),
+            ..Reply::new(status, None)
+        }
+        .with("content-type", name),
+        _ => {
+            let schema = request.document.body(response).narrow(&entry.value);
+            let list =
+                envelope::list(&schema, request.route.noun()).filter(|_| entry.value.is_array());
+            let path = list.unwrap_or_else(|| envelope::around(&schema, object));
+            let payload = view(&schema.at(&path), entry, &request.faults);
+            success(request, status, wrap(&schema, &path, payload))
+        }
+    };
+    reply.with("etag", entry.etag())
+}
+
+/// Adds the envelope that the API has although its schemas do not show it.
+pub fn success(request: &Request, status: u16, body: Value) -> Reply {
+    let pointer = request.document.root["x-mock-envelope"]
+        .as_str()
+        .unwrap_or_default();
+    Reply::new(
+        status,
+        Some(envelope::wrap(
+            &pointer.split('/').skip(1).collect::<Vec<_>>(),
+            body,
+        )),
+    )
+}
+
+pub fn wrap(schema: &Schema, path: &[&str], payload: Value) -> Value {
+    let [name, rest @ ..] = path else {
+        return payload;
+    };
+    let mut body = json!({*name: null});
+    Sampler::new(1).fill(schema, &mut body);
+    body[name] = wrap(&schema.property(name), rest, payload);
+    body
+}
+
+/// A stored object as `schema` shows it.
+pub fn view(schema: &Schema, entry: &Entry, faults: &Faults) -> Value {
+    let mut sampler = Sampler::new(entry.serial);
+    let mut value =
+        project(schema, &entry.visible(), faults).unwrap_or_else(|| sampler.value(schema, "value"));
+    sampler.fill(schema, &mut value);
+    if faults.extra_fields && value.is_object() {
+        value["x_mock_extra"] = json!({"undocumented": true});
+    }
+    value
+}
+
+/// Keeps what the schema describes and is not write-only.
+fn project(schema: &Schema, value: &Value, faults: &Faults) -> Option<Value> {
+    let schema = schema.narrow(value);
+    if !schema.admits(value) {
+        return convert(&schema, value, faults);
+    }
+    Some(match value {
+        Value::Object(object) => {
+            let is_open = schema.is_open();
+            let shown = object
+                .iter()
+                .filter(|(name, _)| is_open || schema.has(name));
+            shown
+                .filter_map(|(name, member)| {
+                    let schema =
+                        Some(schema.member(name)).filter(|schema| !schema.flag("writeOnly"))?;
+                    Some((name.clone(), project(&schema, member, faults)?))
+                })
+                .collect()
+        }
+        Value::Array(array) => {
+            let shown = array
+                .iter()
+                .filter_map(|element| project(&schema.items(), element, faults));
+            if faults.reorder {
+                shown.rev().collect()
+            } else {
+                shown.collect()
+            }
+        }
+        Value::String(text) if faults.normalise => {
+            json!(faults::normalise(schema.get("format").as_str(), text))
+        }
+        _ => value.clone(),
+    })
+}
+
+/// For values that are written as one type and read as another, such as a reference that is expanded.
+fn convert(schema: &Schema, value: &Value, faults: &Faults) -> Option<Value> {
+    let identifiers = || words::IDS.split(' ').chain(words::NAMES.split(' '));
+    match (schema.kind(), value) {
+        ("array", Value::Object(object)) if schema.items().kind() != "array" => {
+            match members(value).next() {
+                Some((name, list))
+                    if object.len() == 1 && list.is_array() && !schema.items().has(name) =>
+                {
+                    project(schema, list, faults)
+                }
+                _ => Some(json!([project(&schema.items(), value, faults)?])),
+            }
+        }
+        (_, Value::Object(object)) => project(
+            schema,
+            identifiers().find_map(|name| object.get(name))?,
+            faults,
+        ),
+        ("object", _) => {
+            let name = identifiers()
+                .find(|name| schema.has(name) && schema.property(name).admits(value))?;
+            (!value.is_null()).then(|| json!({name: value}))
+        }
+        _ => Some(codec::typed(schema, json!(codec::text(value)?)))
+            .filter(|typed| schema.admits(typed)),
+    }
+}

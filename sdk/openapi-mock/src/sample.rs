@@ -1,0 +1,253 @@
+//! The values that the server supplies. They depend only on the schema and a serial number.
+
+use crate::schema::Schema;
+use crate::words::{self, among, fold};
+use regex_syntax::hir::{Class, Hir, HirKind};
+use serde_json::{Value, json};
+
+const DEEPEST: usize = 7;
+const MOST_VALUES: usize = 2000;
+const LONGEST: u64 = 1024;
+
+/// The first of `words` that the schema allows.
+pub fn word(schema: &Schema, words: &str) -> Option<Value> {
+    let spelled = |word| {
+        schema
+            .values()
+            .iter()
+            .find(|value| value.as_str().is_some_and(|text| fold(text) == word))
+    };
+    words.split(' ').find_map(spelled).cloned()
+}
+
+pub struct Sampler {
+    serial: u64,
+    /// Levels of existing objects above the current value.
+    level: usize,
+    /// Levels of generated values below those.
+    depth: usize,
+    values: usize,
+}
+
+impl Sampler {
+    pub fn new(serial: u64) -> Self {
+        Self {
+            serial,
+            level: 0,
+            depth: 0,
+            values: 0,
+        }
+    }
+
+    /// Adds the missing members that are required, read-only or have a default, at every level.
+    pub fn fill(&mut self, schema: &Schema, value: &mut Value) {
+        if !schema.exists() || !(value.is_object() || value.is_array()) {
+            return;
+        }
+        let schema = schema.narrow(value);
+        for element in value.as_array_mut().into_iter().flatten() {
+            self.fill(&schema.items(), element);
+        }
+        let Some(object) = value.as_object_mut() else {
+            return;
+        };
+        // Existing levels count too, or a recursive object would grow each time it is filled.
+        self.level += 1;
+        for (name, member) in object.iter_mut() {
+            self.fill(&schema.member(name), member);
+        }
+        self.level -= 1;
+        for name in schema.names() {
+            if object.contains_key(name)
+                || self.level + self.depth > DEEPEST
+                || self.values > MOST_VALUES
+            {
+                continue;
+            }
+            let property = schema.property(name);
+            let generated = property.flag("readOnly")
+                || self.depth > 0 && (name == "id" || words::is_status(name));
+            let wanted = schema.requires(name)
+                || !property.get("default").is_null()
+                || generated && !is_bad_news(name);
+            if wanted && !property.flag("writeOnly") {
+                object.insert(name.to_owned(), self.value(&property, name));
+            }
+        }
+    }
+
+    pub fn value(&mut self, schema: &Schema, name: &str) -> Value {
+        self.values += 1;
+        let default = Some(schema.get("default"))
+            .filter(|default| !default.is_null() && schema.admits(default));
+        if words::is_status(name)
+            && default
+                .and_then(Value::as_str)
+                .is_none_or(|default| among(default, words::TRANSITIONAL))
+            && let Some(status) = word(schema, words::FINAL)
+        {
+            return status;
+        }
+        if let Some(value) = default.or(schema.values().first()) {
+            return value.clone();
+        }
+        if is_bad_news(name) && schema.admits(&Value::Null) {
+            return Value::Null;
+        }
+        self.depth += 1;
+        let value = match schema.kind() {
+            "null" => Value::Null,
+            "boolean" => json!(among(name, "success ok done ready")),
+            "integer" | "number" => number(
+                schema,
+                if fold(name).ends_with("id") {
+                    self.serial
+                } else {
+                    0
+                },
+            ),
+            "array" => {
+                let count = schema.get("minItems").as_u64().unwrap_or(0);
+                (0..count)
+                    .map_while(|_| {
+                        (self.depth <= DEEPEST && self.values < MOST_VALUES)
+                            .then(|| self.value(&schema.items(), name))
+                    })
+                    .collect()
+            }
+            "object" => {
+                let mut object = json!({});
+                self.fill(schema, &mut object);
+                object
+            }
+            _ => json!(self.text(schema, name)),
+        };
+        self.depth -= 1;
+        value
+    }
+
+    /// An identifier that suits both the field that holds it and the path parameter that takes it.
+    pub fn id(&self, field: &Schema, parameter: &Schema) -> Value {
+        let both = [parameter, field];
+        if let Some(value) = parameter.values().first() {
+            return value.clone();
+        }
+        if let Some(numeric) = both
+            .iter()
+            .find(|schema| matches!(schema.kind(), "integer" | "number"))
+        {
+            return number(numeric, self.serial);
+        }
+        let constrained = ["format", "pattern", "minLength", "maxLength"]
+            .iter()
+            .find_map(|keyword| {
+                both.into_iter()
+                    .find(|schema| !schema.get(keyword).is_null())
+            });
+        json!(self.text(constrained.unwrap_or(field), "id"))
+    }
+
+    fn text(&self, schema: &Schema, name: &str) -> String {
+        let serial = self.serial;
+        match schema.get("format").as_str().unwrap_or_default() {
+            "date-time" => "2030-01-01T00:00:00Z".into(),
+            "date" => "2030-01-01".into(),
+            "time" => "00:00:00Z".into(),
+            "uuid" | "uuid4" => format!("00000000-0000-4000-8000-{serial:012x}"),
+            "email" => format!("user{serial}@example.com"),
+            "uri" | "url" => format!("https://example.com/{serial}"),
+            "hostname" => format!("host{serial}.example.com"),
+            "ipv4" => format!("192.0.2.{}", serial % 256),
+            "ipv6" => format!("2001:db8::{:x}", serial % 65536),
+            "byte" => "bW9jaw==".into(),
+            "int32" | "int64" | "uint64" | "decimal" => serial.to_string(),
+            _ => {
+                let length = |keyword, default| {
+                    schema.get(keyword).as_u64().unwrap_or(default).min(LONGEST) as usize
+                };
+                let (shortest, longest) = (length("minLength", 0), length("maxLength", LONGEST));
+                if let Some(Ok(pattern)) = schema.get("pattern").as_str().map(regex_syntax::parse) {
+                    let mut text = String::new();
+                    matching(
+                        &pattern,
+                        shortest.max(4).min(longest),
+                        &mut { serial },
+                        &mut text,
+                    );
+                    return text;
+                }
+                let text = format!("{:x>shortest$}", format!("{}{serial}", fold(name)));
+                text[text.len().saturating_sub(longest)..].to_owned()
+            }
+        }
+    }
+}
+
+/// Fields whose presence would say that the object failed or is gone.
+pub fn is_bad_news(name: &str) -> bool {
+    let name = fold(name);
+    ["error", "fail", "delet", "archived", "revoked"]
+        .iter()
+        .any(|word| name.contains(word))
+}
+
+fn number(schema: &Schema, wanted: u64) -> Value {
+    let bound = |inclusive, exclusive, step: f64| match schema.get(exclusive) {
+        Value::Number(bound) => Some(bound.as_f64()? + step),
+        flag => Some(schema.get(inclusive).as_f64()? + if flag == true { step } else { 0.0 }),
+    };
+    let mut number = wanted as f64;
+    number += bound("minimum", "exclusiveMinimum", 1.0)
+        .filter(|lowest| *lowest > number)
+        .unwrap_or(0.0);
+    number = number.min(bound("maximum", "exclusiveMaximum", -1.0).unwrap_or(number));
+    if number.fract() == 0.0 {
+        json!(number as i64)
+    } else {
+        json!(number)
+    }
+}
+
+/// Appends a match of `pattern`, spending the digits of `serial` on its choices.
+fn matching(pattern: &Hir, length: usize, serial: &mut u64, text: &mut String) {
+    match pattern.kind() {
+        HirKind::Literal(literal) => text.push_str(&String::from_utf8_lossy(&literal.0)),
+        HirKind::Class(Class::Unicode(class)) => {
+            let allowed = |c: &char| {
+                class
+                    .iter()
+                    .any(|range| (range.start()..=range.end()).contains(c))
+            };
+            let choices: Vec<_> = ('a'..='z')
+                .chain('1'..='9')
+                .chain('A'..='Z')
+                .filter(allowed)
+                .collect();
+            let count = choices.len().clamp(1, 26) as u64;
+            text.extend(
+                choices
+                    .get((*serial % count) as usize)
+                    .copied()
+                    .or(class.iter().next().map(|range| range.start())),
+            );
+            *serial /= count;
+        }
+        HirKind::Repetition(repetition) => {
+            for count in 0..repetition.max.unwrap_or(u32::MAX) {
+                let before = text.len();
+                if (count < repetition.min || before < length) && before < LONGEST as usize {
+                    matching(&repetition.sub, length, serial, text);
+                }
+                if text.len() == before {
+                    break;
+                }
+            }
+        }
+        HirKind::Capture(group) => matching(&group.sub, length, serial, text),
+        HirKind::Concat(parts) => parts
+            .iter()
+            .for_each(|part| matching(part, length, serial, text)),
+        HirKind::Alternation(choices) => matching(&choices[0], length, serial, text),
+        _ => {}
+    }
+}

@@ -1,0 +1,247 @@
+//! The HTTP server and the handle that tests control it with.
+
+use crate::faults::{self, Faults};
+use crate::request::Request;
+use crate::respond::{self, Reply};
+use crate::route::{Verb, split};
+use crate::store::{Entry, Store};
+use crate::{Document, Error, codec, read, write};
+use axum::body::Bytes;
+use axum::extract::{DefaultBodyLimit, State};
+use axum::http::{StatusCode, request::Parts};
+use axum::response::IntoResponse;
+use serde_json::{Value, json};
+use std::collections::{BTreeMap, VecDeque};
+use std::net::{Ipv4Addr, SocketAddr};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use tokio::{net::TcpListener, sync::oneshot};
+
+const LARGEST_BODY: usize = 32 << 20;
+const LONGEST_LOG: usize = 100_000;
+
+/// How a mock is started.
+#[derive(Clone, Debug, Default)]
+pub struct Options {
+    /// The port on the loopback interface; 0 picks a free one.
+    pub port: u16,
+    /// Determines generated values and which requests fail.
+    pub seed: u64,
+    /// Records violations of the document without rejecting the request.
+    pub lenient: bool,
+    pub faults: Faults,
+    /// Called after every request.
+    pub log: Option<fn(&Exchange)>,
+}
+
+/// A request that was served. Query, headers and body are left out because they may hold secrets.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Exchange {
+    pub method: String,
+    pub path: String,
+    pub status: u16,
+    pub violations: Vec<String>,
+}
+
+/// A running server, which stops when this is dropped.
+pub struct Mock {
+    address: SocketAddr,
+    server: Arc<Mutex<Server>>,
+    _stop: oneshot::Sender<()>,
+}
+
+impl Mock {
+    /// Starts serving on the current Tokio runtime.
+    pub async fn start(document: Document, options: Options) -> Result<Self, Error> {
+        let port = options.port;
+        let failed = |source| Error::Listen { port, source };
+        let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, port))
+            .await
+            .map_err(failed)?;
+        let address = listener.local_addr().map_err(failed)?;
+        let store = Store {
+            serial: 100 + options.seed % 1000 * 1000,
+            ..Store::default()
+        };
+        let server = Arc::new(Mutex::new(Server {
+            document,
+            random: options.seed,
+            options,
+            store,
+            log: VecDeque::new(),
+        }));
+        let router = axum::Router::new()
+            .fallback(serve)
+            .layer(DefaultBodyLimit::max(LARGEST_BODY))
+            .with_state(server.clone());
+        let (stop, stopped) = oneshot::channel();
+        tokio::spawn(
+            axum::serve(listener, router)
+                .with_graceful_shutdown(async { stopped.await.unwrap_or(()) })
+                .into_future(),
+        );
+        Ok(Self {
+            address,
+            server,
+            _stop: stop,
+        })
+    }
+
+    /// The URL that the document's paths are appended to.
+    pub fn url(&self) -> String {
+        format!("http://{}", self.address)
+    }
+
+    /// The stored objects, without envelopes, by their path.
+    pub fn objects(&self) -> BTreeMap<String, Value> {
+        lock(&self.server)
+            .store
+            .objects
+            .iter()
+            .map(|(path, entry)| (path.clone(), entry.value.clone()))
+            .collect()
+    }
+
+    /// Stores an object without validation, as if someone else had written it.
+    pub fn put(&self, path: &str, value: Value) {
+        let store = &mut lock(&self.server).store;
+        let key = store.key(path).unwrap_or_else(|| path.to_owned());
+        let entry = store
+            .objects
+            .remove(&key)
+            .unwrap_or_else(|| store.new_entry(split(path).0));
+        store.write(
+            &key,
+            Entry {
+                value,
+                pending: None,
+                ..entry
+            },
+            0,
+        );
+    }
+
+    /// Removes an object and everything below it.
+    pub fn remove(&self, path: &str) {
+        let store = &mut lock(&self.server).store;
+        let key = store.key(path).unwrap_or_else(|| path.to_owned());
+        store.remove(&key, 0);
+    }
+
+    /// The latest 100,000 requests, oldest first.
+    pub fn requests(&self) -> Vec<Exchange> {
+        lock(&self.server).log.iter().cloned().collect()
+    }
+
+    /// Replaces the faults for all later requests.
+    pub fn set_faults(&self, faults: Faults) {
+        lock(&self.server).options.faults = faults;
+    }
+}
+
+struct Server {
+    document: Document,
+    options: Options,
+    store: Store,
+    random: u64,
+    log: VecDeque<Exchange>,
+}
+
+fn lock(server: &Mutex<Server>) -> MutexGuard<'_, Server> {
+    server.lock().unwrap_or_else(PoisonError::into_inner)
+}
+
+async fn serve(
+    State(server): State<Arc<Mutex<Server>>>,
+    head: Parts,
+    body: Bytes,
+) -> impl IntoResponse {
+    let reply = if head.uri.path() == "/_mock/faults" {
+        lock(&server).control(&head, &body)
+    } else {
+        let latency = lock(&server).options.faults.latency;
+        if !latency.is_zero() {
+            tokio::time::sleep(latency).await;
+        }
+        lock(&server).exchange(&head, &body)
+    };
+    (
+        StatusCode::from_u16(reply.status).unwrap_or_default(),
+        reply.headers,
+        axum::body::Body::from(reply.body),
+    )
+}
+
+impl Server {
+    fn control(&mut self, head: &Parts, body: &[u8]) -> Reply {
+        let faults = &mut self.options.faults;
+        match (head.method.as_str(), faults.changed(body)) {
+            ("GET", _) => {}
+            ("PATCH", Some(changed)) => *faults = changed,
+            _ => {
+                return Reply::message(
+                    400,
+                    &format!("expected a PATCH with some of {}", faults.to_json()),
+                );
+            }
+        }
+        Reply::new(200, Some(faults.to_json()))
+    }
+
+    fn exchange(&mut self, head: &Parts, body: &[u8]) -> Reply {
+        let mut violations = Vec::new();
+        let reply = self.reply(head, body, &mut violations);
+        let exchange = Exchange {
+            method: head.method.to_string(),
+            path: head.uri.path().to_owned(),
+            status: reply.status,
+            violations,
+        };
+        if let Some(log) = self.options.log {
+            log(&exchange);
+        }
+        if self.log.len() == LONGEST_LOG {
+            self.log.pop_front();
+        }
+        self.log.push_back(exchange);
+        reply
+    }
+
+    fn reply(&mut self, head: &Parts, body: &[u8], violations: &mut Vec<String>) -> Reply {
+        if faults::random(&mut self.random) < self.options.faults.error_rate {
+            return Reply::message(503, "injected fault").with("retry-after", "0");
+        }
+        let has_grant = || {
+            codec::pairs(&String::from_utf8_lossy(body))
+                .iter()
+                .any(|(name, _)| name == "grant_type")
+        };
+        if self.document.0.is_token_path(head.uri.path()) && has_grant() {
+            return Reply::new(
+                200,
+                Some(
+                    json!({"access_token": "mock-token", "token_type": "Bearer", "expires_in": 3600}),
+                ),
+            );
+        }
+        let mut request = match Request::new(&self.document.0, head, self.options.faults) {
+            Ok(request) => request,
+            Err(status) => {
+                violations.push("the document has no such operation".to_owned());
+                return Reply::message(status, &violations[0]);
+            }
+        };
+        *violations = request.accept(body);
+        if !violations.is_empty() && !self.options.lenient {
+            let status = if request.route.operation["responses"]["422"].is_object() {
+                422
+            } else {
+                400
+            };
+            return respond::error(&request, status, &violations.join("; "));
+        }
+        match request.route.verb {
+            Verb::Get => read::read(&request, &mut self.store),
+            _ => write::write(&request, &mut self.store),
+        }
+    }
+}

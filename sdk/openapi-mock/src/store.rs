@@ -1,0 +1,141 @@
+//! The stored objects, and which of them a request addresses.
+
+use crate::codec::{decode, text};
+use crate::request::Request;
+use crate::route::split;
+use crate::schema::members;
+use crate::words::{self, among};
+use serde_json::Value;
+use std::collections::{BTreeMap, BTreeSet};
+use std::hash::{DefaultHasher, Hash, Hasher};
+
+#[derive(Clone, Default)]
+pub struct Entry {
+    pub value: Value,
+    /// Orders lists and seeds generated values.
+    pub serial: u64,
+    /// The path that it was created at.
+    pub collection: String,
+    /// Transitional status fields as a merge patch, and how many reads still see them.
+    pub pending: Option<(Value, u64)>,
+}
+
+impl Entry {
+    pub fn etag(&self) -> String {
+        let mut hasher = DefaultHasher::new();
+        self.value.hash(&mut hasher);
+        format!("\"{:x}\"", hasher.finish())
+    }
+
+    /// The object as a client sees it now.
+    pub fn visible(&self) -> Value {
+        let mut value = self.value.clone();
+        if let Some((fields, _)) = &self.pending {
+            crate::patch::merge(&mut value, fields);
+        }
+        value
+    }
+}
+
+#[derive(Default)]
+pub struct Store {
+    pub objects: BTreeMap<String, Entry>,
+    pub operations: BTreeMap<String, Entry>,
+    pub deleted: BTreeSet<String>,
+    /// What was at a path before the last write, and how many reads still see it.
+    pub stale: BTreeMap<String, (Option<Entry>, u64)>,
+    pub serial: u64,
+}
+
+pub fn same(a: &str, b: &str) -> bool {
+    decode(a.trim_end_matches('/')) == decode(b.trim_end_matches('/'))
+}
+
+impl Store {
+    pub fn new_entry(&mut self, collection: &str) -> Entry {
+        self.serial += 1;
+        Entry {
+            serial: self.serial,
+            collection: collection.to_owned(),
+            ..Entry::default()
+        }
+    }
+
+    pub fn key(&self, path: &str) -> Option<String> {
+        self.objects.keys().find(|key| same(key, path)).cloned()
+    }
+
+    /// The keys of a collection's objects, oldest first.
+    pub fn children(&self, path: &str) -> Vec<String> {
+        let mut all: Vec<_> = self
+            .objects
+            .iter()
+            .filter(|(key, entry)| same(split(key).0, path) || same(&entry.collection, path))
+            .collect();
+        all.sort_by_key(|(_, entry)| entry.serial);
+        all.into_iter().map(|(key, _)| key.clone()).collect()
+    }
+
+    /// Finds an object by its path, by another identifier in its place, or by one in the query or body.
+    pub fn find(&self, request: &Request) -> Option<String> {
+        if let Some(key) = self.key(&request.path) {
+            return Some(key);
+        }
+        let identifies = |name: &str| among(name, words::IDS) || among(name, words::NAMES);
+        let own_id = |name: &str| {
+            words::fold(name)
+                .strip_suffix("id")
+                .is_some_and(|noun| words::stem(noun) == words::stem(request.route.noun()))
+        };
+        let (collection, wanted): (_, Vec<_>) = if request.route.is_item() {
+            let (collection, id) = split(&request.path);
+            (collection, vec![decode(id)])
+        } else {
+            let body = members(&request.body)
+                .filter_map(|(name, value)| Some((name.clone(), text(value)?)));
+            let given = request.query.iter().cloned().chain(body);
+            (
+                request.path.as_str(),
+                given
+                    .filter(|(name, _)| identifies(name) || own_id(name))
+                    .map(|(_, id)| id)
+                    .collect(),
+            )
+        };
+        self.children(collection).into_iter().find(|key| {
+            let ids = members(&self.objects[key].value)
+                .filter(|(name, _)| identifies(name) || own_id(name));
+            ids.filter_map(|(_, id)| text(id))
+                .any(|id| wanted.contains(&id))
+        })
+    }
+
+    pub fn write(&mut self, key: &str, entry: Entry, stale_reads: u64) {
+        self.deleted.remove(key);
+        let previous = self.objects.insert(key.to_owned(), entry);
+        self.stale.insert(key.to_owned(), (previous, stale_reads));
+    }
+
+    /// Removes an object and everything below it.
+    pub fn remove(&mut self, key: &str, stale_reads: u64) {
+        self.stale
+            .insert(key.to_owned(), (self.objects.remove(key), stale_reads));
+        let below = format!("{}/", key.trim_end_matches('/'));
+        self.objects.retain(|key, _| !key.starts_with(&below));
+        self.deleted.insert(key.to_owned());
+    }
+
+    /// Reads an object, which brings it one step closer to being consistent and settled.
+    pub fn read(&mut self, key: &str) -> Option<Entry> {
+        if let Some((previous, reads @ 1..)) = self.stale.get_mut(key) {
+            *reads -= 1;
+            return previous.clone();
+        }
+        let entry = self.objects.get_mut(key).or(self.operations.get_mut(key))?;
+        entry.pending = entry
+            .pending
+            .take()
+            .and_then(|(fields, reads)| Some((fields, reads.checked_sub(1)?)));
+        Some(entry.clone())
+    }
+}

@@ -1,0 +1,170 @@
+//! Validation of request values: OpenAPI's schema dialects translated to JSON Schema 2020-12.
+
+use crate::schema::{Schema, elements, members, target};
+use jsonschema::Validator;
+use serde_json::{Map, Value, json};
+use std::collections::HashMap;
+use std::sync::{Arc, Mutex, PoisonError};
+
+const MOST_VIOLATIONS: usize = 10;
+type Compiled = Arc<Result<Validator, String>>;
+
+/// Validators by the text of their schema and whether they are for a partial body.
+#[derive(Default)]
+pub struct Validators(Mutex<HashMap<(String, bool), Compiled>>);
+
+impl Validators {
+    /// The violations, which never quote the value. `partial` applies the rules of a merge patch.
+    pub fn check(&self, root: &Value, schema: &Value, value: &Value, partial: bool) -> Vec<String> {
+        let compiled = {
+            let mut cache = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+            cache
+                .entry((schema.to_string(), partial))
+                .or_insert_with(|| Arc::new(compile(root, schema, partial)))
+                .clone()
+        };
+        match &*compiled {
+            Ok(validator) if validator.is_valid(value) => Vec::new(),
+            Ok(validator) => validator
+                .iter_errors(value)
+                .take(MOST_VIOLATIONS)
+                .map(|error| format!("{}: {}", error.instance_path(), error.masked()))
+                .collect(),
+            Err(error) => vec![format!(": the document's schema is invalid: {error}")],
+        }
+    }
+}
+
+fn compile(root: &Value, schema: &Value, partial: bool) -> Result<Validator, String> {
+    let mut translator = Translator {
+        root,
+        partial,
+        targets: Vec::new(),
+    };
+    let schema = translator.standalone(schema);
+    let mut definitions = Map::new();
+    while let Some(&next) = translator.targets.get(definitions.len()) {
+        definitions.insert(definitions.len().to_string(), translator.standalone(next));
+    }
+    jsonschema::draft202012::new(&json!({"allOf": [schema], "$defs": definitions}))
+        .map_err(|error| error.to_string())
+}
+
+struct Translator<'a> {
+    root: &'a Value,
+    partial: bool,
+    /// Referenced schemas; the index is the name in `$defs`.
+    targets: Vec<&'a Value>,
+}
+
+impl<'a> Translator<'a> {
+    fn standalone(&mut self, node: &'a Value) -> Value {
+        self.translate(node, node)
+    }
+
+    /// `owner` is the outermost schema for the same value, which knows what is read-only.
+    fn translate(&mut self, node: &'a Value, owner: &'a Value) -> Value {
+        if node.is_boolean() {
+            return node.clone();
+        }
+        let mut result: Map<_, _> = members(node)
+            .filter_map(|(key, _)| Some((key.clone(), self.keyword(key, node, owner)?)))
+            .collect();
+        // Branches overlap in most real documents, and servers accept a value that matches several.
+        if let Some(branches) = result.remove("oneOf") {
+            let mut all = elements(&result.remove("allOf").unwrap_or_default()).to_vec();
+            all.push(json!({"anyOf": branches}));
+            all.extend(self.discriminated(node));
+            result.insert("allOf".into(), all.into());
+        }
+        match self.partial || node["nullable"] == true || node["x-nullable"] == true {
+            true => json!({"if": {"type": "null"}, "else": result}),
+            false => result.into(),
+        }
+    }
+
+    fn discriminated(&mut self, node: &'a Value) -> Vec<Value> {
+        let discriminator = &node["discriminator"];
+        let rules = members(&discriminator["mapping"]).filter_map(|(tag, reference)| {
+            let name = discriminator["propertyName"].as_str()?;
+            let tagged =
+                json!({"type": "object", "required": [name], "properties": {name: {"const": tag}}});
+            Some(json!({"if": tagged, "then": {"$ref": self.reference(reference)?}}))
+        });
+        rules.collect()
+    }
+
+    fn reference(&mut self, reference: &Value) -> Option<Value> {
+        let node = target(self.root, reference)?;
+        let index = self
+            .targets
+            .iter()
+            .position(|known| std::ptr::eq(*known, node))
+            .unwrap_or_else(|| {
+                self.targets.push(node);
+                self.targets.len() - 1
+            });
+        Some(json!(format!("#/$defs/{index}")))
+    }
+
+    /// `None` drops a keyword that is unknown, malformed or not applicable.
+    fn keyword(&mut self, key: &str, node: &'a Value, owner: &'a Value) -> Option<Value> {
+        let value = &node[key];
+        let keep = |valid: bool| valid.then(|| value.clone());
+        let is_type = |name: &Value| {
+            matches!(
+                name.as_str(),
+                Some("null" | "boolean" | "integer" | "number" | "string" | "array" | "object")
+            )
+        };
+        match key {
+            "$ref" => self.reference(value),
+            "type" => keep(is_type(value) || value.as_array()?.iter().all(is_type)),
+            "properties" | "patternProperties" | "dependentSchemas" => Some(
+                members(value)
+                    .filter(|(name, _)| key != "patternProperties" || is_readable(name))
+                    .map(|(name, member)| (name.clone(), self.standalone(member)))
+                    .collect(),
+            ),
+            "allOf" | "anyOf" | "oneOf" | "prefixItems" if !elements(value).is_empty() => Some(
+                elements(value)
+                    .iter()
+                    .map(|part| self.translate(part, owner))
+                    .collect(),
+            ),
+            "items" | "additionalProperties" | "propertyNames" | "contains" => {
+                Some(self.standalone(value))
+            }
+            "not" | "if" | "then" | "else" if !self.partial => Some(self.standalone(value)),
+            "required" if !self.partial => {
+                let schema = Schema::new(self.root, vec![owner, node]);
+                let names: std::collections::BTreeSet<_> =
+                    elements(value).iter().filter_map(Value::as_str).collect();
+                Some(
+                    names
+                        .into_iter()
+                        .filter(|name| !schema.property(name).flag("readOnly"))
+                        .collect(),
+                )
+            }
+            "exclusiveMinimum" if value == true => self.keyword("minimum", node, owner),
+            "exclusiveMaximum" if value == true => self.keyword("maximum", node, owner),
+            "minimum" | "maximum" | "exclusiveMinimum" | "exclusiveMaximum" => {
+                keep(value.is_number())
+            }
+            "multipleOf" => keep(value.as_f64()? > 0.0),
+            "minLength" | "maxLength" | "minItems" | "maxItems" | "minProperties"
+            | "maxProperties" => keep(value.is_u64()),
+            "pattern" => keep(is_readable(value.as_str()?)),
+            "enum" => keep(!elements(value).is_empty()),
+            "uniqueItems" => keep(value.is_boolean()),
+            "dependentRequired" => keep(!self.partial),
+            "const" => keep(true),
+            _ => None,
+        }
+    }
+}
+
+fn is_readable(pattern: &str) -> bool {
+    jsonschema::draft202012::new(&json!({"pattern": pattern})).is_ok()
+}

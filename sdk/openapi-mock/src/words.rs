@@ -1,0 +1,46 @@
+//! Naming conventions of HTTP APIs. Lists are space-separated, most telling word first.
+
+pub const IDS: &str = "id uuid uid pk gid sid identifier";
+pub const NAMES: &str = "key slug name username login code number tag label";
+pub const FINAL: &str = "succeeded success successful completed complete done finished active ready running available online healthy provisioned deployed created enabled ok";
+pub const TRANSITIONAL: &str =
+    "creating provisioning pending inprogress initializing starting queued enqueued processing new";
+
+/// Lower case without punctuation, so that `pageSize` equals `page_size`.
+pub fn fold(name: &str) -> String {
+    name.chars()
+        .filter(char::is_ascii_alphanumeric)
+        .map(|c| c.to_ascii_lowercase())
+        .collect()
+}
+
+pub fn among(name: &str, list: &str) -> bool {
+    let name = fold(name);
+    list.split(' ').any(|word| word == name)
+}
+
+pub fn is_status(name: &str) -> bool {
+    let name = fold(name);
+    ["status", "state", "phase"]
+        .iter()
+        .any(|word| name.ends_with(word))
+}
+
+/// What the singular and the plural of a noun have in common.
+pub fn stem(noun: &str) -> String {
+    fold(noun).trim_end_matches(['s', 'e', 'i', 'y']).to_owned()
+}
+
+/// Which of `fields` holds the value of an item's path parameter.
+pub fn field_for<'a>(parameter: &str, fields: &[&'a str]) -> Option<&'a str> {
+    let parameter = fold(parameter);
+    let named = |word: &str| fields.iter().copied().find(|field| fold(field) == word);
+    let suffixes = fields
+        .iter()
+        .copied()
+        .filter(|field| fold(field).len() > 1 && parameter.ends_with(&fold(field)));
+    named(&parameter)
+        .or_else(|| suffixes.max_by_key(|field| field.len()))
+        .or_else(|| named(&format!("{parameter}id")))
+        .or_else(|| IDS.split(' ').chain(NAMES.split(' ')).find_map(named))
+}
