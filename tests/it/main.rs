@@ -12,6 +12,7 @@ mod inference;
 mod lifecycle;
 mod lives;
 mod mapping;
+mod mock;
 mod model;
 mod names;
 mod parameters;
