@@ -1,6 +1,6 @@
 //! What takes its time, as a binding declares it.
 
-use super::{leak, text};
+use super::{leak, text, texts};
 use crate::model;
 use std::time::Duration;
 use tfsdk_rest::declaration as declared;
@@ -25,7 +25,7 @@ pub(super) fn waiting(binding: declared::Binding, waiting: &model::Waiting) -> d
     }
 }
 
-fn wait(wait: &model::Wait) -> declared::Wait {
+pub(super) fn wait(wait: &model::Wait) -> declared::Wait {
     let made = match &wait.sign {
         model::Sign::Attribute(name) => declared::status(text(name)),
         model::Sign::Gone => declared::until_gone(),
@@ -46,10 +46,6 @@ fn wait(wait: &model::Wait) -> declared::Wait {
         delay: Duration::from_millis(wait.delay.unwrap_or_default()),
         ..made
     }
-}
-
-fn texts(all: &[String]) -> &'static [&'static str] {
-    leak(all.iter().map(|one| text(one)).collect::<Vec<_>>())
 }
 
 fn step(step: model::LifeStep) -> declared::Step {

@@ -1,0 +1,57 @@
+//! `gen preview` and a generated crate run one runtime, so they behave alike if their declarations
+//! are equal. Each crate needs a test program of its own, because its modules refer to `crate::`.
+
+use generator::diagnostic::Sink;
+use generator::source::Sources;
+use generator::{Inputs, declared, model, understand};
+use tfsdk_rest::declaration::{DataSource, Provider, Resource};
+
+pub fn assert_same(compiled: &Provider) {
+    let in_memory = parts(declared::provider(&model(compiled.name)));
+    let compiled = parts(compiled);
+    assert_eq!(in_memory.len(), compiled.len());
+    for (left, right) in in_memory.iter().zip(&compiled) {
+        let difference = left
+            .lines()
+            .zip(right.lines())
+            .find(|(left, right)| left != right);
+        assert_eq!(difference, None, "in memory and compiled, in {right:.60}");
+    }
+}
+
+fn model(name: &str) -> model::Provider {
+    let folder = tests::build::root().join("specs").join(name);
+    let sources = Sources::default();
+    let inputs = Inputs {
+        document: sources
+            .read(&folder.join("openapi.yaml"))
+            .expect("a document"),
+        mapping: sources.read(&folder.join("mapping.yaml")).ok(),
+        fallback_name: name.to_owned(),
+        ..Inputs::default()
+    };
+    let (_, model) = understand(sources, &inputs, &mut Sink::default());
+    model.expect("a model")
+}
+
+/// Every field as text, except hand-written code.
+fn parts(provider: &Provider) -> Vec<String> {
+    let rest = Provider {
+        resources: &[],
+        data_sources: &[],
+        custom: None,
+        ..*provider
+    };
+    let resources = provider.resources.iter().map(|one| Resource {
+        hooks: None,
+        ..**one
+    });
+    let sources = provider.data_sources.iter().map(|one| DataSource {
+        hooks: None,
+        ..**one
+    });
+    let mut parts = vec![format!("{rest:#?}")];
+    parts.extend(resources.map(|one| format!("{one:#?}")));
+    parts.extend(sources.map(|one| format!("{one:#?}")));
+    parts
+}
