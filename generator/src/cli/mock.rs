@@ -103,6 +103,7 @@ fn serve(document: Value, arguments: &Arguments) -> Result<(), Box<dyn std::erro
     let as_json = arguments.input.format == Format::Json;
     let options = Options {
         port: arguments.port,
+        base_path: "",
         seed: arguments.seed,
         lenient: arguments.lenient,
         log: Some(if as_json { log_json } else { log_text }),

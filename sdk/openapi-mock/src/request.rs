@@ -13,6 +13,7 @@ pub struct Request<'a> {
     pub route: &'a Route,
     pub head: &'a Parts,
     pub faults: Faults,
+    base_path: &'static str,
     /// The path without a verb.
     pub path: String,
     /// The path parameters, still encoded.
@@ -24,8 +25,12 @@ pub struct Request<'a> {
 
 impl<'a> Request<'a> {
     /// The error is the status of the response.
-    pub fn new(document: &'a Index, head: &'a Parts, faults: Faults) -> Result<Self, u16> {
-        let path = head.uri.path();
+    pub fn new(
+        document: &'a Index,
+        head: &'a Parts,
+        options: &crate::Options,
+    ) -> Result<Self, u16> {
+        let path = options.relative(head);
         let matches: Vec<_> = document
             .routes
             .iter()
@@ -48,7 +53,8 @@ impl<'a> Request<'a> {
             document,
             route,
             head,
-            faults,
+            faults: options.faults,
+            base_path: options.base_path,
             path: route.expand(&arguments),
             arguments,
             query,
@@ -63,8 +69,10 @@ impl<'a> Request<'a> {
 
     pub fn url(&self, path: &str) -> String {
         format!(
-            "http://{}{path}",
-            self.header("host").unwrap_or("localhost")
+            "http://{}{}{}",
+            self.header("host").unwrap_or("localhost"),
+            self.base_path,
+            path.strip_prefix(self.base_path).unwrap_or(path)
         )
     }
 

@@ -24,6 +24,8 @@ const LONGEST_LOG: usize = 100_000;
 pub struct Options {
     /// The port on the loopback interface; 0 picks a free one.
     pub port: u16,
+    /// A prefix of all paths, such as `/v1`.
+    pub base_path: &'static str,
     /// Determines generated values and which requests fail.
     pub seed: u64,
     /// Records violations of the document without rejecting the request.
@@ -31,6 +33,14 @@ pub struct Options {
     pub faults: Faults,
     /// Called after every request.
     pub log: Option<fn(&Exchange)>,
+}
+
+impl Options {
+    /// The path of a request as the document spells it.
+    pub(crate) fn relative<'a>(&self, head: &'a Parts) -> &'a str {
+        let path = head.uri.path();
+        path.strip_prefix(self.base_path).unwrap_or(path)
+    }
 }
 
 /// A request that was served. Query, headers and body are left out because they may hold secrets.
@@ -88,7 +98,11 @@ impl Mock {
 
     /// The URL that the document's paths are appended to.
     pub fn url(&self) -> String {
-        format!("http://{}", self.address)
+        format!(
+            "http://{}{}",
+            self.address,
+            lock(&self.server).options.base_path
+        )
     }
 
     /// The stored objects, without envelopes, by their path.
@@ -192,7 +206,7 @@ impl Server {
         let reply = self.reply(head, body, &mut violations);
         let exchange = Exchange {
             method: head.method.to_string(),
-            path: head.uri.path().to_owned(),
+            path: self.options.relative(head).to_owned(),
             status: reply.status,
             violations,
         };
@@ -215,7 +229,7 @@ impl Server {
                 .iter()
                 .any(|(name, _)| name == "grant_type")
         };
-        if self.document.0.is_token_path(head.uri.path()) && has_grant() {
+        if self.document.0.is_token_path(self.options.relative(head)) && has_grant() {
             return Reply::new(
                 200,
                 Some(
@@ -223,7 +237,7 @@ impl Server {
                 ),
             );
         }
-        let mut request = match Request::new(&self.document.0, head, self.options.faults) {
+        let mut request = match Request::new(&self.document.0, head, &self.options) {
             Ok(request) => request,
             Err(status) => {
                 violations.push("the document has no such operation".to_owned());

@@ -57,8 +57,11 @@ async fn start(
         });
     }
     // To an endpoint without a path, a provider would add the base path of the real API.
-let options = Options { base_path: "/_mock/api", ..Options::default() };
-let mock = Mock::start(document.clone(), options).await?;
+    let options = Options {
+        base_path: "/_mock/api",
+        ..Options::default()
+    };
+    let mock = Mock::start(document.clone(), options).await?;
     for (path, object) in &case.given {
         mock.put(path, object.clone());
     }
