@@ -99,7 +99,12 @@ fn adds_to_collection(request: &Request, element: Option<&Schema>) -> bool {
         })
     };
     match route.verb {
-        Verb::Post if route.is_item() => sends_element && document.child(route).is_some(),
+        Verb::Post if route.is_item() => {
+            let is_object = [Verb::Get, Verb::Delete]
+                .iter()
+                .any(|verb| document.route(*verb, &route.shape).is_some());
+            (sends_element || !is_object) && document.child(route).is_some()
+        }
         Verb::Post => {
             document.child(route).is_some() || !(request.body.is_array() || sends_whole())
         }
