@@ -54,7 +54,7 @@ pub use method::Method;
 pub use operation::Operation;
 pub use page::Page;
 pub use paging::{Pages, Paging, Size};
-pub use parameter::{Argument, Part, Style, Whole};
+pub use parameter::{Argument, BYTES, Part, Style, Whole};
 pub use path_parameter::PathParameter;
 pub use precondition::IfMatch;
 pub use reasons::Reasons;

@@ -57,6 +57,7 @@ mod pages;
 mod paging;
 mod parameter;
 mod path;
+mod path_example;
 mod pattern;
 mod pinned;
 mod pinned_id;

@@ -5,7 +5,7 @@ use super::server::Servers;
 use crate::infer;
 use crate::mapping::OperationMapping;
 use crate::model::{
-    Argument, AttributeMap, Body, Method, Operation, Operations, Part, Sent, Whole,
+    Argument, AttributeMap, BYTES, Body, Method, Operation, Operations, Part, Sent, Whole,
 };
 use crate::openapi::{self, Api, Encoding, Location, MediaType, Schema, Shape, WHOLE, Written};
 use std::collections::BTreeMap;
@@ -141,7 +141,6 @@ fn parts(api: &Api, media: &MediaType) -> BTreeMap<String, Part> {
 
 /// Says of attributes that hold bytes how they are written.
 pub fn describe_bytes(operations: &Operations, attributes: &mut AttributeMap) {
-    const BYTES: &str = "In base 64, as `filebase64(\"path\")` gives it.";
     let calls = [Some(&operations.create), operations.update.as_ref()];
     for call in calls.into_iter().flatten() {
         let files = call.parts.iter().filter_map(|(wire, part)| match part {

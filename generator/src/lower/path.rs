@@ -1,6 +1,6 @@
 //! How the parameters of a resource's path become attributes, or are filled from those it has.
 
-use super::{description, stated};
+use super::{description, path_example, stated};
 use crate::diagnostic::Sink;
 use crate::infer::{self, Form, Proposal};
 use crate::model::{
@@ -74,6 +74,9 @@ pub fn bind(
             let given = !last || by_user || attribute.presence == Presence::Required;
             if given {
                 require(attribute);
+                for operation in [create, read] {
+                    path_example::suit(api, operation, parameter, attribute);
+                }
             } else {
                 if attribute.presence == Presence::Optional {
                     attribute.presence = Presence::OptionalComputed;
@@ -96,6 +99,9 @@ pub fn bind(
     }
     for parameter in foreign {
         if let Some(name) = parent_of_create(attributes, create, &parameter, &proposal.noun) {
+            if let Some(attribute) = attributes.get_mut(&name) {
+                path_example::suit(api, create, &parameter, attribute);
+            }
             bound.insert(parameter, name);
         }
     }

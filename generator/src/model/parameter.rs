@@ -97,3 +97,6 @@ impl Whole {
         }
     }
 }
+
+/// Ends the description of an attribute that holds the bytes of a file.
+pub const BYTES: &str = "In base 64, as `filebase64(\"path\")` gives it.";

@@ -81,7 +81,10 @@ pub fn configuration(attributes: &AttributeMap) -> Option<Json> {
 
 /// One of several different values of the attribute: the document's own comes first.
 fn of(attribute: &Attribute, which: usize) -> Option<Sample> {
-    let example = attribute.example.as_ref().filter(|_| which == 0);
+    let example = attribute
+        .example
+        .as_ref()
+        .filter(|_| which == 0 && !attribute.description.ends_with(crate::model::BYTES));
     example
         .and_then(|example| shown(example, &attribute.kind))
         .filter(|sample| passes(sample, &attribute.kind, &attribute.validators))

@@ -86,7 +86,9 @@ impl Route {
 
     /// The still encoded values of the parameters, if `path` matches.
     pub fn capture(&self, path: &str) -> Option<Vec<String>> {
-        let mut rest = path.trim_end_matches('/').strip_prefix(&self.literals[0])?;
+        let mut rest = path
+            .strip_prefix(self.literals[0].as_str())?
+            .trim_end_matches('/');
         let mut values = Vec::new();
         for (name, literal) in self.parameters.iter().zip(&self.literals[1..]) {
             let (value, after) = match values.len() + 1 == self.parameters.len() {

@@ -91,7 +91,10 @@ impl Sampler {
         if let Some(value) = default.or(schema.values().first()) {
             return value.clone();
         }
-        if is_bad_news(name) && schema.admits(&Value::Null) {
+        // A nullable timestamp records an event that has not happened yet.
+        let is_event = schema.get("format") == "date-time"
+            && !among(name, "created createdat updated updatedat");
+        if (is_bad_news(name) || is_event) && schema.admits(&Value::Null) {
             return Value::Null;
         }
         self.depth += 1;

@@ -76,7 +76,7 @@ async fn start(
     let block: Json = block.collect();
     let mut core = match target {
         Target::Declaration(provider) => {
-            Core::attach(tfsdk::serve::service(RestProvider::new(provider))).await?
+            Core::direct(tfsdk::serve::service(RestProvider::new(provider))).await?
         }
         Target::Binary(binary) => Core::start(binary).await?,
         Target::Terraform(binary) => {

@@ -6,6 +6,7 @@ use hyper_util::rt::{TokioExecutor, TokioIo};
 use std::convert::Infallible;
 use std::future::Future;
 use std::pin::Pin;
+use std::sync::Arc;
 use std::task::{Context, Poll};
 use tfplugin6::proto::provider_server::{Provider, ProviderServer};
 use tokio::io::{AsyncRead, AsyncWrite};
@@ -16,9 +17,18 @@ use tonic::codegen::{Service, http};
 pub(crate) const MESSAGE_LIMIT: usize = 256 << 20;
 
 /// A connection that generated clients call on. Clones share it.
-#[derive(Clone, Debug)]
-pub(crate) struct Channel {
-    sender: http2::SendRequest<Body>,
+#[derive(Clone)]
+pub(crate) enum Channel {
+    Http(http2::SendRequest<Body>),
+    Direct(Arc<dyn Fn(http::Request<Body>) -> Reply + Send + Sync>),
+}
+
+type Reply = Pin<Box<dyn Future<Output = Result<http::Response<Body>, hyper::Error>> + Send>>;
+
+impl std::fmt::Debug for Channel {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("Channel")
+    }
 }
 
 impl Channel {
@@ -30,15 +40,22 @@ impl Channel {
             .await
             .map_err(|error| error.to_string())?;
         tokio::spawn(connection);
-        Ok(Self { sender })
+        Ok(Self::Http(sender))
+    }
+
+    /// Hands the encoded messages to `service` without a connection.
+    pub(crate) fn direct(service: impl Provider) -> Self {
+        let server = server(service);
+        Self::Direct(Arc::new(move |request| {
+            let response = server.clone().call(request);
+            Box::pin(async move { response.await.map_err(|never| match never {}) })
+        }))
     }
 
     /// A connection to `service`, which is served on the current runtime.
     pub(crate) async fn in_process(service: impl Provider) -> Result<Self, String> {
         let (near, far) = tokio::io::duplex(256 << 10);
-        let server = ProviderServer::new(service)
-            .max_decoding_message_size(MESSAGE_LIMIT)
-            .max_encoding_message_size(MESSAGE_LIMIT);
+        let server = server(service);
         let answer = move |request: http::Request<Incoming>| {
             let mut server = server.clone();
             async move { Ok::<_, Infallible>(server.call(request).await.unwrap_or_else(|e| match e {})) }
@@ -51,21 +68,35 @@ impl Channel {
     }
 }
 
+fn server<P: Provider>(service: P) -> ProviderServer<P> {
+    ProviderServer::new(service)
+        .max_decoding_message_size(MESSAGE_LIMIT)
+        .max_encoding_message_size(MESSAGE_LIMIT)
+}
+
 impl Service<http::Request<Body>> for Channel {
-    type Response = http::Response<Incoming>;
+    type Response = http::Response<Body>;
     type Error = hyper::Error;
-    type Future = Pin<Box<dyn Future<Output = Result<Self::Response, hyper::Error>> + Send>>;
+    type Future = Reply;
 
     fn poll_ready(&mut self, context: &mut Context<'_>) -> Poll<Result<(), hyper::Error>> {
-        self.sender.poll_ready(context)
+        match self {
+            Self::Http(sender) => sender.poll_ready(context),
+            Self::Direct(_) => Poll::Ready(Ok(())),
+        }
     }
 
     fn call(&mut self, mut request: http::Request<Body>) -> Self::Future {
+        let sender = match self {
+            Self::Http(sender) => sender,
+            Self::Direct(call) => return call(request),
+        };
         // Generated clients name a path only; HTTP/2 wants a scheme and an authority too.
         let path = request.uri().path().to_owned();
         if let Ok(uri) = format!("http://localhost{path}").parse() {
             *request.uri_mut() = uri;
         }
-        Box::pin(self.sender.send_request(request))
+        let response = sender.send_request(request);
+        Box::pin(async move { Ok(response.await?.map(Body::new)) })
     }
 }

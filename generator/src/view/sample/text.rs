@@ -1,7 +1,7 @@
 //! Texts that pass the checks.
 
 use super::pattern;
-use crate::model::{Attribute, Equality, Form, Literal, Validator};
+use crate::model::{Attribute, BYTES, Equality, Form, Literal, Validator};
 
 /// One of several texts that pass all checks, again from the first when there are no more.
 pub fn one(attribute: &Attribute, which: usize) -> Option<String> {
@@ -9,6 +9,7 @@ pub fn one(attribute: &Attribute, which: usize) -> Option<String> {
     let form = match attribute.equality {
         Equality::Form(form) => of_form(form),
         Equality::Json => &["{}"],
+        _ if attribute.description.ends_with(BYTES) => of_form(Form::Base64),
         _ => &[],
     };
     let mut meant: Vec<&str> = form.to_vec();

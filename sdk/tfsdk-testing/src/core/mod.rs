@@ -93,6 +93,14 @@ impl Core {
         Self::over(channel, None).await
     }
 
+    /// As [`Core::attach`], but faster, because the messages do not travel over HTTP/2.
+    ///
+    /// # Errors
+    /// Schemas that break rules.
+    pub async fn direct(service: impl Provider) -> Result<Self, Failure> {
+        Self::over(Channel::direct(service), None).await
+    }
+
     /// Starts the provider `binary` as Terraform does, and checks its schemas.
     ///
     /// # Errors
