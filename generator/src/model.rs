@@ -57,7 +57,7 @@ pub use paging::{Pages, Paging, Size};
 pub use parameter::{Argument, BYTES, Part, Style, Whole};
 pub use path_parameter::PathParameter;
 pub use precondition::IfMatch;
-pub use reasons::Reasons;
+pub use reasons::{NEEDED, Reasons};
 pub use search::Search;
 pub use server::{Endpoint, Server, Variable};
 pub use setting::Setting;

@@ -9,15 +9,15 @@ use crate::{lifecycle, openapi, view};
 use indicatif::{ProgressBar, ProgressStyle};
 use openapi_mock::Document;
 use std::collections::BTreeMap;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::time::Duration;
-use tfsdk_acceptance::{Cases, OVERRIDES, Outcome, Step, Verdict};
+use tfsdk_acceptance::{Cases, KNOWN_FAILURES, OVERRIDES, Outcome, Step, Verdict};
 
 const EXAMPLES: &str = "\
 Examples:
   gen test --spec openapi.yaml
   gen test pet --spec openapi.yaml --verbose    # with every request
-  gen test --spec openapi.yaml --lock generated/terraform-provider-acme";
+  gen test --spec openapi.yaml --lock generated/terraform-provider-acme --record";
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
@@ -29,6 +29,10 @@ pub struct Arguments {
     /// Your own values and skips [default: `tests/overrides.yaml` in the crate of `--lock`]
     #[arg(long, value_name = "FILE")]
     overrides: Option<PathBuf>,
+
+    /// Write the failures to `tests/known_failures.yaml` in the crate of `--lock`, whose `cargo test` then tolerates them
+    #[arg(long, requires = "lock", conflicts_with = "resources")]
+    record: bool,
 
     /// The time limit for one resource
     #[arg(long, value_name = "SECONDS", default_value_t = 30)]
@@ -70,7 +74,15 @@ pub fn run(arguments: &Arguments) -> u8 {
             "\n{passed} passed, {failed} failed, {skipped} skipped\n"
         ));
     }
-    report::strictly(input, complete, if failed == 0 { DONE } else { WRONG })
+    report::strictly(
+        input,
+        complete,
+        if failed == 0 || arguments.record {
+            DONE
+        } else {
+            WRONG
+        },
+    )
 }
 
 fn test(arguments: &Arguments, analysis: Analysis) -> Result<Outcomes, Problem> {
@@ -87,7 +99,26 @@ fn test(arguments: &Arguments, analysis: Analysis) -> Result<Outcomes, Problem> 
         bar.inc(1);
     });
     bar.finish_and_clear();
+    if let (true, Some(folder)) = (arguments.record, &arguments.input.lock) {
+        record(&outcomes, &folder.join(KNOWN_FAILURES))?;
+    }
     Ok(outcomes)
+}
+
+fn record(outcomes: &Outcomes, path: &Path) -> Result<(), Problem> {
+    let mut text = "# Written by `gen test --record`. `cargo test` reports these failures and tolerates them.\n".to_owned();
+    for (name, outcome) in outcomes {
+        if let Some(((_, failure), signature)) = outcome.failure().zip(outcome.signature()) {
+            text += &format!(
+                "\n# {}\n{name}: \"{signature}\"\n",
+                one_line(&failure.detail)
+            );
+        }
+    }
+    std::fs::write(path, text).map_err(|error| Problem {
+        sentence: format!("`{}` cannot be written: {error}", path.display()),
+        help: "generate the crate with its tests first".to_owned(),
+    })
 }
 
 fn cases(arguments: &Arguments, analysis: &Analysis) -> Result<Cases, Problem> {

@@ -103,6 +103,7 @@ pub fn settle(
         && call.body == Body::ByMethod
     {
         call.body = body(api, delete, attributes);
+        super::operation::supply_required_body(api, delete, call);
     }
     let own = own.map(|own| &own.gone).filter(|gone| !gone.is_empty());
     let gone = own.unwrap_or(&mapping.defaults.gone);

@@ -47,6 +47,7 @@ mod methods;
 mod missing;
 mod moved;
 mod named_sources;
+mod needed;
 mod notes;
 mod objects;
 mod one_each;

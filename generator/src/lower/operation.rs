@@ -139,6 +139,28 @@ fn parts(api: &Api, media: &MediaType) -> BTreeMap<String, Part> {
     parts.collect()
 }
 
+/// Sends `{}` with a DELETE that requires a JSON body but nothing in it, as Cloudflare's do.
+pub fn supply_required_body(api: &Api, delete: &openapi::Operation, call: &mut Operation) {
+    let accepts_empty = |media: &openapi::MediaType| {
+        matches!(media.name.as_str(), "application/json" | "*/*")
+            && media.schema.as_ref().is_none_or(|schema| {
+                let schema = api.schema(schema);
+                matches!(schema.shape, Shape::Any | Shape::Object(_))
+                    && schema
+                        .properties()
+                        .iter()
+                        .all(|property| !property.required)
+            })
+    };
+    let required = delete.request.as_ref().filter(|request| request.required);
+    if call.method == Method::Delete
+        && call.body == Body::ByMethod
+        && required.is_some_and(|request| request.content.iter().any(accepts_empty))
+    {
+        call.body = Body::Fixed("{}".to_owned());
+    }
+}
+
 /// Says of attributes that hold bytes how they are written.
 pub fn describe_bytes(operations: &Operations, attributes: &mut AttributeMap) {
     let calls = [Some(&operations.create), operations.update.as_ref()];

@@ -74,15 +74,15 @@ pub fn bind(
             let given = !last || by_user || attribute.presence == Presence::Required;
             if given {
                 require(attribute);
-                for operation in [create, read] {
-                    path_example::suit(api, operation, parameter, attribute);
-                }
             } else {
                 if attribute.presence == Presence::Optional {
                     attribute.presence = Presence::OptionalComputed;
                 }
                 attribute.plan = PlanRule::KeepsPriorValue;
                 attribute.replaces = attribute.presence == Presence::OptionalComputed;
+            }
+            for operation in [create, read] {
+                path_example::suit(api, operation, parameter, attribute);
             }
             attribute.reasons.push(Reason {
                 rule: match last {

@@ -7,7 +7,8 @@ use crate::openapi::{Api, Location, Operation};
 /// What examples show for a string that has no example.
 const PLAIN: &str = "example";
 const UUID: &str = "6f1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d";
-const USUAL: [&str; 5] = [
+const USUAL: [&str; 6] = [
+    PLAIN,
     "1",
     UUID,
     "6f1b2c3d4e5f4a6b8c7d9e0f1a2b3c4d",
@@ -22,7 +23,7 @@ pub fn suit(api: &Api, operation: &Operation, name: &str, attribute: &mut Attrib
     else {
         return;
     };
-    if attribute.kind != Kind::String || attribute.presence != Presence::Required {
+    if attribute.kind != Kind::String || attribute.presence == Presence::Computed {
         return;
     }
     let wanted = parameter::attribute(api, declared, name, Presence::Required, None);

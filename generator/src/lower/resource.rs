@@ -326,6 +326,7 @@ fn build(
     };
     followed.lower(&mut operations, &mut attributes, sink);
     operation::describe_bytes(&operations, &mut attributes);
+    super::needed::note(api, &sides, &mut attributes);
     path::unbound(&operations)?;
     let soft_delete = destroy::soft_delete(&attributes, own, (api, &sides), sink);
     let known = identity::Known {

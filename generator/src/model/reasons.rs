@@ -6,6 +6,9 @@ use std::collections::HashSet;
 use std::ops::{Deref, DerefMut};
 use std::sync::Arc;
 
+/// The rule of an optional attribute that some request requires.
+pub const NEEDED: &str = "request.needs";
+
 /// Reasons, read like a list; changing those of one attribute leaves the others alone.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Reasons(Arc<Vec<Reason>>);

@@ -5,7 +5,8 @@ mod sweep;
 use super::name;
 use super::sample::{self, Sample};
 use crate::model::{
-    AttributeMap, Authentication, Flow, OnDestroy, Operation, Provider, Resource, Returned,
+    AttributeMap, Authentication, Flow, Kind, Literal, NEEDED, OnDestroy, Operation, Presence,
+    Provider, Resource, Returned, Sent,
 };
 use serde::Serialize;
 use serde_json::{Value as Json, json};
@@ -183,18 +184,24 @@ fn case(resource: &Resource) -> Case {
 fn configure(resource: &Resource, case: &mut Case) {
     let operations = &resource.operations;
     let mut attributes = AttributeMap::clone(&resource.attributes);
-    for name in &resource.import {
-        // An import id could not be split again.
-        if let Some(attribute) = attributes.get_mut(name) {
-            attribute.example.take_if(|example| matches!(example, crate::model::Literal::String(text) if text.is_empty() || text.contains('/')));
+    for name in resource.from_provider.keys().chain(&resource.import) {
+        require(&mut attributes, name);
+    }
+    for (name, attribute) in &mut attributes {
+        if attribute.reasons.iter().any(|reason| reason.rule == NEEDED)
+            && !resource.import.contains(name)
+            && matches!(
+                attribute.presence,
+                Presence::Optional | Presence::OptionalComputed
+            )
+        {
+            attribute.presence = Presence::Required;
         }
     }
-    let fixed = resource.from_provider.keys().chain(&resource.import);
-    let fixed: Vec<&str> = fixed.map(String::as_str).collect();
     let change = operations
         .update
         .as_ref()
-        .and_then(|_| sample::change(&attributes, &fixed));
+        .and_then(|_| sample::change(&attributes));
     if let Some(sample::Change {
         before: Json::Object(before),
         after: Json::Object(mut after),
@@ -210,7 +217,7 @@ fn configure(resource: &Resource, case: &mut Case) {
             );
         }
     } else {
-        for member in sample::with(&attributes, &fixed, 0) {
+        for member in sample::members(&attributes, 0) {
             match member.value.as_ref().and_then(Sample::to_json) {
                 Some(value) => drop(case.create.insert(member.name, value)),
                 None => case.skip = Some(format!("no valid value was found for `{}`", member.name)),
@@ -221,6 +228,30 @@ fn configure(resource: &Resource, case: &mut Case) {
         case.create
             .insert(resource.protected_by.clone(), false.into());
         case.update.remove(&resource.protected_by);
+    }
+}
+
+/// Has the test configure an identifying attribute such as `metadata.name`, if a create can set it.
+fn require(attributes: &mut AttributeMap, path: &str) {
+    let (name, rest) = path.split_once('.').unwrap_or((path, ""));
+    let Some(attribute) = attributes.get_mut(name) else {
+        return;
+    };
+    if matches!(
+        attribute.presence,
+        Presence::Optional | Presence::OptionalComputed
+    ) && attribute.sent != Sent::OnUpdate
+    {
+        attribute.presence = Presence::Required;
+    }
+    // An import id with such a part could not be split again.
+    let is_ambiguous = |text: &str| text.is_empty() || text.contains('/');
+    attribute
+        .example
+        .take_if(|example| matches!(example, Literal::String(text) if is_ambiguous(text)));
+    match &mut attribute.kind {
+        Kind::Object(members) => require(members, rest),
+        _ => attribute.replaces = true,
     }
 }
 

@@ -7,7 +7,7 @@ mod pattern;
 mod text;
 
 pub use change::{Change, change};
-pub use members::{Member, members, with};
+pub use members::{Member, members};
 
 use crate::model::{Attribute, AttributeMap, Kind, Literal, Scalar, Validator};
 use serde_json::Value as Json;

@@ -25,7 +25,10 @@ pub fn object<'a>(schema: &Schema<'a>) -> Vec<&'a str> {
 /// The same for a body that is known to carry an `item`.
 pub fn around<'a>(schema: &Schema<'a>, item: &Schema) -> Vec<&'a str> {
     let shared = |schema: &Schema| schema.names().iter().filter(|name| item.has(name)).count();
-    let foreign = schema.names().into_iter().filter(|name| !item.has(name));
+    let foreign = schema
+        .names()
+        .into_iter()
+        .filter(|name| !item.has(name) || item.property(name).kind() == "string");
     match foreign
         .map(|name| (shared(&schema.property(name)), name))
         .max()

@@ -16,8 +16,15 @@ pub fn read(request: &Request, store: &mut Store) -> Reply {
     } = request;
     let schema = document.body(route.success(false).1);
     let supports = |verb| document.route(verb, &route.shape).is_some();
+    let is_posted =
+        document.route(Verb::Post, split(&route.shape).0).is_some() && !supports(Verb::Post);
     let list = envelope::list(&schema, route.noun())
-        .filter(|_| !(route.is_item() && supports(Verb::Delete)));
+        .filter(|_| !(route.is_item() && (is_posted || supports(Verb::Delete))))
+        .filter(|_| {
+            !(supports(Verb::Delete)
+                && store.deleted.contains(path)
+                && document.child(route).is_none())
+        });
     if let (Some(list), None) = (list, store.key(path)) {
         let mut entries: Vec<_> = store
             .children(path)

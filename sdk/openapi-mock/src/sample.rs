@@ -71,7 +71,18 @@ impl Sampler {
                 || !property.get("default").is_null()
                 || generated && !is_bad_news(name);
             if wanted && !property.flag("writeOnly") {
-                object.insert(name.to_owned(), self.value(&property, name));
+                // Required and nullable is how documents describe a field that nobody has set.
+                let is_unset = !generated
+                    && !words::is_status(name)
+                    && !among(name, words::IDS)
+                    && property.get("default").is_null()
+                    && property.admits(&Value::Null);
+                let value = if is_unset {
+                    Value::Null
+                } else {
+                    self.value(&property, name)
+                };
+                object.insert(name.to_owned(), value);
             }
         }
     }

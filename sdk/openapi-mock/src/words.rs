@@ -2,7 +2,7 @@
 
 pub const IDS: &str = "id uuid uid pk gid sid identifier";
 pub const NAMES: &str = "key slug name username login code number tag label";
-pub const FINAL: &str = "succeeded success successful completed complete done finished active ready running available online healthy provisioned deployed created enabled ok";
+pub const FINAL: &str = "succeeded createsucceeded success successful completed complete done finished active ready running available online healthy provisioned deployed created enabled ok";
 pub const TRANSITIONAL: &str =
     "creating provisioning pending inprogress initializing starting queued enqueued processing new";
 
@@ -33,7 +33,8 @@ pub fn stem(noun: &str) -> String {
 
 /// Which of `fields` holds the value of an item's path parameter.
 pub fn field_for<'a>(parameter: &str, fields: &[&'a str]) -> Option<&'a str> {
-    let parameter = fold(parameter);
+    // Of `id_or_name`, the first.
+    let parameter = fold(parameter.split("_or_").next()?);
     let named = |word: &str| fields.iter().copied().find(|field| fold(field) == word);
     let suffixes = fields
         .iter()

@@ -109,7 +109,7 @@ fn adds_to_collection(request: &Request, element: Option<&Schema>) -> bool {
             document.child(route).is_some() || !(request.body.is_array() || sends_whole())
         }
         Verb::Put => {
-            sends_element
+            (sends_element || !route.is_item() && document.route(Verb::Get, &route.shape).is_none())
                 && document.child(route).is_some()
                 && document.route(Verb::Post, &route.shape).is_none()
         }
@@ -137,7 +137,13 @@ fn may_upsert(request: &Request) -> bool {
     match route.verb {
         Verb::Delete => false,
         Verb::Patch => !route.is_item() && route.suffix.is_empty() || is_setting(request),
-        _ => !is_posted || request.body.is_null() || route.success(true).0 == 201,
+        Verb::Post if document.route(Verb::Get, split(&route.shape).0).is_none() => true,
+        _ => {
+            !is_posted
+                || request.body.is_null()
+                || request.body == json!({})
+                || route.success(true).0 == 201
+        }
     }
 }
 
@@ -235,6 +241,13 @@ fn identify(
     if entry.value[&field].is_null() {
         entry.value[&field] = codec::typed(&schema, json!(id));
     }
+    // A request's `labelID` is the `id` of the label that reads show.
+    if !object.has(&field)
+        && let Some(own) = words::field_for(name, &object.names())
+        && entry.value[own].is_null()
+    {
+        entry.value[own] = codec::typed(&object.property(own), json!(id));
+    }
     codec::encode(&id)
 }
 
@@ -304,6 +317,23 @@ pub fn complete(request: &Request, entry: &mut Entry, object: &Schema) {
             let value = codec::typed(&object.property(field), json!(request.argument(parameter)));
             if object.property(field).admits(&value) {
                 fields.entry(field).or_insert(value);
+            }
+        }
+    }
+    let returned = request.document.payload(request.route);
+    let in_path = request
+        .route
+        .parameters
+        .iter()
+        .filter_map(|name| Some((name.clone(), request.argument(name)?)));
+    for (name, text) in in_path.chain(request.query.iter().cloned()) {
+        if let Some(owner) = [&object, &returned]
+            .into_iter()
+            .find(|schema| schema.has(&name))
+        {
+            let value = codec::typed(&owner.property(&name), json!(text));
+            if owner.property(&name).admits(&value) {
+                fields.entry(name).or_insert(value);
             }
         }
     }

@@ -14,7 +14,7 @@ pub mod sweep;
 pub use case::{Case, Cases, MOCK_URL, Values};
 pub use lifecycle::{Target, run};
 pub use outcome::{Cause, Failure, Outcome, Step, Verdict};
-pub use suite::{CASES, DOCUMENT, OVERRIDES, Suite};
+pub use suite::{CASES, DOCUMENT, KNOWN_FAILURES, OVERRIDES, Suite};
 
 /// Runs `work` on a runtime of its own, and abandons the tasks that outlive it.
 fn block_on<T>(work: impl Future<Output = T>) -> std::io::Result<T> {

@@ -53,8 +53,7 @@ pub enum Cause {
     InvalidConfiguration,
     /// A request violates the document.
     InvalidRequest,
-    /// The mock accepted a write but does not connect it with the provider's read.
-    NotModelled,
+
     /// The provider reported an error.
     ProviderError,
     /// The provider broke a rule of Terraform's protocol.
@@ -140,6 +139,12 @@ impl Outcome {
             Verdict::Failed(failure) => Some((*step, failure)),
             _ => None,
         })
+    }
+
+    /// The step and the cause of the failure, as in `create: invalid-request`.
+    pub fn signature(&self) -> Option<String> {
+        self.failure()
+            .map(|(step, failure)| format!("{step}: {}", failure.cause))
     }
 
     /// One line for everything that did not pass.

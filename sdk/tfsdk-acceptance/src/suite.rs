@@ -1,8 +1,9 @@
 //! The entry points of a generated crate's `tests/lifecycle.rs`.
 
 use crate::sweep::{self, Mode};
-use crate::{Cases, Cause, Outcome, Target, run};
+use crate::{Cases, Outcome, Target, run};
 use openapi_mock::Document;
+use std::collections::BTreeMap;
 use std::error::Error;
 use std::io::Write as _;
 use std::path::Path;
@@ -15,6 +16,8 @@ use tfsdk_testing::terraform::terraform_binary;
 pub const CASES: &str = "tests/cases.yaml";
 /// The owner's changes to them. The generator never writes this file.
 pub const OVERRIDES: &str = "tests/overrides.yaml";
+/// The failures that `gen test --record` has accepted: [`Outcome::signature`] by type name.
+pub const KNOWN_FAILURES: &str = "tests/known_failures.yaml";
 /// The bundled OpenAPI document.
 pub const DOCUMENT: &str = "tests/openapi.json";
 
@@ -57,6 +60,15 @@ impl<'a> Suite<'a> {
         })
     }
 
+    fn known_failure(&self, type_name: &str) -> Option<String> {
+        if !Path::new(self.folder).join(KNOWN_FAILURES).exists() {
+            return None;
+        }
+        let mut known: BTreeMap<String, String> =
+            self.read(KNOWN_FAILURES, |text| Ok(serde_yaml::from_str(text)?));
+        known.remove(type_name)
+    }
+
     /// The document that the mock serves.
     pub fn document(&self) -> &Document {
         self.document.get_or_init(|| {
@@ -73,13 +85,17 @@ impl<'a> Suite<'a> {
         let binary = Path::new(self.binary);
         let on = |target| run(self.cases(), type_name, self.document(), target, LIMIT);
         let outcome = on(Target::Binary(binary));
-        if let Some((step, failure)) = outcome.failure()
-            && failure.cause == Cause::NotModelled
-        {
-            return announce(&format!(
-                "{type_name}: NOT TESTED from {step} on: {}",
-                failure.detail
-            ));
+        match (self.known_failure(type_name), outcome.signature()) {
+            (Some(known), Some(found)) if known == found => {
+                return announce(&format!(
+                    "{type_name}: KNOWN FAILURE: {}",
+                    outcome.remarks().join("; ")
+                ));
+            }
+            (Some(_), None) => announce(&format!(
+                "{type_name}: no longer fails; remove it from {KNOWN_FAILURES}"
+            )),
+            _ => {}
         }
         assert_passed(type_name, "the harness", &outcome);
         for remark in outcome.remarks() {
@@ -151,7 +167,8 @@ fn assert_passed(type_name: &str, driver: &str, outcome: &Outcome) {
     assert!(
         outcome.failure().is_none(),
         "{type_name} failed with {driver}:\n  {}\nrequests:\n  {}\n\
-         Correct the mapping, or give other values or `skip: REASON` under `resources.{type_name}` in {OVERRIDES}.",
+         Correct the mapping, or give other values or `skip: REASON` under `resources.{type_name}` in {OVERRIDES}.\n\
+         To accept all present failures, run `gen test --spec DOCUMENT --lock CRATE --record`.",
         outcome.remarks().join("\n  "),
         outcome.requests.join("\n  "),
     );

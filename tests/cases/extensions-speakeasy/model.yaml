@@ -119,6 +119,8 @@ resources:
           because: '`x-speakeasy-param-optional` says so'
         - rule: extension
           because: '`x-speakeasy-param-force-new` says so'
+        - rule: request.needs
+          because: the update's body requires it
         - rule: mapping.attribute
           because: the mapping says so
       size:
@@ -137,6 +139,8 @@ resources:
           because: '`x-speakeasy-param-optional` says so'
         - rule: extension
           because: '`x-speakeasy-param-sensitive` says so'
+        - rule: request.needs
+          because: the update's body requires it
       soil:
         wire: soil
         kind: string

@@ -116,6 +116,8 @@ resources:
           because: the request that makes the object requires it
         - rule: extension
           because: '`x-terraform-computed` says so'
+        - rule: request.needs
+          because: the update's body requires it
       request:
         wire: X-Request-ID
         kind: string

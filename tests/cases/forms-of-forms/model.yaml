@@ -152,6 +152,8 @@ resources:
           because: requests may have it, and null stands for nothing
         - rule: clear.required_nullable
           because: requests must have it and it may be null, which a required attribute cannot be
+        - rule: request.needs
+          because: the update's body requires it
       name:
         wire: name
         kind: string

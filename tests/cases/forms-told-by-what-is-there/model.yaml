@@ -105,6 +105,8 @@ resources:
           because: each form of the object requires another one of them, and it has one form
         - rule: together.requires
           because: the document requires others with it
+        - rule: request.needs
+          because: the first form of the create's body requires it
       town:
         wire: town
         kind: string
@@ -121,6 +123,8 @@ resources:
           because: requests may have it, and answers show what the server chose otherwise
         - rule: together.requires
           because: the document requires others with it
+        - rule: request.needs
+          because: the first form of the create's body requires it
     operations:
       create:
         method: POST

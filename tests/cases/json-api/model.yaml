@@ -59,6 +59,8 @@ resources:
           because: only the request that changes the object takes it, so that follows a create
         - rule: identity.path_parameter
           because: '`{bookId}` of the path is filled from it'
+        - rule: request.needs
+          because: the update's body requires it
       links:
         wire: links
         kind:

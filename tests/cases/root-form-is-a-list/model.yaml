@@ -52,6 +52,8 @@ resources:
           because: requests may have it, and answers show what the server chose otherwise
         - rule: replace.create_only
           because: the request that makes the object takes it, and the one that changes it does not
+        - rule: request.needs
+          because: the first form of the create's body requires it
     operations:
       create:
         method: POST

@@ -37,6 +37,8 @@ resources:
           because: requests may have it, and answers show what the server chose otherwise
         - rule: sent.on_update
           because: only the request that changes the object takes it, so that follows a create
+        - rule: request.needs
+          because: the update's body requires it
       name:
         wire: name
         kind: string

@@ -43,6 +43,24 @@ fn owners_give_values_and_skip_tests() {
 }
 
 #[test]
+fn failures_are_recorded_and_survive_regeneration() {
+    let project = Project::new(FARM);
+    project.text("provider --out crate --sdk 0.1");
+    project.write(
+        "crate/tests/overrides.yaml",
+        "resources: {farm_cow: {create: {name: null}}}",
+    );
+    project.text("test --lock crate --record");
+    project.text("provider --out crate --sdk 0.1");
+    assert!(
+        project
+            .read("crate/tests/known_failures.yaml")
+            .ends_with("farm_cow: \"create: invalid-configuration\"\n")
+    );
+    project.output("test cow --lock crate", 1);
+}
+
+#[test]
 fn replaying_a_model_keeps_the_document() {
     let project = Project::new(FARM);
     project.text("provider --out first --sdk 0.1");

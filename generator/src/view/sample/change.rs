@@ -25,17 +25,15 @@ pub struct Change {
     pub is_returned: bool,
 }
 
-/// Both configurations have the attributes `fixed`, with the same values.
-pub fn change(attributes: &AttributeMap, fixed: &[&str]) -> Option<Change> {
-    inside(attributes, fixed, DEPTH)
+/// `None` if no attribute has two values between which it can change.
+pub fn change(attributes: &AttributeMap) -> Option<Change> {
+    inside(attributes, DEPTH)
 }
 
-fn inside(attributes: &AttributeMap, fixed: &[&str], depth: usize) -> Option<Change> {
+fn inside(attributes: &AttributeMap, depth: usize) -> Option<Change> {
     let mut candidates: Vec<_> = attributes
         .iter()
-        .filter(|(name, one)| {
-            can_change(one) && !fixed.contains(&name.as_str()) && !selects_others(attributes, name)
-        })
+        .filter(|(name, one)| can_change(one) && !selects_others(attributes, name))
         .collect();
     candidates.sort_by_key(|(name, one)| {
         (
@@ -58,8 +56,8 @@ fn inside(attributes: &AttributeMap, fixed: &[&str], depth: usize) -> Option<Cha
     });
     candidates.into_iter().find_map(|(name, attribute)| {
         let values = values(attribute, depth)?;
-        let wanted = [fixed, &[name.as_str()]].concat();
-        let mut before = Sample::Object(with(attributes, &wanted, 0)).to_json()?;
+
+        let mut before = Sample::Object(with(attributes, &[name], 0)).to_json()?;
         let mut after = before.clone();
         *before.get_mut(name)? = values.before;
         after[name] = values.after;
@@ -76,9 +74,9 @@ fn values(attribute: &Attribute, depth: usize) -> Option<Change> {
     let is_unchecked = attribute.validators.is_empty();
     let before = of(attribute, 0)?.to_json()?;
     let after = match (&attribute.kind, attribute.kind.object()) {
-        (Kind::Object(members), _) => return inside(members, &[], depth.checked_sub(1)?),
+        (Kind::Object(members), _) => return inside(members, depth.checked_sub(1)?),
         (Kind::List(_) | Kind::Set(_), Some(members)) if is_unchecked && before[0].is_object() => {
-            let one = inside(members, &[], depth.checked_sub(1)?)?;
+            let one = inside(members, depth.checked_sub(1)?)?;
             return Some(Change {
                 before: json!([one.before]),
                 after: json!([one.after]),
