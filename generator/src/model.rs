@@ -277,6 +277,11 @@ pub struct Attribute {
 }
 
 impl Attribute {
+    /// Whether a data source has it.
+    pub fn is_readable(&self) -> bool {
+        self.returned == Returned::Always && !self.write_only
+    }
+
     /// Whether it is one of several forms of the object that has it.
     pub fn is_form(&self) -> bool {
         self.whole || self.inline && matches!(self.kind, Kind::Object(_))

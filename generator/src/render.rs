@@ -11,6 +11,7 @@ use crate::source;
 use crate::view::{Crate, PageView, Sdk};
 use handlebars::{Handlebars, no_escape};
 use serde::Serialize;
+use std::sync::LazyLock;
 
 macro_rules! template {
     ($name:literal) => {
@@ -152,8 +153,21 @@ fn page_path(folder: &str, page: &PageView) -> String {
     format!("docs/{folder}/{}.md", page.file)
 }
 
+/// Once a process: `--watch` renders many times.
+static COMPILED: LazyLock<Result<Handlebars<'static>, Problem>> = LazyLock::new(|| {
+    let mut templates = Handlebars::new();
+    templates.set_strict_mode(true);
+    templates.register_escape_fn(no_escape);
+    for (name, text) in TEMPLATES {
+        templates
+            .register_template_string(name, text)
+            .map_err(|error| Problem::bug(&error.to_string()))?;
+    }
+    Ok(templates)
+});
+
 struct Printer<'a, To> {
-    templates: Handlebars<'static>,
+    templates: &'static Handlebars<'static>,
     destination: &'a mut To,
     /// Whether pages and examples are printed.
     docs: bool,
@@ -161,14 +175,7 @@ struct Printer<'a, To> {
 
 impl<'a, To: Destination> Printer<'a, To> {
     fn new(destination: &'a mut To, docs: bool) -> Result<Self, Problem> {
-        let mut templates = Handlebars::new();
-        templates.set_strict_mode(true);
-        templates.register_escape_fn(no_escape);
-        for (name, text) in TEMPLATES {
-            templates
-                .register_template_string(name, text)
-                .map_err(|error| Problem::bug(&error.to_string()))?;
-        }
+        let templates = COMPILED.as_ref().map_err(Problem::clone)?;
         Ok(Self {
             templates,
             destination,

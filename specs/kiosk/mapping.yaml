@@ -96,8 +96,8 @@ resources:
     identity: [id]
     moved_from: [strongbox]
     upgrades:
-      "1": {convert: {shelves: string_to_int, weight: string_to_number, open: string_to_bool}, wrap: [key]}
-      "2":
+      "0": {convert: {shelves: string_to_int, weight: string_to_number, open: string_to_bool}, wrap: [key]}
+      "1":
         rename: {labels: label}
         unwrap: [label]
         convert: {id: int_to_string}

@@ -29,6 +29,7 @@ pub fn standalone(folder: &Path, name: &str) -> PathBuf {
     let mut cargo = tfsdk_testing::cargo::command();
     cargo.args(["build", "--quiet"]).current_dir(folder);
     let output = cargo
+        .env("CARGO_PROFILE_DEV_DEBUG", "false")
         .env("CARGO_TARGET_DIR", &artefacts)
         .output()
         .expect("cargo runs");

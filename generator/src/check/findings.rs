@@ -140,8 +140,8 @@ fn entry<'m>(
 fn typed(name: &str, key: &str) -> String {
     match key {
         "replace" => format!(
-            "write `{name}: {{replace: false}}` when nobody sets it, `{{replace: true}}` when \
-             no update takes it"
+            "remove `replace` from the entry of `{name}`; to change it in place, name an operation \
+             that takes it under `update` or `then`"
         ),
         "default" => format!(
             "give `{name}` another default, or write `{name}: {{default: server}}` to let the \

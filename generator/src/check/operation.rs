@@ -52,6 +52,9 @@ pub(super) fn check(
             }
         }
     }
+    for name in &operation.always {
+        there(owner, &call, name, attributes, findings);
+    }
     match &operation.body {
         Body::Only(names) => {
             for name in names {

@@ -77,7 +77,7 @@ fn text(changes: &[Change]) -> String {
         true => format!(
             "breaking    {}\n            {}\n",
             change.sentence(),
-            change.advice
+            format!("{} {}", change.advice, change.hint).trim_end()
         ),
         false => format!("compatible  {}\n", change.sentence()),
     });

@@ -187,7 +187,8 @@ fn conclude(arguments: &Arguments, draft: &Draft, analysis: &Analysis, path: &Pa
         report::err(&format!("note: not carried over: {}\n", one_line(note)));
     }
     report::out(&format!(
-        "{}: {}, {} to check, {} more commented out\nnext: gen provider {}\n",
+        "{}: {}, {} to check, {} more commented out\nnext: gen provider {} --no-lock\n\
+         after the first release leave out `--no-lock`, so that names stay and states are upgraded\n",
         path.display(),
         report::count(model.resources.len(), "resource"),
         model

@@ -84,7 +84,14 @@ fn deliver(
         print(&generate(model, sdk)?, format);
         return Ok(DONE);
     }
-    let mut summary = report::summary(model, report::shown(arguments.input.verbose));
+    let mut summary = report::summary(
+        model,
+        if arguments.watch {
+            0
+        } else {
+            report::shown(arguments.input.verbose)
+        },
+    );
     let is_noted = !changes.is_empty() || changelog.was_amended();
     let noted = |old: Option<&str>| changelog.amend(old, changes);
     let progress = Progress::start("rendering the crate");

@@ -81,6 +81,9 @@ pub fn changes(lock: Lock, model: &Provider, input: &InputArguments) -> Option<V
             ),
         };
         let mut help = format!("For users: {}", change.advice);
+        if !change.hint.is_empty() {
+            help += &format!(" {}", change.hint);
+        }
         if sink.diagnostics().is_empty() {
             help += &format!(" For you: undo it in the mapping, or {accept}; {AFRESH}.");
         }

@@ -121,7 +121,7 @@ pub fn summary(model: &Provider, how_many: usize) -> String {
             brief(&plain(&skipped.reason))
         );
     }
-    if lost.len() > how_many {
+    if how_many > 0 && lost.len() > how_many {
         let more = lost.len() - how_many;
         text += &format!("  and {more} more: `--verbose` lists all, `model.yaml` keeps them\n");
     }

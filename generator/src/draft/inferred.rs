@@ -37,12 +37,12 @@ pub fn advise(root: &mut Node, analysis: &Analysis, coverage: &Coverage) {
     for (name, resource) in &analysis.model.resources {
         let entry = root.entry("resources").entry(analysis.short(name));
         for doubt in &resource.doubts {
-            let settle = if doubt.alternatives.is_empty() {
-                ""
-            } else {
-                " To settle it:"
-            };
-            entry.remark(&format!("Check: {}.{settle}", doubt.because));
+            entry.remark(&format!("Check: {}.", doubt.because));
+            match doubt.alternatives.len() {
+                0 => {}
+                1 => entry.remark("This line settles it."),
+                _ => entry.remark("One of these lines settles it."),
+            }
             for line in &doubt.alternatives {
                 entry.suggest(line);
             }
@@ -66,7 +66,9 @@ fn unused(root: &mut Node, analysis: &Analysis, coverage: &Coverage) {
     let actions = infer::actions(
         &analysis.api,
         (0..coverage.operations.len())
-            .filter(|index| is_unused(*index))
+            .filter(|index| {
+                is_unused(*index) && analysis.api.operations[*index].unsupported().is_none()
+            })
             .collect(),
     );
     let section = root.entry("actions");

@@ -32,6 +32,9 @@ pub fn record(model: &mut Provider, mapping: &Mapping, lock: &Lock, sink: &mut S
     let Some(previous) = lock.previous().filter(|_| !sink.has_errors()) else {
         return;
     };
+    if !lock.is_preview {
+        reused_names(previous, model, sink);
+    }
     let kept = pairs::resources(previous, model).kept.into_iter();
     let formers: BTreeMap<_, _> = kept
         .map(|(old, new)| (new.0.to_owned(), old.0.to_owned()))
@@ -57,11 +60,40 @@ pub fn record(model: &mut Provider, mapping: &Mapping, lock: &Lock, sink: &mut S
             .max(old.schema_version.saturating_add(1));
         let obstacles = upgrade(old, resource, stated, version, sink);
         for obstacle in obstacles.iter().filter(|_| !lock.is_preview) {
-            let error = underivable(short, version, obstacle);
+            let error = underivable(short, version - 1, obstacle);
             sink.push(match own {
                 Some(own) => error.at(&own.position, "the upgrade belongs here"),
                 None => error,
             });
+        }
+    }
+}
+
+/// Terraform finds a state by its type name, so stored ids would be used on other objects.
+fn reused_names(previous: &Provider, model: &Provider, sink: &mut Sink) {
+    let made = |resource: &Resource| pairs::call(&resource.operations.create);
+    for (name, old) in &previous.resources {
+        let Some(new) = model
+            .resources
+            .get(name)
+            .filter(|new| made(new) != made(old))
+        else {
+            continue;
+        };
+        if previous
+            .resources
+            .values()
+            .any(|other| made(other) == made(new))
+        {
+            let message = format!(
+                "`{name}` stood for `{}`, and now stands for the resource of `{}`",
+                made(old),
+                made(new)
+            );
+            let help = format!(
+                "existing states would point at the wrong objects: choose a name that was not in use; {AFRESH}"
+            );
+            sink.push(Diagnostic::error(Code::UpgradeUnderivable, message).help(help));
         }
     }
 }
@@ -131,6 +163,29 @@ fn upgrade(
     let mut all: BTreeMap<_, _> = earlier.map(|one| (one.version, one.clone())).collect();
     for (version, steps) in &own.upgrades {
         let upgrade = all.entry(*version).or_default();
+        for step in steps.iter().filter(|_| *version <= old.schema_version) {
+            let is_new = upgrade.steps().all(|known| *known != step.value);
+            let source = step.value.source();
+            if is_new
+                && simulate::find(&old.attributes, source).is_ok()
+                && simulate::find(&new.attributes, source).is_err()
+            {
+                sink.push(
+                    Diagnostic::error(
+                        Code::UpgradeMisfit,
+                        format!("current states have `{source}` and would skip this step"),
+                    )
+                    .at(
+                        &step.position,
+                        format!("for states of version {}", version - 1),
+                    )
+                    .help(format!(
+                        "move it under `\"{}\"`, the version of current states",
+                        old.schema_version
+                    )),
+                );
+            }
+        }
         upgrade.stated = steps.iter().map(|step| step.value.clone()).collect();
         upgrade
             .derived

@@ -142,6 +142,8 @@ fn association(api: &Api, item: &Group) -> Option<usize> {
         .into_iter()
         .filter_map(|method| item.get(&method).copied())
         .find(|index| api.operations[*index].request.is_none())
+        // Then the DELETE removes the object itself, and no link to it.
+        .filter(|index| !only_updates(&api.operations[*index]))
 }
 
 fn mentions(text: &str, verbs: &[&str]) -> bool {

@@ -100,7 +100,7 @@ pub fn propose(api: &Api) -> Vec<Proposal> {
         }
         let has_items = paths.below(key).is_some();
         let singleton = operations::singleton(api, group, has_items).filter(|_| !is_in(&used));
-        proposals.extend(singleton.or_else(|| operations::collection_only(api, group, has_items)));
+        proposals.extend(singleton.or_else(|| operations::collection_only(api, group)));
     }
     for proposal in &mut proposals {
         proposal.at = classify::selector(path(api, proposal)).to_owned();

@@ -161,11 +161,8 @@ fn echoes(api: &Api, read: usize, post: usize) -> bool {
 }
 
 /// A path that can only be read: good for a data source.
-pub fn collection_only(api: &Api, group: &Group, has_items: bool) -> Option<Proposal> {
+pub fn collection_only(api: &Api, group: &Group) -> Option<Proposal> {
     let read = *group.get(&Method::Get)?;
-    if has_items {
-        return None;
-    }
     // What has pages is a list, whatever stands around it.
     let lists_values = lists_values(api, read);
     let is_list = (lists_values || lists_objects(api, read))

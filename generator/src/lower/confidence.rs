@@ -9,7 +9,7 @@ use crate::model::{
     Attribute, Candidate, Confidence, Doubt, Kind, Provider, Resource, Returned, Sent,
 };
 use crate::naming::fold;
-use crate::openapi::Method;
+use crate::openapi::{Location, Method};
 
 /// The resource, unless it is below the threshold and not listed. It is then added to the candidates.
 pub fn lower(
@@ -57,6 +57,7 @@ pub fn doubts(
     }
     let mut doubts = proposal.doubts.clone();
     doubts.extend(of_read(context, proposal, resource));
+    doubts.extend(of_parameters(context, proposal, resource));
     doubts.extend(of_update(context, proposal));
     doubts.extend(of_identity(context, proposal, resource));
     for reason in &resource.reasons {
@@ -88,6 +89,7 @@ pub fn doubts(
 fn is_settled(doubt: &Doubt, own: &ResourceMapping) -> bool {
     match doubt.rule.split('.').next() {
         Some("create") => own.create.is_some(),
+        Some("parameters") => !own.parameters.is_empty(),
         Some("read") => own.read.is_some(),
         Some("update") => own.update.is_some() || own.skip.contains(&Step::Update),
         Some("delete") => own.skip.contains(&Step::Delete),
@@ -135,6 +137,26 @@ fn of_read(context: Context<'_>, proposal: &Proposal, resource: &Resource) -> Op
     let is_blind = sent.peek().is_some() && sent.all(|one| one.returned == Returned::Never);
     let because = format!("`{call}` returns nothing of what is sent, so drift goes unnoticed");
     is_blind.then(|| medium("read.unrelated", because, lines))
+}
+
+/// Optional parameters are left out, which leaves little of a create that has no body.
+fn of_parameters(context: Context<'_>, proposal: &Proposal, resource: &Resource) -> Option<Doubt> {
+    let create = Some(&context.api.operations[proposal.create?])
+        .filter(|create| create.request.is_none())?;
+    let unsent = create.parameters.iter().filter(|one| {
+        one.location == Location::Query && !resource.operations.create.query.contains_key(&one.name)
+    });
+    let names: Vec<_> = unsent.map(|one| one.name.as_str()).collect();
+    names.first()?;
+    let because = format!(
+        "`{}` has no body, and its optional parameters cannot be set",
+        create.call()
+    );
+    Some(medium(
+        "parameters.unused",
+        because,
+        vec![format!("parameters: {}", serde_json::json!(names))],
+    ))
 }
 
 /// A PUT or PATCH on the item that was not chosen, although nothing else updates it.

@@ -245,12 +245,29 @@ pub fn all(
     let settings = context
         .rules
         .of(Owner::DataSource, &[&proposal.name, &name], &sides, own);
+    // The resource's entries know `provider` as `bed_provider`; inside a list, the name is free.
+    let aliases = attributes
+        .keys()
+        .filter(|_| resource.is_some())
+        .filter_map(|name| {
+            let alias = naming::root_attribute(name, &proposal.noun).ok()?.name;
+            (!attributes.contains_key(&alias)).then(|| (name.clone(), alias))
+        });
+    let aliases: Vec<_> = aliases.collect();
+    for (name, alias) in &aliases {
+        rename(&mut attributes, name, alias);
+    }
     settings.settle_secrets(&attributes, &around);
     settings.apply(&mut attributes, sink);
     match resource {
         Some(resource) => overrides::keep_secret(&mut attributes, &resource.attributes),
-        None if proposal.read.is_none() => secrets::report(&around, &proposal.name, own, sink),
+        None if proposal.read.is_none() => {
+            secrets::report_under("rules", &around, &proposal.name, own, sink)
+        }
         None => {}
+    }
+    for (name, alias) in &aliases {
+        rename(&mut attributes, alias, name);
     }
     let owner = format!("{}_{}", provider.name, proposal.name);
     left_out(provider, &type_name, &around, &mut attributes, sink)?;
@@ -309,6 +326,12 @@ pub fn all(
         .entry(type_name)
         .or_insert(data_source);
     Ok(())
+}
+
+fn rename(attributes: &mut AttributeMap, from: &str, to: &str) {
+    if let Some(attribute) = attributes.remove(from) {
+        attributes.insert(to.to_owned(), attribute);
+    }
 }
 
 /// The one attribute of an element that is a single value.

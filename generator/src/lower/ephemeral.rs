@@ -152,10 +152,12 @@ impl Following<'_> {
             let name = same.or_else(|| {
                 let mut all = path::candidates(&parameter, self.name);
                 all.extend(path::candidates(&parameter, &noun));
-                all.into_iter().find(|name| {
-                    let attribute = attributes.get(name);
-                    attribute.is_some_and(|attribute| is_single(&attribute.kind))
-                })
+                all.iter()
+                    .map(|name| super::renaming::followed(name, self.about))
+                    .find(|name| {
+                        let attribute = attributes.get(name);
+                        attribute.is_some_and(|attribute| is_single(&attribute.kind))
+                    })
             });
             let Some(name) = name else {
                 let message = format!(

@@ -129,12 +129,19 @@ impl<'a> Rules<'a> {
                     )
                 }
                 Reach::Resource => {
+                    let wanted = attribute.trim_start_matches("**.");
                     let matched = all.clone().filter(|(name, _)| rule.matches_resource(name));
                     let known = matched.flat_map(|(_, all)| constraints::addresses(all));
                     (
                         "match",
                         "no attribute",
-                        meant(nearest(known, attribute.trim_start_matches("**."))),
+                        match nearest(known, wanted) {
+                            Some(same) if same == wanted => {
+                                "rules match the name that an attribute has without `rename`"
+                                    .to_owned()
+                            }
+                            nearest => meant(nearest),
+                        },
                     )
                 }
                 Reach::Attribute => (

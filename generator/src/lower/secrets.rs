@@ -210,6 +210,12 @@ pub fn report_under(
 }
 
 fn typed(address: &str, section: &str, resource: &str) -> String {
+    if section == "rules" {
+        return format!(
+            "add `{{match: \"{resource}:{address}\", sensitive: true}}` to the mapping's `rules` to hide it, \
+             or `sensitive: false` if it is none"
+        );
+    }
     format!(
         "write `{address}: {{sensitive: true}}` in the mapping under `{section}: {resource}: \
          attributes:` to hide it, or `{{sensitive: false}}` if it is none"

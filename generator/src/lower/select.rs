@@ -118,7 +118,13 @@ pub fn select(
             );
         }
         let proposal = &mut proposals[index];
-        if proposal.name != *name {
+        // The lock may have renamed the proposal; its reason still has the inferred name.
+        let inferred = format!("`{name}`");
+        let is_inferred = proposal
+            .reasons
+            .iter()
+            .any(|one| one.rule.starts_with("name.") && one.because.starts_with(&inferred));
+        if resource.at.is_some() && !is_inferred {
             proposal
                 .reasons
                 .retain(|one| !one.rule.starts_with("name."));

@@ -45,7 +45,13 @@ pub fn lower(
     let mut addresses = BTreeSet::new();
     for form in &forms {
         let name = names.get(form).cloned();
+        let mut reasons = proposal.reasons.clone();
+        reasons.push(crate::infer::reason(
+            "variants.mapping",
+            format!("it is the variant `{form}` of `{}`", proposal.name),
+        ));
         let proposal = Proposal {
+            reasons,
             name: name.unwrap_or_else(|| format!("{}_{form}", proposal.name)),
             ..proposal.clone()
         };

@@ -354,7 +354,15 @@ fn classified(state: &str) -> State {
     let ends = |words: &[&str]| words.iter().any(|word| folded.ends_with(word));
     if ends(&["failed", "failure", "error", "errored"]) || begins(&["failed", "error"]) {
         State::Failed
-    } else if is(&["deleted", "terminated", "destroyed", "removed", "archived"]) {
+    } else if is(&[
+        "deleted",
+        "terminated",
+        "destroyed",
+        "removed",
+        "archived",
+        "deletesucceeded",
+        "deletecomplete",
+    ]) {
         State::Deleted
     } else if begins(&[
         "deleting",

@@ -77,7 +77,7 @@ pub fn add(
         reason: reason.because,
         deliberate: false,
     }));
-    secrets::report(&around, name, own, sink);
+    secrets::report_under("rules", &around, name, own, sink);
     let entries = attributes
         .is_empty()
         .then(|| entries(api, &schema, &around))

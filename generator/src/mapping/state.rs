@@ -39,11 +39,12 @@ impl Reader<'_> {
             "moved_from" => {
                 state.moved_from = self.one_or_more(tree, at, "a resource's former name")
             }
-            "schema_version" => state.schema_version = self.schema_version(tree, at, 0),
+            "schema_version" => state.schema_version = self.schema_version(tree, at),
             _ => {
                 for (key, steps) in self.entries_of(tree, at, "an object with steps by version") {
                     let at = at.child(key);
-                    let version = self.schema_version(&Tree::String(key.clone()), &at, 1);
+                    // The key is the version of the stored state, as in the plugin framework.
+                    let version = self.schema_version(&Tree::String(key.clone()), &at) + 1;
                     state.upgrades.insert(version, self.migrations(steps, &at));
                 }
             }
@@ -61,19 +62,19 @@ impl Reader<'_> {
         }
     }
 
-    fn schema_version(&mut self, tree: &Tree, at: &Position, lowest: i64) -> i64 {
+    fn schema_version(&mut self, tree: &Tree, at: &Position) -> i64 {
         if let Tree::Number(digits) | Tree::String(digits) = tree
             && let Ok(version) = digits.parse()
-            && (lowest..=LAST_VERSION).contains(&version)
+            && (0..=LAST_VERSION).contains(&version)
         {
             return version;
         }
         self.wrong(
             at,
             tree,
-            &format!("a schema version from {lowest} to {LAST_VERSION}"),
+            &format!("a schema version from 0 to {LAST_VERSION}"),
         );
-        lowest
+        0
     }
 
     fn migrations(&mut self, tree: &Tree, at: &Position) -> Vec<Placed<Migration>> {

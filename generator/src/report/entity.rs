@@ -128,7 +128,10 @@ pub struct Member<'a> {
 
 impl<'a> Member<'a> {
     fn of(schema: &'a AttributeMap, is_result: bool) -> impl Iterator<Item = Self> {
-        schema.iter().map(move |(name, attribute)| Self {
+        let shown = schema
+            .iter()
+            .filter(move |(_, one)| !is_result || one.is_readable());
+        shown.map(move |(name, attribute)| Self {
             name,
             attribute,
             is_result,

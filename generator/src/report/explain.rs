@@ -20,6 +20,8 @@ pub struct Explanation {
     pub summary: String,
     /// The keys of the mapping below which the `change` lines go.
     pub under: Vec<String>,
+    /// The line that the entry needs too, because it is one line now or does not exist.
+    pub beside: Option<String>,
     pub decisions: Vec<Decision>,
     /// The attributes directly below the subject.
     pub attributes: Vec<Summary>,

@@ -63,6 +63,11 @@ impl SyntaxError {
             () if words.contains(TOO_MUCH) || words.contains("repetition limit") => {
                 (None, "write the repeated parts out, or use `$ref`")
             }
+            () if words.contains("mapping values are not allowed") => (
+                None,
+                "a key has a value or entries, not both: quote a value that contains `: `, and in a mapping \
+                 move a resource's path to `at:` below its name",
+            ),
             () => (None, "correct the YAML at this place"),
         };
         let what = what.unwrap_or_else(|| without_place(&words));

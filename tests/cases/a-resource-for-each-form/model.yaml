@@ -107,6 +107,8 @@ resources:
       because: '`GET /plants` scores 10: GET on the collection (10)'
     - rule: name.noun
       because: '`plant` is the last noun of its path'
+    - rule: variants.mapping
+      because: it is the variant `herb` of `plant`
     - rule: unwrap.none
       because: requests and responses have no envelope
     - rule: identity.path_parameter
@@ -221,6 +223,8 @@ resources:
       because: '`GET /plants` scores 10: GET on the collection (10)'
     - rule: name.noun
       because: '`plant` is the last noun of its path'
+    - rule: variants.mapping
+      because: it is the variant `tree` of `plant`
     - rule: unwrap.none
       because: requests and responses have no envelope
     - rule: identity.path_parameter

@@ -99,6 +99,8 @@ resources:
       because: '`DELETE /plants/{plantId}` scores 10: DELETE on the item (10)'
     - rule: name.noun
       because: '`plant` is the last noun of its path'
+    - rule: variants.mapping
+      because: it is the variant `herb` of `plant`
     - rule: unwrap.none
       because: requests and responses have no envelope
     - rule: identity.path_parameter
@@ -198,6 +200,8 @@ resources:
       because: '`DELETE /plants/{plantId}` scores 10: DELETE on the item (10)'
     - rule: name.noun
       because: '`plant` is the last noun of its path'
+    - rule: variants.mapping
+      because: it is the variant `tree` of `plant`
     - rule: unwrap.none
       because: requests and responses have no envelope
     - rule: identity.path_parameter

@@ -2,4 +2,4 @@ version: 1
 resources:
   drink:
     upgrades:
-      "1": {drop: [sise], rename: {size: volum}}
+      "0": {drop: [sise], rename: {size: volum}}

@@ -79,3 +79,61 @@ fn a_misspelt_name_gets_the_nearest() {
         &["`garden_bed.soil` has no", "`sand_share`?"],
     );
 }
+
+#[test]
+fn the_offered_entry_works_for_every_kind_of_type() {
+    for (case, subject) in [
+        ("a-resource-for-each-form", "plant_tree.height"),
+        ("actions-and-sessions", "data.drink.id"),
+        ("actions-and-sessions", "ephemeral.session.id"),
+        ("names-that-terraform-keeps", "data.beds.for_each"),
+        ("one-and-many", "data.addresses.id"),
+    ] {
+        let read = |file| {
+            std::fs::read_to_string(
+                tests::build::root()
+                    .join("tests/cases")
+                    .join(case)
+                    .join(file),
+            )
+        };
+        let project = Project::new(&read("openapi.yaml").expect("a document"));
+        let yaml = |text: &str| serde_yaml::from_str::<serde_json::Value>(text).expect("YAML");
+        let mut mapping = yaml(read("mapping.yaml").as_deref().unwrap_or("version: 1"));
+        project.write("mapping.yaml", &mapping.to_string());
+        let explanation = project.json(&format!("explain {subject}"));
+        let text = |pointer| {
+            explanation
+                .pointer(pointer)
+                .and_then(|one| one.as_str())
+                .unwrap_or_default()
+        };
+        let entry = &mut mapping[text("/under/0")][text("/under/1")];
+        if !entry.is_object() {
+            *entry = yaml(text("/beside"));
+        }
+        let name = subject.rsplit('.').next().expect("an attribute");
+        let change = yaml(&text("/decisions/0/change/0").replace("NAME", "other"));
+        for (key, settings) in change["attributes"].as_object().expect("entries") {
+            entry["attributes"][key] = settings.clone();
+        }
+        project.write("mapping.yaml", &mapping.to_string());
+        let renamed = format!("explain {}other", subject.trim_end_matches(name));
+        assert_has(&project.text(&renamed), &[".other: "]);
+    }
+}
+
+#[test]
+fn a_secret_with_a_reserved_name_is_hidden_in_lists_too() {
+    let project = Project::new(include_str!(
+        "../../cases/names-that-terraform-keeps/openapi.yaml"
+    ));
+    project.write(
+        "mapping.yaml",
+        "resources: {bed: {attributes: {bed_for_each: {sensitive: true}}}}",
+    );
+    assert_has(
+        &project.text("explain data.beds.for_each"),
+        &["computed, sensitive"],
+    );
+}

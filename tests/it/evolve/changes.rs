@@ -1,6 +1,6 @@
 //! Which differences are breaking, and how they get into a changelog.
 
-use super::drinks;
+use super::{api, attempt, drinks, next};
 use crate::golden::{inputs, model_of};
 use generator::evolve::{Rule, changelog, diff};
 use generator::model::Provider;
@@ -126,4 +126,98 @@ fn a_changelog_only_gains_lines() {
         assert_eq!(changelog::merged(Some(&before), &changes), after);
         assert_eq!(changelog::merged(Some(&after), &changes), after);
     }
+}
+
+fn sentences(old: &Provider, new: &Provider) -> String {
+    let changes = diff(old, new).into_iter().filter(|one| one.breaking);
+    changes
+        .map(|one| format!("{} {}\n", one.sentence(), one.hint))
+        .collect()
+}
+
+const TWO: &str = "colour: {type: string}, size: {type: string}";
+
+#[test]
+fn swapped_names_are_refused() {
+    let document = api(&["/drinks", "/snacks"], TWO);
+    let (old, swapped) = (next(None, &document, ""), "drink: /snacks, snack: /drinks");
+    assert!(
+        attempt(Some(&old), &document, swapped)
+            .expect_err("refused")
+            .contains("wrong objects")
+    );
+    assert_eq!(
+        breaking(&old, &next(None, &document, swapped), "resource"),
+        [Rule::Id; 2]
+    );
+    let renamed = next(Some(&old), &document, "beverage: /drinks");
+    assert!(
+        next(Some(&renamed), &document, "drink: /drinks")
+            .resources
+            .contains_key("bar_drink")
+    );
+}
+
+#[test]
+fn a_step_that_current_states_would_skip_is_refused() {
+    let old = drinks(None, TWO, "schema_version: 1");
+    let document = api(&["/drinks"], &TWO.replace("colour", "color"));
+    let entry =
+        |version| format!("drink: {{upgrades: {{'{version}': {{rename: {{colour: color}}}}}}}}");
+    assert!(
+        attempt(Some(&old), &document, &entry(0))
+            .expect_err("refused")
+            .contains("would skip")
+    );
+    assert_eq!(
+        next(Some(&old), &document, &entry(1)).resources["bar_drink"].schema_version,
+        2
+    );
+    assert!(
+        sentences(&old, &next(Some(&old), &document, "")).contains("{color: {rename: colour}}")
+    );
+}
+
+#[test]
+fn the_default_of_a_secret_is_not_printed() {
+    let with = |value| {
+        drinks(
+            None,
+            TWO,
+            &format!("attributes: {{size: {{sensitive: true, default: {value}}}}}"),
+        )
+    };
+    let said = sentences(&with("hunter1"), &with("hunter2"));
+    assert!(
+        said.contains("defaults to") && !said.contains("hunter"),
+        "{said}"
+    );
+}
+
+#[test]
+fn protection_and_a_name_that_is_taken_over_are_breaking() {
+    let old = drinks(None, TWO, "");
+    assert_eq!(
+        breaking(&old, &drinks(Some(&old), TWO, "protect: true"), "resource"),
+        [Rule::Destroy]
+    );
+    let new = drinks(
+        Some(&old),
+        "colour: {type: string}",
+        "attributes: {colour: {rename: size}}",
+    );
+    assert!(breaking(&old, &new, "resource").contains(&Rule::Removed));
+}
+
+#[test]
+fn what_a_data_source_lacks_does_not_change_in_it() {
+    let with = |entry| drinks(None, "code: {type: string, writeOnly: true}", entry);
+    assert_eq!(
+        breaking(
+            &with(""),
+            &with("attributes: {code: {write_only: true}}"),
+            "data source"
+        ),
+        []
+    );
 }

@@ -22,7 +22,7 @@ fn generations() -> [Provider; 3] {
     let second = drinks(
         Some(&first),
         SECOND,
-        "upgrades: {'1': {rename: {colour: color}}}",
+        "upgrades: {'0': {rename: {colour: color}}}",
     );
     let entry = "attributes: {pin: {rename: code}, id: {rename: number}}";
     let third = drinks(Some(&second), THIRD, entry);
@@ -198,7 +198,7 @@ fn what_cannot_be_derived_is_settled_by_the_line_in_the_message() {
     drinks(
         Some(&old),
         size,
-        "upgrades: {'1': {move: {size: size.litres}}}",
+        "upgrades: {'0': {move: {size: size.litres}}}",
     );
 }
 

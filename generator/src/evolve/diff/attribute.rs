@@ -1,6 +1,7 @@
 //! Changes of attributes, at any depth.
 
 use super::{Log, Rule, code, validation};
+use crate::diagnostic::surely;
 use crate::evolve::{pairs, type_name};
 use crate::model::{Attribute, AttributeMap, Literal, Presence};
 
@@ -24,9 +25,27 @@ pub(super) fn compare(
     if old == new {
         return;
     }
-    let pairs = pairs::attributes(old, new);
-    for name in pairs.removed.keys() {
+    let is_shown =
+        |one: &Attribute| usage != Usage::Output || log.kind != "data source" || one.is_readable();
+    let [old, new] = [old, new].map(|all| {
+        let shown = all.iter().filter(|(_, one)| is_shown(one));
+        shown
+            .map(|(name, one)| (name.clone(), one.clone()))
+            .collect::<AttributeMap>()
+    });
+    let pairs = pairs::attributes(&old, &new);
+    for (name, gone) in &pairs.removed {
+        let alike = pairs
+            .added
+            .iter()
+            .filter(|(_, one)| one.kind == gone.kind && usage == Usage::Managed);
+        let hint = surely(alike.map(|(name, _)| *name), name).map(|new| {
+            format!("If the API renamed it, `attributes: {{{at}{new}: {{rename: {name}}}}}` keeps its name and value.")
+        });
         log.removed(&format!("{at}{name}"));
+        if let Some(change) = log.changes.last_mut() {
+            change.hint = hint.unwrap_or_default();
+        }
     }
     for (name, one) in pairs.added {
         match one.presence {
@@ -47,21 +66,33 @@ pub(super) fn compare(
         let usage = if is_computed { Usage::Output } else { usage };
         if usage != Usage::Output {
             let is_required = [old.presence, new.presence].contains(&Presence::Required);
-            default(
-                [old, new].map(|one| one.default.as_ref().map(literal)),
-                is_required,
-                &path,
-                log,
-            );
+            let mut values = [old, new].map(|one| one.default.as_ref().map(literal));
+            if values[0] != values[1] && (log.in_secret || has_secret(old) || has_secret(new)) {
+                for (value, mask) in values.iter_mut().zip(["the former secret", "a new secret"]) {
+                    *value = value.as_ref().map(|_| mask.to_owned());
+                }
+            }
+            default(values, is_required, &path, log);
             validation::compare(&old.validators, &new.validators, &path, log);
         }
         if usage == Usage::Managed {
             replacement(old, new, &path, log);
         }
+        let in_secret = log.in_secret || old.sensitive || new.sensitive;
         if let (Some(old), Some(new)) = (old.kind.object(), new.kind.object()) {
+            let outer = std::mem::replace(&mut log.in_secret, in_secret);
             compare(old, new, &format!("{path}."), usage, log);
+            log.in_secret = outer;
         }
     }
+}
+
+fn has_secret(attribute: &Attribute) -> bool {
+    attribute.sensitive
+        || attribute
+            .kind
+            .object()
+            .is_some_and(|object| object.values().any(has_secret))
 }
 
 pub(super) fn newly_required(path: &str, log: &mut Log) {

@@ -47,6 +47,8 @@ pub struct Change {
     pub what: String,
     /// What users of the provider have to do; empty for nothing.
     pub advice: String,
+    /// What the provider's author can do to avoid it; empty for nothing.
+    pub hint: String,
 }
 
 impl Change {
@@ -68,6 +70,7 @@ pub fn diff(old: &Provider, new: &Provider) -> Vec<Change> {
         kind: "provider",
         name: new.name.clone(),
         changes: Vec::new(),
+        in_secret: false,
     };
     block::compare(old, new, &mut log);
     log.types("resource", pairs::resources(old, new), resource::compare);
@@ -140,6 +143,8 @@ struct Log {
     kind: &'static str,
     name: String,
     changes: Vec<Change>,
+    /// Whether an attribute around the present ones is sensitive.
+    in_secret: bool,
 }
 
 impl Log {
@@ -154,6 +159,7 @@ impl Log {
             breaking: !advice.is_empty(),
             what: line(what),
             advice: line(advice),
+            hint: String::new(),
         });
     }
 

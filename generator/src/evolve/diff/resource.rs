@@ -3,7 +3,7 @@
 use super::attribute::{self, Usage};
 use super::{Log, Rule, code};
 use crate::evolve::derive::{PARKED, derive};
-use crate::evolve::simulate;
+use crate::evolve::{pairs, simulate};
 use crate::model::{LifeStep, Migration, OnDestroy, Resource, Upgrade};
 
 pub(super) fn compare(old: &Resource, new: &Resource, log: &mut Log) {
@@ -12,6 +12,12 @@ pub(super) fn compare(old: &Resource, new: &Resource, log: &mut Log) {
     let mut renamed = old.attributes.clone();
     let mut formats = old.import_formats();
     for step in steps(old, new) {
+        // Another attribute may take its name.
+        if let Migration::Drop(path) = step
+            && steps(old, new).any(|other| other.target() == Some(path.as_str()))
+        {
+            log.removed(&path.replace(".*", ""));
+        }
         if let Migration::Move { from, to } = step
             && !to.contains(PARKED)
             && let Ok(next) = simulate::after(&renamed, step)
@@ -51,6 +57,33 @@ pub(super) fn compare(old: &Resource, new: &Resource, log: &mut Log) {
             Rule::Destroy,
             what,
             "Review plans that destroy or replace it.",
+        );
+    }
+    if old.protected_by.is_empty() && !new.protected_by.is_empty() {
+        let advice = format!(
+            "Apply `{} = false` before destroying or replacing it.",
+            new.protected_by
+        );
+        log.breaking("", Rule::Destroy, "is now protected from deletion", &advice);
+    }
+    let [from, to] = [old, new].map(|one| {
+        [Some(&one.operations.create), one.operations.read.as_ref()]
+            .map(|call| call.map(pairs::call))
+    });
+    if let ([Some(was), _], [Some(is), _]) = (&from, &to)
+        && was != is
+        && from[1] != to[1]
+    {
+        let what = format!(
+            "manages the objects of {} instead of {}",
+            code(is),
+            code(was)
+        );
+        log.breaking(
+            "",
+            Rule::Id,
+            &what,
+            "Check that stored ids name the same objects there.",
         );
     }
     state(old, new, log);

@@ -2,7 +2,7 @@
 
 use super::{Decision, Explanation, Location, origin, resource, stated};
 use crate::mapping::AttributeMapping;
-use crate::model::{Attribute, Equality, Kind, PlanRule, Presence, Reason};
+use crate::model::{Attribute, Equality, Kind, PlanRule, Presence, Reason, Sent};
 use crate::report::Analysis;
 use crate::report::entity::{Entity, Member, Mode};
 use crate::report::summary::Summary;
@@ -16,7 +16,21 @@ pub fn explain(
 ) -> Explanation {
     let attribute = member.attribute;
     let entry = resource::entry(analysis, entity);
-    let key = key(entry.attributes, chain);
+    let mut known = chain.to_vec();
+    // A list may call a property otherwise than its resource, or have one that the resource lacks.
+    let counterpart = entry
+        .resource
+        .filter(|resource| !resource.attributes.contains_key(chain[0].name))
+        .map(|resource| {
+            resource
+                .attributes
+                .iter()
+                .find(|(_, one)| one.wire == chain[0].attribute.wire)
+        });
+    if let Some(Some((name, _))) = counterpart {
+        known[0].name = name;
+    }
+    let key = key(entry.attributes, &known);
     let own = entry.attributes.and_then(|entries| entries.get(&key));
     let managed = entity.mode == Mode::Resource;
     let mut decisions = vec![Decision {
@@ -43,16 +57,33 @@ pub fn explain(
     {
         decisions.push(Decision::new("replace.never", "a change is made in place"));
     }
+    let calls = entity.calls.iter();
+    let in_path = calls
+        .flat_map(|(_, call)| call.path_parameters.values())
+        .chain(entry.resource.iter().flat_map(|resource| &resource.import))
+        .any(|name| name == chain[0].name);
+    if managed && in_path && attribute.replaces {
+        decisions.push(Decision::new(
+            "replace.path",
+            "another value would address another object",
+        ));
+    }
     if attribute.kind.is_text() && !chain.iter().any(|member| member.attribute.sensitive) {
         decisions.push(Decision::new("sensitive.unmarked", "plans show its value"));
     }
-    for decision in &mut decisions {
-        let settings = settings(&decision.rule, attribute, managed);
+    for decision in decisions
+        .iter_mut()
+        .filter(|_| !matches!(counterpart, Some(None)))
+    {
+        let settings = settings(&decision.rule, attribute, managed, in_path);
         decision.change = settings
             .iter()
             .map(|setting| format!("attributes: {{{key}: {{{setting}}}}}"))
             .collect();
         let of_resource = match family(&decision.rule) {
+            "replace" if managed && decision.rule == "replace.create_only" => {
+                Some("then: [{when: update, call: OPERATION}]")
+            }
             "identity" if managed => Some("id: ATTRIBUTE"),
             "together" if managed => Some("relations: [{exactly_one: [ATTRIBUTE, ATTRIBUTE]}]"),
             _ => None,
@@ -64,6 +95,7 @@ pub fn explain(
         subject: format!("{}.{}", entity.address(), names.join(".")),
         summary: Summary::of(member).words(),
         under: entry.under,
+        beside: entry.beside,
         decisions,
         attributes: member.members().into_iter().map(Summary::of).collect(),
     }
@@ -122,11 +154,12 @@ fn key(entries: Option<&BTreeMap<String, AttributeMapping>>, chain: &[Member<'_>
 }
 
 /// What the attribute's entry would say to decide otherwise than `rule` did.
-fn settings(rule: &str, attribute: &Attribute, managed: bool) -> &'static [&'static str] {
-    let in_path = attribute
-        .reasons
-        .iter()
-        .any(|reason| reason.rule.ends_with(".path_parameter"));
+fn settings(
+    rule: &str,
+    attribute: &Attribute,
+    managed: bool,
+    in_path: bool,
+) -> &'static [&'static str] {
     match family(rule) {
         "name" if in_path => &["rename: NAME"],
         "name" => &["rename: NAME", "ignore: true"],
@@ -152,6 +185,12 @@ fn settings(rule: &str, attribute: &Attribute, managed: bool) -> &'static [&'sta
         "default" => &["default: VALUE"],
         "plan" if attribute.plan == PlanRule::KeepsPriorValue => &["volatile: true"],
         "plan" if attribute.plan == PlanRule::ChangesOnUpdate => &["stable: true"],
+        "replace" | "sent"
+            if attribute.replaces
+                && (in_path || matches!(attribute.sent, Sent::OnCreate | Sent::Never)) =>
+        {
+            &[]
+        }
         "replace" | "sent" if attribute.replaces => &["replace: false"],
         "replace" | "sent" => &["replace: true"],
         "returned" => &["read: always"],

@@ -2,7 +2,7 @@
 //! with every edit of the document; they are found again by the names on the wire.
 
 use super::Location;
-use crate::model::Operation;
+use crate::model::{Operation, Returned};
 use crate::openapi::{Additional, Api, Shape};
 use crate::report::Analysis;
 use crate::report::entity::{Entity, Member};
@@ -16,6 +16,9 @@ pub fn of(analysis: &Analysis, entity: &Entity<'_>, chain: &[Member<'_>]) -> Vec
     let resource = analysis.model.resources.get(entity.name);
     let element = resource.and_then(|resource| resource.element.as_ref());
     let within = element.map_or(Vec::new(), |element| segments(&element.at));
+    let is_returned = chain
+        .iter()
+        .all(|member| member.attribute.returned == Returned::Always);
     let mut found: Vec<Location> = Vec::new();
     for (role, call) in &entity.calls {
         let Some(operation) = analysis.documented(call) else {
@@ -38,7 +41,11 @@ pub fn of(analysis: &Analysis, entity: &Entity<'_>, chain: &[Member<'_>]) -> Vec
             ("request", inside(request, &call.wraps, true)),
             (
                 "response",
-                inside(operation.success(), &call.unwraps, false),
+                inside(
+                    operation.success().filter(|_| is_returned),
+                    &call.unwraps,
+                    false,
+                ),
             ),
             (
                 "parameter",

@@ -2,12 +2,12 @@
 
 use super::{Decision, Explanation, Location, stated};
 use crate::mapping::AttributeMapping;
-use crate::model::{Operation, Reason};
-use crate::naming;
+use crate::model::{Operation, Reason, Resource};
 use crate::report::Analysis;
 use crate::report::entity::{Entity, Mode};
 use crate::report::summary::Summary;
 use crate::source::Position;
+use crate::{infer, naming};
 use std::collections::BTreeMap;
 
 /// What a family of rules decides.
@@ -31,6 +31,7 @@ const TOPICS: &[Topic] = &[
     Topic { rules: &["pagination"], role: "list", keys: &["list"], change: &["list: {pagination: none}", "list: {pagination: {cursor: PARAMETER, next: PROPERTY}}"] },
     Topic { rules: &["parent"], role: "read", keys: &["id"], change: &["id: [PARENT_ATTRIBUTE, ATTRIBUTE]"] },
     Topic { rules: &["identity"], role: "read", keys: &["id", "find"], change: &["id: ATTRIBUTE"] },
+    Topic { rules: &["gone"], role: "delete", keys: &["wait"], change: &["wait: none", "soft_delete: ATTRIBUTE"] },
     Topic { rules: &["wait"], role: "create", keys: &["wait"], change: &["wait: none", "wait: {field: ATTRIBUTE, done: [VALUE]}"] },
     Topic { rules: &["destroy"], role: "delete", keys: &["on_destroy"], change: &["on_destroy: error", "delete: OPERATION"] },
     Topic { rules: &["create"], role: "create", keys: &["create"], change: &["create: OPERATION"] },
@@ -45,6 +46,9 @@ const TOPICS: &[Topic] = &[
 /// The entry of the mapping that governs an entity; it need not exist yet.
 pub struct Entry<'a> {
     pub under: Vec<String>,
+    /// The resource that the entry describes, whose data sources follow it.
+    pub resource: Option<&'a Resource>,
+    pub beside: Option<String>,
     position: Option<&'a Position>,
     pub attributes: Option<&'a BTreeMap<String, AttributeMapping>>,
 }
@@ -52,22 +56,30 @@ pub struct Entry<'a> {
 pub fn entry<'a>(analysis: &'a Analysis, entity: &Entity<'_>) -> Entry<'a> {
     let mapping = &analysis.mapping;
     let mut name = analysis.short(entity.name);
-    if entity.mode == Mode::DataSource && !mapping.data_sources.contains_key(name) {
-        let mut resources = analysis
-            .model
-            .resources
-            .keys()
-            .map(|resource| analysis.short(resource));
-        name = resources
-            .find(|resource| naming::plural(resource) == name)
-            .unwrap_or(name);
-    }
-    let has_resource = analysis
+    let mut resources = analysis.model.resources.iter();
+    let listed = resources.find(|(one, _)| {
+        [naming::plural(one), format!("{one}_list")]
+            .iter()
+            .any(|list| list == entity.name)
+    });
+    let listed = listed
+        .filter(|_| entity.mode == Mode::DataSource && !mapping.data_sources.contains_key(name));
+    let (owner, resource) = analysis
         .model
         .resources
-        .keys()
-        .any(|resource| analysis.short(resource) == name)
-        || mapping.resources.contains_key(name);
+        .get_key_value(entity.name)
+        .or(listed)
+        .unzip();
+    name = owner.map_or(name, |owner| analysis.short(owner));
+    // Variants are described by the entry that is split.
+    let split = resource.and_then(|one| {
+        one.reasons
+            .iter()
+            .find(|reason| reason.rule == "variants.mapping")
+    });
+    if let Some(whole) = split.and_then(|reason| reason.because.rsplit('`').nth(1)) {
+        name = whole;
+    }
     let (section, found) = match entity.mode {
         Mode::Action => (
             "actions",
@@ -83,7 +95,7 @@ pub fn entry<'a>(analysis: &'a Analysis, entity: &Entity<'_>) -> Entry<'a> {
                 .get(name)
                 .map(|own| (&own.position, &own.about.attributes)),
         ),
-        Mode::DataSource if !has_resource || mapping.data_sources.contains_key(name) => (
+        Mode::DataSource if resource.is_none() || mapping.data_sources.contains_key(name) => (
             "data_sources",
             mapping
                 .data_sources
@@ -99,7 +111,26 @@ pub fn entry<'a>(analysis: &'a Analysis, entity: &Entity<'_>) -> Entry<'a> {
         ),
     };
     let (position, attributes) = found.unzip();
+    let file = position.map(|position| (analysis.api.sources.file(position.file), position));
+    let short =
+        file.and_then(|(file, position)| Some(file.at(&position.pointer)?.as_str()?.to_owned()));
+    let key = match section {
+        "resources" => "at",
+        "ephemeral" => "open",
+        _ => "call",
+    };
+    // An inferred resource is found by its name; all else needs its operation.
+    let call = entity
+        .calls
+        .first()
+        .and_then(|(_, call)| analysis.documented(call))
+        .filter(|_| position.is_none() && key != "at");
+    let beside = short
+        .or(call.map(|call| call.call()))
+        .map(|value| infer::line(key, &value));
     Entry {
+        resource: resource.filter(|_| section == "resources"),
+        beside,
         under: vec![section.to_owned(), name.to_owned()],
         position,
         attributes,
@@ -158,7 +189,13 @@ pub fn explain(analysis: &Analysis, entity: &Entity<'_>) -> Explanation {
         mapping: entry.position.map(|position| Location::at(position, "")),
         ..Decision::new("operations", "what it calls")
     }];
-    decisions.extend(entity.reasons.iter().map(decide));
+    decisions.extend(
+        entity
+            .reasons
+            .iter()
+            .filter(|reason| entity.mode == Mode::Resource || !reason.rule.starts_with("delete."))
+            .map(decide),
+    );
     decisions.extend(entity.doubts.iter().map(|doubt| Decision {
         change: doubt.alternatives.clone(),
         ..Decision::new(&doubt.rule, &format!("in doubt: {}", doubt.because))
@@ -172,6 +209,7 @@ pub fn explain(analysis: &Analysis, entity: &Entity<'_>) -> Explanation {
             _ => "data source".to_owned(),
         },
         under: entry.under,
+        beside: entry.beside,
         decisions,
         attributes: entity.attributes().into_iter().map(Summary::of).collect(),
     }

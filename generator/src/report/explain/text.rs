@@ -36,11 +36,14 @@ impl fmt::Display for Explanation {
                 writeln!(out, "  {:width$}  {}", attribute.name, attribute.words())?;
             }
         }
-        writeln!(
-            out,
-            "\nChanges go into the mapping under `{}:`.",
-            self.under.join(": ")
-        )
+        writeln!(out, "\nChanges go into the mapping like this:")?;
+        for (depth, key) in (1..).zip(&self.under) {
+            writeln!(out, "{}{key}:", "  ".repeat(depth))?;
+        }
+        if let Some(line) = &self.beside {
+            writeln!(out, "      {}", one_line(line))?;
+        }
+        writeln!(out, "      CHANGE")
     }
 }
 

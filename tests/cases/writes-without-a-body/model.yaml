@@ -1,0 +1,145 @@
+name: garden
+registry: acme/garden
+version: 0.1.0
+title: Garden
+endpoint:
+  default: https://garden.example
+  environment: GARDEN_ENDPOINT
+resources:
+  garden_asset:
+    at: /assets
+    attributes:
+      id:
+        wire: id
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request takes it
+        - rule: plan.never_updated
+          because: nothing changes the object once it is there
+        - rule: identity.path_parameter
+          because: '`{id}` of the path is filled from it'
+      size:
+        wire: size
+        kind: integer
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request takes it
+        - rule: plan.never_updated
+          because: nothing changes the object once it is there
+    operations:
+      create:
+        method: POST
+        path: /assets
+        body: by_method
+      read:
+        method: GET
+        path: /assets/{id}
+        path_parameters:
+          id: id
+        body: by_method
+      delete:
+        method: DELETE
+        path: /assets/{id}
+        path_parameters:
+          id: id
+        body: by_method
+    import:
+    - id
+    on_destroy: delete
+    schema_version: 0
+    doubts:
+    - rule: parameters.unused
+      because: '`POST /assets` has no body, and its optional parameters cannot be set'
+      confidence: medium
+      alternatives:
+      - 'parameters: ["size"]'
+    - rule: update.unused
+      because: every change replaces the object, although there is `PUT /assets/{id}`
+      confidence: medium
+      alternatives:
+      - 'skip: [update]'
+    reasons:
+    - rule: group.item
+      because: '`/assets/{id}` is one item of a collection'
+    - rule: create.post_collection
+      because: '`POST /assets` scores 6: POST without a body on the collection (4), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /assets/{id}` scores 10: GET on the item (10)'
+    - rule: delete.item
+      because: '`DELETE /assets/{id}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`asset` is the last noun of its path'
+    - rule: update.none
+      because: no operation is used to update it
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{id}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
+data_sources:
+  garden_asset:
+    lookup: one
+    arguments:
+      id:
+        wire: id
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: never
+        returned: always
+        equality: exact
+    attributes: garden_asset
+    read:
+      method: GET
+      path: /assets/{id}
+      path_parameters:
+        id: id
+      body: by_method
+    reasons:
+    - rule: data_source.resource
+      because: it reads what the resource reads
+  garden_labels:
+    lookup:
+      many: labels
+    arguments: {}
+    attributes:
+      key:
+        wire: key
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request takes it
+        - rule: plan.never_updated
+          because: nothing changes the object once it is there
+    read:
+      method: GET
+      path: /labels
+      body: by_method
+    reasons:
+    - rule: data_source.list
+      because: the collection can be listed
+skipped:
+- subject: /labels
+  reason: 'only a data source of all of them: no operation makes it'
+  deliberate: true
+- subject: DELETE /labels/{key}
+  reason: no resource needs this DELETE; the mapping can name it as an operation of one
+- subject: PUT /assets/{id}
+  reason: no resource needs this PUT; the mapping can name it as an operation of one
