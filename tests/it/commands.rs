@@ -1,5 +1,6 @@
 //! The commands that help to write a mapping, run as a user runs them.
 
+mod cookbook;
 mod coverage;
 mod explain;
 mod init;

@@ -1,0 +1,51 @@
+# For each heading of docs/cookbook.md: what the model has with that recipe and lacks without it, by JSON pointer.
+The API changes the case of a value:
+  /resources/hosting_site/attributes/name/equality: "case_insensitive"
+A list comes back in another order:
+  /resources/hosting_site/attributes/aliases/equality: "unordered"
+The API adds entries of its own:
+  /resources/hosting_site/owns_listed: ["labels"]
+A secret comes back hashed:
+  /resources/hosting_site/attributes/licence/returned: "never"
+  /resources/hosting_site/attributes/licence/sensitive: true
+Bodies have an envelope that the document omits:
+  /resources/hosting_site/operations/create/wraps: "site"
+  /resources/hosting_site/operations/update/wraps: "site"
+  /resources/hosting_site/operations/read/unwraps: "/data"
+The new id is in a header:
+  /resources/hosting_site/operations/create/told/header: "X-Site-Id"
+The object is not ready when the create returns:
+  /resources/hosting_site/waiting/waits/0/done: ["live"]
+  /resources/hosting_site/waiting/timeouts/create: 2700
+Reads lag behind writes:
+  /resources/hosting_site/waiting/consistency: {"read_retry": 120000, "alike": 2}
+The object already exists:
+  /resources/hosting_site/on_conflict: "adopt"
+  /resources/hosting_site/find/among: {"name": "name"}
+Some changes are refused:
+  /resources/hosting_site/attributes/region/replaces: true
+  /resources/hosting_site/attributes/disk_gb/replaces_when: ["shrinks"]
+An update erases fields that Terraform does not manage:
+  /resources/hosting_site/operations/update/body: "echo"
+Removing an argument does not clear it:
+  /resources/hosting_site/attributes/note/clear: "empty"
+  /resources/hosting_site/attributes/note/presence: "optional"
+A field has an endpoint of its own:
+  /resources/hosting_site/operations/then/0/call/path: "/sites/{id}/tier"
+  /resources/hosting_site/attributes/tier/presence: "optional_computed"
+Requests take an id and responses return an object:
+  /resources/hosting_site/attributes/owner_id/wire: "/owner/id"
+  /resources/hosting_site/attributes/owner_id/sent_at: "/ownerId"
+A list stops after the first page:
+  /resources/hosting_site/operations/list/paging/pages/cursor: {"parameter": "resume", "next": "/meta/stopped_at"}
+A missing object does not return 404:
+  /resources/hosting_site/operations/read/gone/1: {"status": 400, "body": "{\"code\":\"NO_SUCH_SITE\"}"}
+Deleted objects can still be read:
+  /resources/hosting_site/soft_delete/field: "/archived"
+Settings cannot be deleted:
+  /resources/hosting_settings/on_destroy: {"reset": {"public_signup": {"boolean": false}}}
+Parallel requests fail:
+  /resources/hosting_site/waiting/lock: "region/{region}"
+  /connection/rate_limit: [5, 1]
+The API key needs a prefix:
+  /authentication/0/prefix: "Token "

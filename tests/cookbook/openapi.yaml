@@ -1,0 +1,92 @@
+# The API that the recipes of docs/cookbook.md apply to. Like real documents, it is silent about most of its quirks.
+openapi: 3.0.3
+info: {title: Hosting, version: "1"}
+servers: [{url: "https://hosting.example/v1"}]
+security: [{key: []}]
+paths:
+  /sites:
+    get:
+      tags: [sites]
+      parameters: [{name: resume, in: query, schema: {type: string}}]
+      responses:
+        "200":
+          description: One page of sites.
+          content:
+            application/json:
+              schema:
+                type: object
+                properties:
+                  items: {type: array, items: {$ref: "#/components/schemas/Site"}}
+                  meta: {type: object, properties: {stopped_at: {type: string}}}
+    post:
+      tags: [sites]
+      requestBody: {$ref: "#/components/requestBodies/Site"}
+      responses: {"201": {$ref: "#/components/responses/Site"}}
+  /sites/{id}:
+    parameters: [{$ref: "#/components/parameters/Id"}]
+    get:
+      tags: [sites]
+      responses: {"200": {$ref: "#/components/responses/Site"}}
+    put:
+      tags: [sites]
+      requestBody: {$ref: "#/components/requestBodies/Site"}
+      responses: {"200": {$ref: "#/components/responses/Site"}}
+    delete:
+      tags: [sites]
+      responses: {"204": {description: Deleted.}}
+  /sites/{id}/tier:
+    parameters: [{$ref: "#/components/parameters/Id"}]
+    put:
+      tags: [sites]
+      requestBody:
+        content:
+          application/json:
+            schema: {type: object, properties: {tier: {type: string}}}
+      responses: {"204": {description: Changed.}}
+  /settings:
+    get:
+      tags: [settings]
+      responses: {"200": {$ref: "#/components/responses/Settings"}}
+    put:
+      tags: [settings]
+      requestBody:
+        content: {application/json: {schema: {$ref: "#/components/schemas/Settings"}}}
+      responses: {"200": {$ref: "#/components/responses/Settings"}}
+components:
+  securitySchemes:
+    key: {type: apiKey, in: header, name: Authorization}
+  parameters:
+    Id: {name: id, in: path, required: true, schema: {type: string}}
+  requestBodies:
+    Site:
+      content: {application/json: {schema: {$ref: "#/components/schemas/Site"}}}
+  responses:
+    Site:
+      description: A site.
+      content: {application/json: {schema: {$ref: "#/components/schemas/Site"}}}
+    Settings:
+      description: The account's settings.
+      content: {application/json: {schema: {$ref: "#/components/schemas/Settings"}}}
+  schemas:
+    Site:
+      type: object
+      required: [name, region]
+      properties:
+        id: {type: string, readOnly: true}
+        name: {type: string}
+        region: {type: string}
+        disk_gb: {type: integer}
+        note: {type: string}
+        aliases: {type: array, items: {type: string}}
+        labels: {type: object, additionalProperties: {type: string}}
+        licence: {type: string}
+        ownerId: {type: string}
+        owner: {type: object, readOnly: true, properties: {id: {type: string}}}
+        tier: {type: string, readOnly: true}
+        phase: {type: string, readOnly: true}
+        problem: {type: string, readOnly: true}
+        archived: {type: boolean, readOnly: true}
+    Settings:
+      type: object
+      properties:
+        public_signup: {type: boolean}

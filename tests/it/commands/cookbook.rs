@@ -1,0 +1,46 @@
+//! Every recipe of `docs/cookbook.md` changes the model as `tests/cookbook/facts.yaml` states.
+
+use super::Project;
+use serde_json::Value;
+use std::collections::BTreeMap;
+
+const PAGE: &str = include_str!("../../../docs/cookbook.md");
+const DOCUMENT: &str = include_str!("../../cookbook/openapi.yaml");
+const FACTS: &str = include_str!("../../cookbook/facts.yaml");
+const FENCE: &str = "```yaml\n";
+
+/// The heading and the mapping of one section.
+fn recipe(section: &str) -> (&str, &str) {
+    let (heading, text) = section.split_once('\n').expect("a heading");
+    let (_, block) = text.split_once(FENCE).expect(heading);
+    let (mapping, _) = block.split_once("```").expect(heading);
+    (heading, mapping)
+}
+
+#[test]
+fn every_recipe_has_its_stated_effect() {
+    let mut facts: BTreeMap<String, BTreeMap<String, Value>> =
+        serde_yaml::from_str(FACTS).expect("facts by heading");
+    assert_eq!(
+        PAGE.matches(FENCE).count(),
+        facts.len(),
+        "each YAML block needs an entry in facts.yaml"
+    );
+    let project = Project::new(DOCUMENT);
+    let without = project.json("model");
+    for (heading, mapping) in PAGE.split("\n### ").skip(1).map(recipe) {
+        let stated = facts.remove(heading).unwrap_or_default();
+        assert!(!stated.is_empty(), "{heading}: not in facts.yaml");
+        project.write("mapping.yaml", mapping);
+        let with = project.json("model");
+        for (pointer, value) in &stated {
+            assert_eq!(with.pointer(pointer), Some(value), "{heading}: {pointer}");
+            assert_ne!(
+                without.pointer(pointer),
+                Some(value),
+                "{heading}: {pointer} holds without the recipe"
+            );
+        }
+    }
+    assert!(facts.is_empty(), "facts without a recipe: {facts:?}");
+}
