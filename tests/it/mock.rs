@@ -282,3 +282,46 @@ fn the_token_endpoint_issues_tokens() {
         Server::start("").raw("POST /oauth/token", FORM, "grant_type=client_credentials");
     assert_eq!(response.body["token_type"], "Bearer");
 }
+
+#[test]
+fn cursors_and_offsets_lead_to_the_next_page() {
+    let server = Server::start("");
+    for name in ["a", "b", "c"] {
+        server.send("POST /strays/create", json!({"name": name}));
+    }
+    for (first, parameter) in [("limit=2", "cursor="), ("limit=2&offset=0", "offset=2")] {
+        let first = server.call(&format!("GET /strays?{first}"));
+        let next = first
+            .header("link")
+            .split(['<', '>'])
+            .nth(1)
+            .expect("a URL");
+        assert!(next.contains(parameter), "{next}");
+        let last = server.call(&next.replace("http://mock", "GET "));
+        assert_eq!(last.body[0]["name"], "c");
+        assert!(!last.head.contains("link:"));
+    }
+}
+
+#[test]
+fn headers_and_multipart_bodies_are_validated() {
+    let server = Server::start("");
+    assert_eq!(
+        ["1", "one"].map(|value| server
+            .raw("GET /strays", &format!("x-shelter: {value}"), "")
+            .status),
+        [200, 400]
+    );
+    let statuses = ["name", "owner"].map(|part| {
+        let body =
+            format!("--b\r\nContent-Disposition: form-data; name=\"{part}\"\r\n\r\na\r\n--b--\r\n");
+        server
+            .raw(
+                "POST /pets",
+                "content-type: multipart/form-data; boundary=b",
+                &body,
+            )
+            .status
+    });
+    assert_eq!(statuses, [201, 400]);
+}

@@ -109,7 +109,7 @@ pub(super) fn check(model: &Provider, faults: &mut Faults) {
     for name in model.objects.keys() {
         walk.shared(name, &entry("objects", name), 0);
     }
-    let sources = model.data_sources.iter().filter_map(|(_, source)| {
+    let sources = model.data_sources.values().filter_map(|source| {
         let (name, owner) = model.resources.get_key_value(source.attributes.shared()?)?;
         Some((
             entry("resources", name).child("attributes"),

@@ -83,15 +83,13 @@ fn validator(check: &Validator, siblings: &AttributeMap, at: &Pointer, faults: &
         | Validator::GreaterThan(digits)
         | Validator::LessThan(digits)
         | Validator::MultipleOf(digits) => number(digits, at, faults),
-        Validator::Pattern(pattern) => {
-            if !crate::lower::is_safe_pattern(pattern) {
-                let message = format!("the pattern `{pattern}` is invalid, or too slow to match");
-                faults.add(
-                    at,
-                    message,
-                    "write an ECMAScript pattern without nested repetition",
-                );
-            }
+        Validator::Pattern(pattern) if !crate::lower::is_safe_pattern(pattern) => {
+            let message = format!("the pattern `{pattern}` is invalid, or too slow to match");
+            faults.add(
+                at,
+                message,
+                "write an ECMAScript pattern without nested repetition",
+            );
         }
         Validator::Keys(inner) => validator(inner, siblings, at, faults),
         Validator::OnlyWith { attribute, .. } | Validator::NeededWith { attribute, .. } => {

@@ -22,6 +22,7 @@ paths:
           application/json: {schema: *pet}
           application/merge-patch+json: {schema: *pet}
           application/json-patch+json: {schema: {type: array}}
+          multipart/form-data: {schema: *pet}
           application/x-www-form-urlencoded: {schema: *pet}
       responses:
         "201": &one
@@ -39,6 +40,11 @@ paths:
   /strays/{id}:delete: {parameters: *id, post: *empty}
   /strays:
     get:
+      parameters:
+        - {name: cursor, in: query, schema: {type: string}}
+        - {name: offset, in: query, schema: {type: integer}}
+        - {name: limit, in: query, schema: {type: integer}}
+        - {name: X-Shelter, in: header, schema: {type: integer}}
       responses:
         "200": {description: "", content: {application/json: {schema: {type: array, items: *pet}}}}
   /clones:
