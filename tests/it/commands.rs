@@ -4,6 +4,7 @@ mod cookbook;
 mod coverage;
 mod explain;
 mod init;
+mod test;
 mod watch;
 
 use serde_json::Value;

@@ -1,11 +1,13 @@
 //! Values for example configurations: the document's own, or made ones that pass the checks.
 
+mod change;
 mod members;
 mod number;
 mod pattern;
 mod text;
 
-pub use members::{Member, members};
+pub use change::{Change, change};
+pub use members::{Member, members, with};
 
 use crate::model::{Attribute, AttributeMap, Kind, Literal, Scalar, Validator};
 use serde_json::Value as Json;
@@ -79,7 +81,10 @@ pub fn configuration(attributes: &AttributeMap) -> Option<Json> {
 
 /// One of several different values of the attribute: the document's own comes first.
 fn of(attribute: &Attribute, which: usize) -> Option<Sample> {
-    let example = attribute.example.as_ref().filter(|_| which == 0);
+    let example = attribute
+        .example
+        .as_ref()
+        .filter(|_| which == 0 && !attribute.description.ends_with(crate::model::BYTES));
     example
         .and_then(|example| shown(example, &attribute.kind))
         .filter(|sample| passes(sample, &attribute.kind, &attribute.validators))
