@@ -4,6 +4,7 @@
 //! source, diagnostic, naming ▸ model ▸ openapi | mapping ▸ infer ▸ lower ▸ check ▸ replay | view ▸
 //! evolve | report ▸ draft ▸ files ▸ render ▸ cli
 
+pub mod adopt;
 pub mod check;
 pub mod cli;
 pub mod declared;

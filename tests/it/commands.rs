@@ -2,7 +2,9 @@
 
 mod coverage;
 mod explain;
+mod import;
 mod init;
+mod preview;
 mod watch;
 
 use serde_json::Value;

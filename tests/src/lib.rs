@@ -3,6 +3,7 @@
 pub mod build;
 pub mod crate_files;
 pub mod mock_api;
+pub mod preview;
 pub mod real_life;
 pub mod real_provider;
 pub mod real_server;

@@ -23,6 +23,10 @@ pub struct Arguments {
 pub enum Command {
     /// Write, compare or print a provider crate
     Provider(ProviderArguments),
+    /// Serve the provider to Terraform without compiling it
+    Preview(super::preview::Arguments),
+    /// Write import blocks and configuration for the objects on a server
+    Import(super::import::Arguments),
     /// Draft a mapping, or convert another generator's configuration
     Init(super::init::Arguments),
     /// Show why a resource or an attribute is as it is, and how to change it

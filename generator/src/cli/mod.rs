@@ -4,9 +4,11 @@ mod arguments;
 mod coverage;
 mod diff;
 mod explain;
+mod import;
 mod init;
 mod input;
 mod manual;
+mod preview;
 mod print;
 mod progress;
 mod provider;
@@ -39,6 +41,8 @@ pub fn main() -> ExitCode {
     };
     let code = match arguments.command {
         Command::Provider(arguments) => provider::run(&arguments),
+        Command::Preview(arguments) => preview::run(arguments),
+        Command::Import(arguments) => import::run(&arguments),
         Command::Init(arguments) => init::run(&arguments),
         Command::Explain(arguments) => explain::run(&arguments),
         Command::Coverage(arguments) => coverage::run(&arguments),

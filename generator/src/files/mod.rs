@@ -2,6 +2,7 @@
 
 mod beside;
 mod compare;
+mod create;
 mod disk;
 mod paths;
 #[cfg(test)]
@@ -9,6 +10,7 @@ mod tests;
 mod write;
 
 pub use compare::{Comparison, Difference, summary};
+pub use create::{create_all, ensure_absent};
 pub use disk::Problem;
 pub use write::{Writing, Written};
 

@@ -4,6 +4,7 @@ mod airflow;
 mod alertmanager;
 mod lxd;
 mod powerdns;
+mod powerdns_import;
 mod powerdns_own_document;
 mod prefect;
 mod prefect_own_document;

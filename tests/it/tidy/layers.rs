@@ -15,7 +15,7 @@ const ROWS: [&[&str]; 12] = [
     &["evolve", "report", "declared"],
     &["draft"],
     &["files"],
-    &["render"],
+    &["render", "adopt"],
     &["cli"],
 ];
 

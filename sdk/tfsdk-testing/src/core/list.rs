@@ -2,7 +2,7 @@
 
 use super::answer::{Answer, dynamic};
 use super::identity::Expected;
-use super::{Core, Failure};
+use super::{Core, Failure, Message};
 use crate::rules::{Rule, no_unknowns, write_only_null};
 use crate::value::Value;
 use serde_json::Value as Json;
@@ -40,6 +40,24 @@ impl Core {
         objects: Objects,
         limit: i64,
     ) -> Result<Vec<Listed>, Failure> {
+        let mut listed = Vec::new();
+        self.list_into(type_name, config, objects, limit, &mut listed)
+            .await?;
+        Ok(listed)
+    }
+
+    /// Like [`Core::list`], but `listed` keeps what came before a failure. Returns the warnings.
+    ///
+    /// # Errors
+    /// What the provider reports, or the rules that it breaks.
+    pub async fn list_into(
+        &mut self,
+        type_name: &str,
+        config: Json,
+        objects: Objects,
+        limit: i64,
+        listed: &mut Vec<Listed>,
+    ) -> Result<Vec<Message>, Failure> {
         self.ensure_configured().await?;
         let target = self.target(&format!("resource.{type_name}.listed"))?;
         let schema = self.schemas.lists.get(type_name).cloned();
@@ -67,13 +85,19 @@ impl Core {
         };
         let mut stream = self.client.list_resource(request).await?.into_inner();
         let mut all = Answer::default();
-        let mut listed = Vec::new();
         while let Some(event) = stream.message().await? {
             let mut answer = Answer::new(&event.diagnostic);
             if answer.has_errors() {
                 // An error ends the listing.
                 all.absorb(answer);
                 break;
+            }
+            let is_only_a_warning = !event.diagnostic.is_empty()
+                && event.identity.is_none()
+                && event.resource_object.is_none();
+            if is_only_a_warning {
+                all.absorb(answer);
+                continue;
             }
             if listed.len() as i64 >= limit {
                 answer.breach(
@@ -114,7 +138,6 @@ impl Core {
                 object,
             });
         }
-        all.finish()?;
-        Ok(listed)
+        all.finish()
     }
 }

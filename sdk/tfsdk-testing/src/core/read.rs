@@ -27,6 +27,18 @@ pub(super) struct ReadObject {
 }
 
 impl Core {
+    /// The stored state with its types and exact numbers; null if there is none.
+    ///
+    /// # Errors
+    /// What the provider reports when it upgrades the state, or the rules that it breaks.
+    pub async fn value(&mut self, address: &str) -> Result<Value, Failure> {
+        let target = self.target(address)?;
+        match self.instances.get(&target.address).cloned() {
+            Some(instance) => self.stored_value(&target, &instance).await,
+            None => Ok(Value::Null),
+        }
+    }
+
     /// Upgrades the stored state of `address` and reads the object.
     ///
     /// # Errors

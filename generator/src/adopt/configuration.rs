@@ -1,0 +1,178 @@
+//! From the state of an object to the arguments that keep it as it is.
+
+use super::Names;
+use super::hcl::{Expression, Members, quoted};
+use crate::model::{Attribute, AttributeMap, Kind, Presence, Resource};
+use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_testing::Value;
+
+#[derive(Default)]
+pub struct Configuration {
+    pub arguments: Members,
+    pub variables: Vec<Variable>,
+    /// For `ignore_changes`: what is required, but missing from the state.
+    pub ignored: BTreeSet<String>,
+}
+
+pub struct Variable {
+    pub name: String,
+    /// The attribute that it is for.
+    pub path: String,
+    pub constraint: &'static str,
+    pub is_json: bool,
+    pub sensitive: bool,
+}
+
+/// Whether optional values that the server would keep anyway are written.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Detail {
+    Full,
+    Minimal,
+}
+
+#[derive(Default)]
+struct Place {
+    path: String,
+    /// The outermost set around it: Terraform cannot address anything inside one.
+    set: Option<String>,
+}
+
+impl Place {
+    fn then(&self, step: &str) -> Self {
+        let path = format!("{}{step}", self.path)
+            .trim_start_matches('.')
+            .to_owned();
+        Self {
+            path,
+            set: self.set.clone(),
+        }
+    }
+}
+
+pub struct Builder<'a> {
+    /// What the names of variables begin with.
+    prefix: String,
+    parents: &'a BTreeMap<String, Expression>,
+    names: &'a mut Names,
+    /// Names of variables by path, which a second build uses again.
+    named: BTreeMap<String, String>,
+    detail: Detail,
+    result: Configuration,
+}
+
+impl<'a> Builder<'a> {
+    pub fn new(
+        prefix: String,
+        parents: &'a BTreeMap<String, Expression>,
+        names: &'a mut Names,
+    ) -> Self {
+        Self {
+            prefix,
+            parents,
+            names,
+            named: BTreeMap::new(),
+            detail: Detail::Full,
+            result: Configuration::default(),
+        }
+    }
+
+    pub fn build(&mut self, resource: &Resource, state: &Value, detail: Detail) -> Configuration {
+        self.detail = detail;
+        self.result.arguments = self.members(&resource.attributes, state, &Place::default());
+        std::mem::take(&mut self.result)
+    }
+
+    fn members(&mut self, attributes: &AttributeMap, object: &Value, place: &Place) -> Members {
+        let member = |(name, attribute): (&String, &Attribute)| {
+            let place = place.then(&format!(".{name}"));
+            Some((
+                name.clone(),
+                self.argument(attribute, object.member(name), place)?,
+            ))
+        };
+        attributes.iter().filter_map(member).collect()
+    }
+
+    fn argument(
+        &mut self,
+        attribute: &Attribute,
+        value: &Value,
+        place: Place,
+    ) -> Option<Expression> {
+        let secret = attribute.sensitive || attribute.write_only;
+        let parent = self.parents.get(&place.path).filter(|_| !secret);
+        let is_written = match attribute.presence {
+            Presence::Computed | Presence::Constant => false,
+            Presence::Required => true,
+            _ if value.is_null() => false,
+            Presence::OptionalComputed if attribute.default.is_none() && parent.is_none() => {
+                self.detail == Detail::Full && !secret && attribute.deprecated.is_empty()
+            }
+            _ => true,
+        };
+        if !is_written {
+            return None;
+        }
+        if value.is_null() {
+            self.result
+                .ignored
+                .insert(place.set.as_ref().unwrap_or(&place.path).clone());
+        }
+        Some(match parent {
+            Some(parent) => parent.clone(),
+            None if secret || value.is_null() => self.variable(attribute, value, place.path),
+            None => self.value(&attribute.kind, value, place),
+        })
+    }
+
+    fn variable(&mut self, attribute: &Attribute, value: &Value, path: String) -> Expression {
+        let name = self
+            .named
+            .entry(path.clone())
+            .or_insert_with(|| self.names.unique(&format!("{} {path}", self.prefix)));
+        self.result.variables.push(Variable {
+            name: name.clone(),
+            path,
+            constraint: match &attribute.kind {
+                kind if kind.is_text() => "string",
+                Kind::Integer | Kind::Number => "number",
+                Kind::Boolean => "bool",
+                _ => "any",
+            },
+            is_json: attribute.kind == Kind::Json,
+            sensitive: attribute.sensitive || attribute.write_only,
+        });
+        let assumed = match value {
+            Value::Null => tfsdk_testing::unknown(),
+            value => Expression::of(value).value(),
+        };
+        Expression::Atom(format!("var.{name}"), assumed)
+    }
+
+    fn value(&mut self, kind: &Kind, value: &Value, mut place: Place) -> Expression {
+        match (kind, value) {
+            (Kind::Object(attributes), Value::Object(_)) => {
+                Expression::Object(self.members(attributes, value, &place))
+            }
+            (Kind::List(element) | Kind::Set(element), Value::List(all) | Value::Set(all)) => {
+                if matches!(value, Value::Set(_)) {
+                    place.set.get_or_insert(place.path.clone());
+                }
+                let one =
+                    |(index, one)| self.value(element, one, place.then(&format!("[{index}]")));
+                Expression::List(all.iter().enumerate().map(one).collect())
+            }
+            (Kind::Map(element), Value::Map(all)) => {
+                let one = |(key, one): (&String, _)| {
+                    let place = place.then(&format!("[{}]", quoted(key)));
+                    (key.clone(), self.value(element, one, place))
+                };
+                Expression::Object(all.iter().map(one).collect())
+            }
+            (Kind::Json, Value::String(text)) => {
+                Expression::encoded(text).unwrap_or_else(|| Expression::of(value))
+            }
+            _ => Expression::of(value),
+        }
+    }
+}

@@ -1,0 +1,219 @@
+//! Lists the objects of a type in each of its parents, and gives them addresses.
+
+use super::route::{self, Routes};
+use super::{Adoption, Names, Severity, one_line, reason};
+use crate::model::Resource;
+use serde_json::json;
+use std::collections::BTreeMap;
+use tfsdk::address::Address;
+use tfsdk_testing::{Core, Listed, Objects, Value};
+
+/// Values of attributes that locate an object or a list.
+type Keys = BTreeMap<String, String>;
+
+pub struct Found {
+    pub address: Address,
+    pub name: String,
+    pub keys: Keys,
+    /// `None` if a part contains the separator, so that only the identity names the object.
+    pub id: Option<String>,
+    pub identity: Value,
+}
+
+/// One place to list in.
+#[derive(Clone, Default)]
+struct Scope {
+    keys: Keys,
+    /// The name of the parent, which those of its children begin with.
+    parent: String,
+}
+
+/// What has been found, by type.
+#[derive(Default)]
+pub struct Inventory(BTreeMap<String, Vec<Found>>);
+
+impl Inventory {
+    /// A failed request is noted and the rest goes on. An error is why the type cannot be listed.
+    pub async fn list(
+        &mut self,
+        core: &mut Core,
+        routes: &Routes<'_>,
+        type_name: &str,
+        adoption: &mut Adoption,
+    ) -> Result<&[Found], String> {
+        let resource = &routes.model.resources[type_name];
+        if let Some(obstacle) = obstacle(core, type_name, resource) {
+            return Err(obstacle.to_owned());
+        }
+        // Sorted by identity, so that names do not depend on the order of responses.
+        let mut all = BTreeMap::new();
+        for scope in self.scopes(routes, type_name)? {
+            let mut listed = Vec::new();
+            if resource.operations.list.is_none() {
+                listed.push(singleton(&scope));
+            } else {
+                let config = json!(scope.keys);
+                match core
+                    .list_into(type_name, config, Objects::Omitted, i64::MAX, &mut listed)
+                    .await
+                {
+                    Ok(warnings) if warnings.is_empty() => {}
+                    Ok(warnings) => adoption.note(Severity::Failed, type_name, one_line(&warnings)),
+                    Err(failure) => adoption.note(Severity::Failed, type_name, reason(&failure)),
+                }
+            }
+            for one in listed {
+                all.entry(one.identity)
+                    .or_insert((one.display_name, scope.clone()));
+            }
+        }
+        let mut names = Names::default();
+        let found = all
+            .into_iter()
+            .map(|(identity, (label, Scope { mut keys, parent }))| {
+                keys.extend(identifying(resource, &identity));
+                let last = resource.import.last().and_then(|name| keys.get(name));
+                let own = match last {
+                    _ if resource.operations.list.is_none() && !parent.is_empty() => "",
+                    Some(id) if !label.contains(|one: char| one.is_ascii_alphanumeric()) => id,
+                    _ => &label,
+                };
+                let name = names.unique(&format!("{parent} {own}"));
+                Found {
+                    address: Address::managed(type_name, &name),
+                    name,
+                    id: import_id(resource, &keys),
+                    keys,
+                    identity,
+                }
+            });
+        Ok(self
+            .0
+            .entry(type_name.to_owned())
+            .or_insert(found.collect()))
+    }
+
+    fn scopes(&self, routes: &Routes<'_>, type_name: &str) -> Result<Vec<Scope>, String> {
+        let resource = &routes.model.resources[type_name];
+        let (mut open, mut scopes) = (route::scope(resource), vec![Scope::default()]);
+        if let Some(parent) = routes.parent(type_name)
+            && let Some(parents) = self.0.get(parent.type_name)
+        {
+            open.drain(..parent.attributes.len());
+            let inside = |one: &Found| {
+                let keys = parent.attributes.iter().filter_map(|(own, theirs)| {
+                    Some(((*own).to_owned(), one.keys.get(*theirs)?.clone()))
+                });
+                Scope {
+                    keys: keys.collect(),
+                    parent: one.name.clone(),
+                }
+            };
+            let is_wanted = |(name, value): (&String, &String)| {
+                routes
+                    .given
+                    .get(name.as_str())
+                    .is_none_or(|values| values.contains(&value.as_str()))
+            };
+            scopes = parents
+                .iter()
+                .map(inside)
+                .filter(|scope| scope.keys.iter().all(is_wanted))
+                .collect();
+        }
+        let mut missing = Vec::new();
+        for name in open {
+            let values = given(routes, resource, name);
+            if values.is_empty() {
+                missing.push(format!("--set {name}=VALUE"));
+            }
+            let each = |scope: Scope| {
+                values.iter().map(move |value| {
+                    let mut scope = scope.clone();
+                    scope.keys.insert(name.to_owned(), value.clone());
+                    scope
+                })
+            };
+            scopes = scopes.into_iter().flat_map(each).collect();
+        }
+        match missing.is_empty() {
+            true => Ok(scopes),
+            false => Err(format!("it needs `{}`", missing.join(" "))),
+        }
+    }
+}
+
+/// The values of a parent from `--set`, or else from the provider's environment variable.
+fn given(routes: &Routes<'_>, resource: &Resource, name: &str) -> Vec<String> {
+    if let Some(values) = routes.given.get(name) {
+        return values.iter().map(ToString::to_string).collect();
+    }
+    let setting = resource
+        .from_provider
+        .get(name)
+        .and_then(|source| routes.model.parameters.get(source));
+    let value = setting.and_then(|setting| std::env::var(&setting.environment).ok());
+    value.into_iter().collect()
+}
+
+fn obstacle(core: &Core, type_name: &str, resource: &Resource) -> Option<&'static str> {
+    if !resource.hooks.is_empty() {
+        Some("it has hooks, which only the compiled provider can run")
+    } else if resource.operations.read.is_none() {
+        Some("it has no read operation")
+    } else if route::request(resource).is_none() {
+        Some("it has no list operation; `list` in the mapping names one")
+    } else if !resource.import.is_empty() && !core.schemas().identities.contains_key(type_name) {
+        Some("its id is a secret or not a plain value")
+    } else {
+        None
+    }
+}
+
+fn singleton(scope: &Scope) -> Listed {
+    let keys = scope
+        .keys
+        .iter()
+        .map(|(name, value)| (name.clone(), Value::text(value)));
+    Listed {
+        identity: Value::Object(keys.collect()),
+        display_name: String::new(),
+        object: None,
+    }
+}
+
+/// An identity calls `metadata.name` just `name`, or `metadata_name` if that is taken.
+fn identifying(resource: &Resource, identity: &Value) -> Keys {
+    let value = |path: &String| {
+        let joined = path.replace('.', "_");
+        let names = [joined.as_str(), path.rsplit('.').next()?];
+        let text = match names
+            .iter()
+            .map(|name| identity.member(name))
+            .find(|one| !one.is_null())?
+        {
+            Value::String(text) => text.clone(),
+            other => other.to_string(),
+        };
+        Some((path.clone(), text))
+    };
+    resource.identity().iter().filter_map(value).collect()
+}
+
+fn import_id(resource: &Resource, keys: &Keys) -> Option<String> {
+    let formats = resource.import_formats();
+    let Some(format) = formats.first() else {
+        // Any text stands for the only object.
+        return Some("this".to_owned());
+    };
+    let mut parts = format.split('{');
+    let mut id = parts.next()?.to_owned();
+    for part in parts {
+        let (name, separator) = part.split_once('}')?;
+        id += keys
+            .get(name)
+            .filter(|value| separator.is_empty() || !value.contains(separator))?;
+        id += separator;
+    }
+    Some(id)
+}

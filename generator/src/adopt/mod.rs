@@ -1,0 +1,193 @@
+//! Adopting what exists: from the objects on a server to `import` blocks and configuration.
+//!
+//! The provider runs in this process and is asked to list, import and plan, never to apply.
+
+mod configuration;
+mod discover;
+mod hcl;
+mod names;
+mod object;
+mod output;
+mod route;
+
+pub use hcl::quoted;
+pub use names::Names;
+pub use output::IMPORTS;
+
+use crate::declared;
+use crate::files::Problem;
+use crate::model::Provider;
+use route::Routes;
+use serde::Serialize;
+use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_rest::RestProvider;
+use tfsdk_testing::{Core, Failure, Message};
+
+/// What to look for.
+#[derive(Clone, Copy, Debug)]
+pub struct Selection<'a> {
+    /// Resource types, with or without the provider's prefix. None means all.
+    pub types: &'a [String],
+    /// Attributes that name a parent, each with a value to look in.
+    pub parents: &'a [(String, String)],
+}
+
+#[derive(Debug, Default, Serialize)]
+pub struct Adoption {
+    /// Addresses by type.
+    pub resources: BTreeMap<String, Vec<String>>,
+    /// The input variables that need a value.
+    pub variables: Vec<String>,
+    pub notes: Vec<Note>,
+    /// Texts by file name.
+    #[serde(skip)]
+    pub files: BTreeMap<String, String>,
+}
+
+/// Why a type or an object is missing, or needs attention.
+#[derive(Debug, Serialize)]
+pub struct Note {
+    pub severity: Severity,
+    pub subject: String,
+    pub reason: String,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Severity {
+    /// There is no way to list the type.
+    Skipped,
+    /// An object is written but its plan is not empty, or the provider has a warning.
+    Review,
+    /// Objects that were asked for may be missing.
+    Failed,
+}
+
+impl Adoption {
+    fn note(&mut self, severity: Severity, subject: &str, reason: String) {
+        self.notes.push(Note {
+            severity,
+            subject: subject.to_owned(),
+            reason,
+        });
+    }
+}
+
+/// Reads the server that the provider's environment variables point to.
+pub async fn adopt(model: &Provider, selection: Selection<'_>) -> Result<Adoption, Problem> {
+    let model = route::with_all_lists(model);
+    let wanted = wanted(&model, selection.types)?;
+    let routes = Routes::new(&model, selection.parents)?;
+    let mut adoption = Adoption::default();
+    let mut core = connect(&model, &mut adoption).await?;
+    let mut inventory = discover::Inventory::default();
+    let mut output = output::Output::default();
+    let mut importer = object::Importer::default();
+    for type_name in routes.parents_first(&wanted) {
+        let found = match inventory
+            .list(&mut core, &routes, type_name, &mut adoption)
+            .await
+        {
+            Ok(found) if wanted.contains(type_name) => found,
+            Ok(_) => continue,
+            Err(reason) => {
+                let severity = match selection.types {
+                    [] => Severity::Skipped,
+                    _ => Severity::Failed,
+                };
+                adoption.note(severity, type_name, reason);
+                continue;
+            }
+        };
+        let mut addresses = Vec::new();
+        for one in found {
+            let address = one.address.to_string();
+            match importer
+                .import(&mut core, type_name, &model.resources[type_name], one)
+                .await
+            {
+                Ok(None) => {}
+                Ok(Some((configuration, doubt))) => {
+                    output.add(type_name, one, &configuration)?;
+                    adoption
+                        .variables
+                        .extend(configuration.variables.into_iter().map(|one| one.name));
+                    if let Some(doubt) = doubt {
+                        adoption.note(Severity::Review, &address, doubt);
+                    }
+                    addresses.push(address);
+                }
+                Err(failure) => adoption.note(Severity::Failed, &address, reason(&failure)),
+            }
+        }
+        adoption.resources.insert(type_name.to_owned(), addresses);
+    }
+    if selection.types.is_empty() {
+        for name in &model.custom.resources {
+            adoption.note(Severity::Skipped, name, "it is hand-written".to_owned());
+        }
+    }
+    adoption.files = output.finish(&model);
+    Ok(adoption)
+}
+
+fn wanted<'m>(model: &'m Provider, types: &[String]) -> Result<BTreeSet<&'m str>, Problem> {
+    let all = || model.resources.keys().map(String::as_str);
+    if types.is_empty() {
+        return Ok(all().collect());
+    }
+    let resolve = |given: &String| {
+        let prefixed = format!("{}_{given}", model.name);
+        all()
+            .find(|name| name == given || *name == prefixed)
+            .ok_or_else(|| Problem {
+                sentence: format!("there is no resource type `{given}`"),
+                help: closest(&prefixed, all()),
+            })
+    };
+    types.iter().map(resolve).collect()
+}
+
+fn closest<'a>(given: &str, known: impl Iterator<Item = &'a str>) -> String {
+    match known.min_by_key(|name| strsim::levenshtein(name, given)) {
+        Some(name) => format!("the closest is `{name}`"),
+        None => "the provider has none; leave the option out".to_owned(),
+    }
+}
+
+async fn connect(model: &Provider, adoption: &mut Adoption) -> Result<Core, Problem> {
+    let service = tfsdk::serve::service(RestProvider::new(declared::provider(model)));
+    let mut core = Core::attach(service)
+        .await
+        .map_err(|failure| Problem::bug(&reason(&failure)))?;
+    match core.configure(serde_json::Value::Null).await {
+        Ok(warnings) => {
+            if !warnings.is_empty() {
+                adoption.note(Severity::Review, "provider", one_line(&warnings));
+            }
+            Ok(core)
+        }
+        Err(failure) => {
+            let names: Vec<_> = model.settings().iter().map(|one| one.environment).collect();
+            Err(Problem {
+                sentence: reason(&failure),
+                help: format!("settings come from the environment: {}", names.join(", ")),
+            })
+        }
+    }
+}
+
+fn reason(failure: &Failure) -> String {
+    match failure {
+        Failure::Errors(messages) => one_line(messages),
+        Failure::Refused(reason) => reason.clone(),
+        other => other.to_string(),
+    }
+}
+
+fn one_line(messages: &[Message]) -> String {
+    let words = messages
+        .iter()
+        .flat_map(|one| one.detail.split_whitespace());
+    words.collect::<Vec<_>>().join(" ")
+}

@@ -1,0 +1,131 @@
+//! Imports one object as Terraform will, and plans its configuration to see that nothing changes.
+
+use super::configuration::{Builder, Configuration, Detail};
+use super::discover::Found;
+use super::hcl::Expression;
+use super::route::{self, Prefix};
+use super::{Names, reason};
+use crate::model::{PlanRule, Resource};
+use std::collections::BTreeMap;
+use tfsdk_testing::{Core, Failure, Value};
+
+/// The shape of a path and the values of its parameters.
+type Location = (String, Vec<String>);
+
+#[derive(Default)]
+pub struct Importer {
+    /// The expression for the id of each object that is imported.
+    ids: BTreeMap<Location, String>,
+    variables: Names,
+}
+
+impl Importer {
+    /// The configuration, and why its plan is not empty if it is not. `None` for a singleton that
+    /// its parent does not have.
+    pub async fn import(
+        &mut self,
+        core: &mut Core,
+        type_name: &str,
+        resource: &Resource,
+        found: &Found,
+    ) -> Result<Option<(Configuration, Option<String>)>, Failure> {
+        let address = found.address.to_string();
+        let imported = match &found.id {
+            Some(id) => core.import(&address, id).await,
+            None => {
+                core.import_by_identity(&address, Expression::of(&found.identity).value())
+                    .await
+            }
+        };
+        match imported {
+            Err(Failure::Refused(_)) if resource.operations.list.is_none() => return Ok(None),
+            other => other?,
+        }
+        let state = core.value(&address).await?;
+        let parents = self.parents(resource, found);
+        let mut builder = Builder::new(
+            format!("{type_name} {}", found.name),
+            &parents,
+            &mut self.variables,
+        );
+        let mut configuration = builder.build(resource, &state, Detail::Full);
+        let mut doubt = check(core, &address, &configuration).await;
+        if doubt.is_some() {
+            // Servers fill in values that their own document forbids in a request.
+            let minimal = builder.build(resource, &state, Detail::Minimal);
+            if check(core, &address, &minimal).await.is_none() {
+                (configuration, doubt) = (minimal, None);
+            }
+        }
+        core.set_state(&address, None);
+        self.ids.extend(reference(resource, found));
+        Ok(Some((configuration, doubt)))
+    }
+
+    /// The attributes that name a parent: a reference if it is imported too, otherwise its id.
+    fn parents(&self, resource: &Resource, found: &Found) -> BTreeMap<String, Expression> {
+        let paths = route::request(resource)
+            .into_iter()
+            .flat_map(route::prefixes);
+        let parent = |prefix: Prefix<'_>| {
+            let name = *prefix.attributes.last()?;
+            let id = Expression::of(&Value::text(found.keys.get(name)?));
+            let expression = match self.ids.get(&location(&prefix, found)?) {
+                Some(reference) => Expression::Atom(reference.clone(), id.value()),
+                None => id,
+            };
+            Some((name.to_owned(), expression))
+        };
+        paths.filter_map(parent).collect()
+    }
+}
+
+fn location(path: &Prefix<'_>, found: &Found) -> Option<Location> {
+    let values = path
+        .attributes
+        .iter()
+        .map(|name| found.keys.get(*name).cloned());
+    Some((path.shape.clone(), values.collect::<Option<_>>()?))
+}
+
+fn reference(resource: &Resource, found: &Found) -> Option<(Location, String)> {
+    let path = route::item(resource)?;
+    let id = *path.attributes.last()?;
+    // An id that is unknown in the plan of every update would have the children replaced.
+    let is_stable =
+        resource.attributes.get(id.split('.').next()?)?.plan != PlanRule::ChangesOnUpdate;
+    is_stable.then_some((location(&path, found)?, format!("{}.{id}", found.address)))
+}
+
+/// Why the plan is not empty.
+async fn check(core: &mut Core, address: &str, configuration: &Configuration) -> Option<String> {
+    let config = configuration
+        .arguments
+        .iter()
+        .map(|(name, one)| (name.clone(), one.value()));
+    let plan = match core.plan(address, config.collect()).await {
+        Ok(plan) => plan,
+        Err(failure) => return Some(format!("its plan fails: {}", reason(&failure))),
+    };
+    // The harness has no `ignore_changes`: what is ignored is planned as unknown, and so is
+    // whatever an update would compute.
+    let changed = |unknown_counts: bool| -> Vec<String> {
+        let pairs = plan
+            .planned
+            .children()
+            .into_iter()
+            .zip(plan.prior.children());
+        pairs
+            .filter(|((_, planned), (_, prior))| {
+                planned != prior && (unknown_counts || planned.is_wholly_known())
+            })
+            .map(|((step, _), _)| step.trim_start_matches('.').to_owned())
+            .filter(|name| !configuration.ignored.contains(name))
+            .collect()
+    };
+    let mut names = changed(false);
+    if names.is_empty() && configuration.ignored.is_empty() {
+        names = changed(true);
+    }
+    (!names.is_empty()).then(|| format!("its plan changes `{}`", names.join("`, `")))
+}

@@ -1,0 +1,111 @@
+//! The `.tf` files: one for each type, and one each for imports, variables and the provider.
+
+use super::configuration::{Configuration, Variable};
+use super::discover::Found;
+use super::hcl::{Expression, assignments, block, paragraph, quoted};
+use crate::files::Problem;
+use crate::model::Provider;
+use std::collections::BTreeMap;
+use tfsdk::address::ImportSource;
+
+/// The file of the `import` blocks.
+pub const IMPORTS: &str = "imports.tf";
+
+const IGNORED: &str =
+    "# The API does not return these. Remove an entry to have Terraform send its value.";
+
+#[derive(Default)]
+pub struct Output(BTreeMap<String, String>);
+
+impl Output {
+    pub fn add(
+        &mut self,
+        type_name: &str,
+        found: &Found,
+        configuration: &Configuration,
+    ) -> Result<(), Problem> {
+        self.append(IMPORTS, &import(found)?);
+        for one in &configuration.variables {
+            self.append("variables.tf", &variable(found, one));
+        }
+        let mut body = assignments(
+            configuration
+                .arguments
+                .iter()
+                .map(|(name, one)| (name, one.text())),
+        );
+        if !configuration.ignored.is_empty() {
+            let paths = Vec::from_iter(configuration.ignored.iter().cloned()).join(", ");
+            paragraph(
+                &mut body,
+                &block(
+                    "lifecycle",
+                    &format!("{IGNORED}\nignore_changes = [{paths}]"),
+                ),
+            );
+        }
+        let header = format!("resource \"{type_name}\" \"{}\"", found.name);
+        // Terraform treats a file whose name ends in `_override.tf` as a patch of the others.
+        let suffix = if type_name.ends_with("_override") {
+            "_resources"
+        } else {
+            ""
+        };
+        self.append(&format!("{type_name}{suffix}.tf"), &block(&header, &body));
+        Ok(())
+    }
+
+    pub fn finish(mut self, model: &Provider) -> BTreeMap<String, String> {
+        if !self.0.is_empty() {
+            let entry = format!(
+                "{} = {{ source = {} }}",
+                model.name,
+                quoted(&model.registry)
+            );
+            self.append(
+                "provider.tf",
+                &block("terraform", &block("required_providers", &entry)),
+            );
+        }
+        self.0
+    }
+
+    fn append(&mut self, file: &str, block: &str) {
+        paragraph(self.0.entry(file.to_owned()).or_default(), block);
+    }
+}
+
+fn import(found: &Found) -> Result<String, Problem> {
+    let Some(id) = &found.id else {
+        let body = assignments([
+            ("to", found.address.to_string()),
+            ("identity", Expression::of(&found.identity).text()),
+        ]);
+        let comment = "# No import id can name this object. `identity` needs Terraform 1.12.";
+        return Ok(format!("{comment}\n{}", block("import", &body)));
+    };
+    found
+        .address
+        .import_block(ImportSource::Id(id))
+        .map_err(|error| Problem::bug(&error.to_string()))
+}
+
+fn variable(found: &Found, variable: &Variable) -> String {
+    let what = if variable.is_json {
+        "JSON text"
+    } else {
+        "value"
+    };
+    let description = format!("The {what} of {}.{}", found.address, variable.path);
+    let mut body = vec![
+        ("description", quoted(&description)),
+        ("type", variable.constraint.to_owned()),
+    ];
+    if variable.sensitive {
+        body.push(("sensitive", "true".to_owned()));
+    }
+    block(
+        &format!("variable \"{}\"", variable.name),
+        &assignments(body),
+    )
+}

@@ -1,0 +1,156 @@
+//! How the objects of each type are reached: by which request, and through which parent.
+
+use crate::files::Problem;
+use crate::model::{Operation, Provider, Resource};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The model in which a list that only serves to read or find an object also lists the type.
+pub fn with_all_lists(model: &Provider) -> Provider {
+    let mut model = model.clone();
+    for resource in model.resources.values_mut() {
+        let operations = &mut resource.operations;
+        if operations.list.is_none() {
+            let read = operations
+                .read
+                .as_ref()
+                .filter(|read| !read.among.is_empty());
+            operations.list = read.or(resource.find.as_ref()).map(|list| Operation {
+                among: BTreeMap::new(),
+                ..list.clone()
+            });
+        }
+    }
+    model
+}
+
+/// A path up to one of its parameters: `/projects/{}/keys/{}`, and the attributes that fill it.
+#[derive(Clone, Default)]
+pub struct Prefix<'m> {
+    pub shape: String,
+    pub attributes: Vec<&'m str>,
+}
+
+/// One for each parameter, shortest first.
+pub fn prefixes(operation: &Operation) -> Vec<Prefix<'_>> {
+    let (mut all, mut prefix) = (Vec::new(), Prefix::default());
+    for (fixed, parameter) in operation
+        .path
+        .split('}')
+        .filter_map(|part| part.split_once('{'))
+    {
+        prefix.shape += &format!("{fixed}{{}}");
+        prefix.attributes.push(
+            operation
+                .path_parameters
+                .get(parameter)
+                .map_or(parameter, String::as_str),
+        );
+        all.push(prefix.clone());
+    }
+    all
+}
+
+fn ends_in_parameter(operation: &Operation) -> bool {
+    operation.path.trim_end_matches('/').ends_with('}')
+}
+
+/// The path of one object, which the paths of its children begin with.
+pub fn item(resource: &Resource) -> Option<Prefix<'_>> {
+    let operations = &resource.operations;
+    let all = [&operations.read, &operations.delete, &operations.update];
+    let own = all
+        .into_iter()
+        .flatten()
+        .find(|one| one.among.is_empty() && ends_in_parameter(one));
+    prefixes(own.filter(|_| resource.element.is_none())?).pop()
+}
+
+/// The list, or the read of an object that exists once for each parent.
+pub fn request(resource: &Resource) -> Option<&Operation> {
+    let operations = &resource.operations;
+    let single = operations
+        .read
+        .as_ref()
+        .filter(|read| !ends_in_parameter(read));
+    operations.list.as_ref().or(single)
+}
+
+/// The attributes in the path of [`request`].
+pub fn scope(resource: &Resource) -> Vec<&str> {
+    let whole = request(resource).and_then(|request| prefixes(request).pop());
+    whole.unwrap_or_default().attributes
+}
+
+pub struct Parent<'m> {
+    pub type_name: &'m str,
+    /// Attributes of the child, each with the parent's attribute of the same value.
+    pub attributes: Vec<(&'m str, &'m str)>,
+}
+
+pub struct Routes<'m> {
+    pub model: &'m Provider,
+    /// The values of `--set` by attribute.
+    pub given: BTreeMap<&'m str, Vec<&'m str>>,
+    /// Types that can be listed, by the shape of their objects' path.
+    items: BTreeMap<String, (&'m str, Vec<&'m str>)>,
+}
+
+impl<'m> Routes<'m> {
+    pub fn new(model: &'m Provider, parents: &'m [(String, String)]) -> Result<Self, Problem> {
+        let known: BTreeSet<_> = model.resources.values().flat_map(scope).collect();
+        let mut given = BTreeMap::<_, Vec<_>>::new();
+        for (name, value) in parents {
+            if !known.contains(name.as_str()) {
+                return Err(Problem {
+                    sentence: format!("no list has a parent `{name}`"),
+                    help: super::closest(name, known.into_iter()),
+                });
+            }
+            given.entry(name.as_str()).or_default().push(value.as_str());
+        }
+        let listed = model
+            .resources
+            .iter()
+            .filter(|(_, one)| one.operations.list.is_some());
+        let items = listed.filter_map(|(name, resource)| {
+            let path = item(resource)?;
+            Some((path.shape, (name.as_str(), path.attributes)))
+        });
+        Ok(Self {
+            model,
+            given,
+            items: items.collect(),
+        })
+    }
+
+    /// The nearest resource above the type whose id the user has not given.
+    pub fn parent(&self, child: &str) -> Option<Parent<'m>> {
+        let resource = self.model.resources.get(child)?;
+        prefixes(request(resource)?)
+            .into_iter()
+            .rev()
+            .find_map(|prefix| {
+                let (type_name, theirs) = self.items.get(&prefix.shape)?;
+                let is_open = !self.given.contains_key(prefix.attributes.last()?);
+                (is_open && *type_name != child).then(|| Parent {
+                    type_name,
+                    attributes: prefix.attributes.into_iter().zip(theirs.clone()).collect(),
+                })
+            })
+    }
+
+    /// The wanted types and those that lead to them.
+    pub fn parents_first(&self, wanted: &BTreeSet<&'m str>) -> Vec<&'m str> {
+        let mut wanted: Vec<_> = wanted.iter().copied().collect();
+        // A parent that `--set` names leads nowhere, but its children still refer to it.
+        wanted.sort_by_key(|name| scope(&self.model.resources[*name]).len());
+        let (mut order, mut seen) = (Vec::new(), BTreeSet::new());
+        for name in wanted {
+            let upwards =
+                std::iter::successors(Some(name), |name| Some(self.parent(name)?.type_name));
+            let new: Vec<_> = upwards.take_while(|name| seen.insert(*name)).collect();
+            order.extend(new.into_iter().rev());
+        }
+        order
+    }
+}

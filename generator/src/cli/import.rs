@@ -1,0 +1,104 @@
+//! `gen import`: writes `import` blocks and configuration for the objects on a server.
+
+use super::arguments::{Format, InputArguments};
+use super::progress::Progress;
+use super::{DONE, WRONG, input, report};
+use crate::adopt::{self, Adoption, Selection, Severity};
+use crate::diagnostic::harmless;
+use crate::files::{self, Problem};
+use crate::model::Provider;
+use std::path::PathBuf;
+
+const EXAMPLES: &str = "\
+The endpoint and the credentials come from the provider's environment variables.
+
+Examples:
+  ACME_TOKEN=... gen import --spec openapi.yaml
+  gen import --spec openapi.yaml --type pet --type store --out pets
+  gen import --spec openapi.yaml --set region=north --set region=south";
+
+#[derive(Debug, clap::Args)]
+#[command(after_help = EXAMPLES)]
+pub struct Arguments {
+    /// The folder for the `.tf` files; no file is ever overwritten
+    #[arg(long, value_name = "FOLDER", default_value = "imported")]
+    out: PathBuf,
+
+    /// Only this resource type; the provider's prefix is optional [default: all]
+    #[arg(long = "type", value_name = "TYPE")]
+    types: Vec<String>,
+
+    /// The id of a parent to look in; repeat it for several
+    #[arg(long, value_name = "ATTRIBUTE=VALUE", value_parser = assignment)]
+    set: Vec<(String, String)>,
+
+    #[command(flatten)]
+    input: InputArguments,
+}
+
+fn assignment(text: &str) -> Result<(String, String), &'static str> {
+    let parts = text.split_once('=').filter(|(_, value)| !value.is_empty());
+    let (name, value) = parts.ok_or("write it as `project_id=default`")?;
+    Ok((name.to_owned(), value.to_owned()))
+}
+
+pub fn run(arguments: &Arguments) -> u8 {
+    let input = &arguments.input;
+    let Some((analysis, sink)) = input::analyse(input) else {
+        return WRONG;
+    };
+    let adoption = match import(arguments, &analysis.model) {
+        Ok(adoption) => adoption,
+        Err(problem) => return report::problem(&problem, input.format),
+    };
+    match input.format {
+        Format::Json => report::json(&adoption),
+        _ => report::out(&harmless(&summary(arguments, &adoption))),
+    }
+    let failed = adoption
+        .notes
+        .iter()
+        .any(|note| note.severity == Severity::Failed);
+    let complete = adoption.notes.is_empty() && report::is_complete(&sink, &analysis.model);
+    report::strictly(input, complete, if failed { WRONG } else { DONE })
+}
+
+fn import(arguments: &Arguments, model: &Provider) -> Result<Adoption, Problem> {
+    // Fail before the first request if this is a second run.
+    files::ensure_absent(&arguments.out.join(adopt::IMPORTS))?;
+    let selection = Selection {
+        types: &arguments.types,
+        parents: &arguments.set,
+    };
+    let runtime = tokio::runtime::Builder::new_current_thread()
+        .enable_all()
+        .build();
+    let runtime = runtime.map_err(|error| Problem::bug(&error.to_string()))?;
+    let _progress = Progress::start("reading the server");
+    let adoption = runtime.block_on(adopt::adopt(model, selection))?;
+    files::create_all(&arguments.out, &adoption.files)?;
+    Ok(adoption)
+}
+
+fn summary(arguments: &Arguments, adoption: &Adoption) -> String {
+    let mut text = String::new();
+    for (type_name, addresses) in &adoption.resources {
+        text += &format!("{:>5} {type_name}\n", addresses.len());
+    }
+    for note in &adoption.notes {
+        let label = match note.severity {
+            Severity::Skipped => "skipped",
+            Severity::Review => "review",
+            Severity::Failed => "failed",
+        };
+        text += &format!("{label}: {}: {}\n", note.subject, note.reason);
+    }
+    for name in &adoption.variables {
+        text += &format!("needs a value: TF_VAR_{name}\n");
+    }
+    let folder = arguments.out.display();
+    text + &match adoption.files.len() {
+        0 => "nothing to import; no file written\n".to_owned(),
+        files => format!("{folder}: {files} files written; run `terraform plan` there\n"),
+    }
+}

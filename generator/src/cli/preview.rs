@@ -1,0 +1,182 @@
+//! `gen preview`: serves the provider from the document and the mapping, without compiling it.
+
+use super::arguments::{Format, InputArguments};
+use super::{DONE, WRONG, input, report, watch};
+use crate::declared;
+use crate::files::Problem;
+use crate::model::Provider;
+use serde_json::{Value as Json, json};
+use std::fs::Permissions;
+use std::io;
+use std::os::unix::fs::PermissionsExt as _;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+use tfsdk::log::Logger;
+use tfsdk_rest::RestProvider;
+use tokio::net::UnixListener;
+use tokio::signal::unix::{SignalKind, signal};
+use tokio::sync::Mutex;
+
+const EXAMPLES: &str = "\
+The provider runs in this process, so its environment variables must be set here.
+
+Examples:
+  gen preview --spec openapi.yaml
+  ACME_TOKEN=... gen preview --spec openapi.yaml --watch
+  gen preview --spec openapi.yaml --lock generated/terraform-provider-acme";
+
+/// What Terraform and OpenTofu put before a `source` that has no host.
+const HOSTS: [&str; 2] = ["registry.terraform.io", "registry.opentofu.org"];
+
+#[derive(Debug, clap::Args)]
+#[command(after_help = EXAMPLES)]
+pub struct Arguments {
+    /// Reload whenever an input is saved; after an error the last good provider stays
+    #[arg(long)]
+    watch: bool,
+
+    #[command(flatten)]
+    input: InputArguments,
+}
+
+/// The provider that new connections get. It is locked during a reload, so that they wait for it.
+type Current = Arc<Mutex<Option<RestProvider>>>;
+
+pub fn run(arguments: Arguments) -> u8 {
+    let format = arguments.input.format;
+    let runtime = tokio::runtime::Builder::new_current_thread()
+        .enable_all()
+        .build();
+    let outcome = runtime.and_then(|runtime| {
+        let outcome = runtime.block_on(serve(arguments));
+        // The watcher never ends by itself.
+        runtime.shutdown_background();
+        outcome
+    });
+    outcome.unwrap_or_else(|error| {
+        let problem = Problem {
+            sentence: format!("cannot serve the provider: {error}"),
+            help: "its socket needs a writable `TMPDIR` with a short path".to_owned(),
+        };
+        report::problem(&problem, format)
+    })
+}
+
+async fn serve(arguments: Arguments) -> io::Result<u8> {
+    let mut interrupt = signal(SignalKind::interrupt())?;
+    let mut terminate = signal(SignalKind::terminate())?;
+    // Whoever connects acts with the credentials of this process.
+    let folder = tempfile::Builder::new()
+        .prefix("gen-preview-")
+        .permissions(Permissions::from_mode(0o700))
+        .tempdir()?;
+    let socket = folder.path().join("socket");
+    let listener = UnixListener::bind(&socket)?;
+    let current = Current::default();
+    let mut loader = Loader {
+        input: arguments.input,
+        socket,
+        current: current.clone(),
+        announced: None,
+    };
+    let loading = tokio::task::spawn_blocking(move || match arguments.watch {
+        true => watch::repeat(loader.input.format, |read| {
+            loader.load(read);
+        }),
+        false => loader.load(&mut Vec::new()),
+    });
+    tokio::select! {
+        Ok(false) | Err(_) = loading => Ok(WRONG),
+        failed = accept(&listener, &current) => failed,
+        _ = interrupt.recv() => Ok(DONE),
+        _ = terminate.recv() => Ok(DONE),
+    }
+}
+
+/// Each connection gets a service of its own, as each would get a process of the compiled provider.
+async fn accept(listener: &UnixListener, current: &Current) -> io::Result<u8> {
+    let logger = Logger::from_environment("preview");
+    loop {
+        let (stream, _) = listener.accept().await?;
+        if let Some(provider) = current.lock().await.clone() {
+            let service = tfsdk::serve::service_logged(provider, logger.clone());
+            tokio::spawn(tfplugin6::serve_connection(Arc::new(service), stream));
+        }
+    }
+}
+
+struct Loader {
+    input: InputArguments,
+    socket: PathBuf,
+    current: Current,
+    /// The `source` that the variable was last printed for.
+    announced: Option<String>,
+}
+
+impl Loader {
+    /// Returns whether the input was good.
+    fn load(&mut self, read: &mut Vec<PathBuf>) -> bool {
+        let input = &self.input;
+        let mut current = self.current.blocking_lock();
+        let understood = input::understand(input, &input::lock(input), read)
+            .filter(|one| report::strictly(input, one.complete, DONE) == DONE);
+        let Some(input::Understood { model, .. }) = understood else {
+            if input.format == Format::Json {
+                report::json(&json!({"event": "rejected", "serving": current.is_some()}));
+            } else if current.is_some() {
+                report::err("still serving the last good provider\n");
+            }
+            return false;
+        };
+        *current = Some(RestProvider::new(declared::provider(&model)));
+        self.announce(&model);
+        self.announced = Some(model.registry);
+        true
+    }
+
+    fn announce(&self, model: &Provider) {
+        let reattach = reattach(&model.registry, &self.socket);
+        let missing = declared::hand_written(model);
+        if self.input.format == Format::Json {
+            return report::json(&json!({
+                "event": "serving",
+                "source": model.registry,
+                "reattach": reattach,
+                "not_served": missing,
+            }));
+        }
+        report::err(&report::summary(model, report::shown(self.input.verbose)));
+        if !missing.is_empty() {
+            let missing = missing.join("\n  ");
+            report::err(&format!(
+                "warning: a preview cannot run hand-written Rust, so it runs without\n  {missing}\n"
+            ));
+        }
+        if self.announced.as_ref() != Some(&model.registry) {
+            let source = &model.registry;
+            report::err(&format!(
+                "serving `{source}` until Ctrl-C; set this where terraform or tofu runs:\n"
+            ));
+            let value = reattach.to_string().replace('\'', r"'\''");
+            report::out(&format!("export TF_REATTACH_PROVIDERS='{value}'\n"));
+        }
+    }
+}
+
+fn reattach(source: &str, socket: &Path) -> Json {
+    let process = json!({
+        "Protocol": "grpc",
+        "ProtocolVersion": 6,
+        "Pid": std::process::id(),
+        "Test": true,
+        "Addr": {"Network": "unix", "String": socket.to_string_lossy()},
+    });
+    let addresses = match source.split('/').count() {
+        2 => HOSTS.map(|host| format!("{host}/{source}")).to_vec(),
+        _ => vec![source.to_owned()],
+    };
+    addresses
+        .into_iter()
+        .map(|address| (address, process.clone()))
+        .collect()
+}

@@ -1,0 +1,247 @@
+//! `gen import`, against a scripted server.
+
+use super::{Project, assert_has};
+use generator::adopt::{Names, quoted};
+use proptest::collection::vec;
+use proptest::prelude::*;
+use proptest::strategy::ValueTree as _;
+use proptest::test_runner::TestRunner;
+use serde_json::{Value as Json, json};
+use std::collections::BTreeSet;
+use tests::preview::{Preview, assert_only_imports};
+use tests::scripted::Scripted;
+use tfsdk::address::Address;
+use tfsdk_testing::terraform::{Workspace, terraform_available};
+
+const HOSTILE: &str = r#"([$%{}"\\~# a1\x00-\x1f]|[$%]{1,3}\{|for|é|\x{202e}|.){0,8}"#;
+const MAPPING: &str = "\
+version: 1
+resources:
+  member: {at: '/teams/{team_id}/members', attributes: {password: {write_only: true}}}
+";
+
+fn hostile() -> impl Strategy<Value = String> {
+    proptest::string::string_regex(HOSTILE).expect("a pattern")
+}
+
+struct Club {
+    project: Project,
+    api: Scripted,
+    workspace: Workspace,
+}
+
+impl Club {
+    /// `objects` are responses by path; a number is a status. A list has the objects below its path.
+    async fn start(objects: Json) -> Self {
+        let api = Scripted::start(move |line, _| {
+            let path = line.trim_start_matches("GET ").trim_end_matches("?page=1");
+            let all = objects.as_object().expect("paths").iter();
+            let below =
+                all.filter(|(key, _)| key.rsplit_once('/').is_some_and(|(list, _)| list == path));
+            match &objects[path] {
+                Json::Number(status) => (status.to_string().parse().expect("a status"), Json::Null),
+                Json::Null if path.ends_with("settings") => (404, Json::Null),
+                Json::Null => (200, below.map(|(_, one)| one.clone()).collect()),
+                found => (200, found.clone()),
+            }
+        });
+        let project = Project::new(include_str!("club.yaml"));
+        project.write("mapping.yaml", MAPPING);
+        Self {
+            project,
+            api: api.await,
+            workspace: Workspace::new(),
+        }
+    }
+
+    #[track_caller]
+    fn run(&self, words: &str, code: i32) -> String {
+        let mut command = self.project.command(words);
+        command
+            .arg("--out")
+            .arg(self.workspace.path())
+            .env("CLUB_ENDPOINT", &self.api.url);
+        let output = command.output().expect("gen runs");
+        let text = String::from_utf8([output.stdout, output.stderr].concat()).expect("UTF-8");
+        assert_eq!(output.status.code(), Some(code), "{text}");
+        assert!(
+            self.api
+                .take()
+                .iter()
+                .all(|(line, _)| line.starts_with("GET "))
+        );
+        text
+    }
+
+    fn file(&self, name: &str) -> String {
+        std::fs::read_to_string(self.workspace.path().join(name)).unwrap_or_default()
+    }
+
+    fn assert_only_imports(&mut self, count: usize) {
+        if terraform_available("commands::import") {
+            let preview = Preview::start(
+                self.project
+                    .command("preview")
+                    .env("CLUB_ENDPOINT", &self.api.url),
+            );
+            preview.attach(&mut self.workspace);
+            assert_only_imports(&self.workspace, count);
+        }
+    }
+}
+
+fn otters() -> Json {
+    json!({
+        "/teams/1": {"id": "1", "name": "Otters"},
+        "/teams/1/settings": {"open": true},
+        "/teams/1/members/7": {"id": "7", "name": "Ann", "pin": "hunter2"},
+    })
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn children_refer_to_parents_and_secrets_become_variables() {
+    let mut club = Club::start(otters()).await;
+    let report = club.run("import", 0);
+    assert_has(
+        &report,
+        &[
+            "club_note: it has no list",
+            "club_hall: it needs `--set region=VALUE`",
+        ],
+    );
+    assert!(!report.contains("review"), "{report}");
+    let member = club.file("club_member.tf");
+    assert_has(
+        &member,
+        &[
+            "= club_team.otters.id",
+            "ignore_changes = [invited_by, password]",
+        ],
+    );
+    assert!(!(member + &club.file("variables.tf") + &report).contains("hunter2"));
+    for name in ["pin", "password", "invited_by"] {
+        let variable = format!("TF_VAR_club_member_otters_ann_{name}");
+        assert_has(&report, &[&variable]);
+        club.workspace.env(&variable, "hunter2");
+    }
+    club.assert_only_imports(3);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn terraform_reads_hostile_names_and_values_back_exactly() {
+    let labels = vec((hostile(), hostile()), 300).new_tree(&mut TestRunner::deterministic());
+    let mut club = Club::start(json!({
+        "/teams/1": {"id": "1", "name": "a-b", "labels": Json::from_iter(labels.expect("labels").current())},
+        "/teams/2": {"id": "2", "name": "A B", "size": u64::MAX, "labels": {"for": "$${x}"}},
+        "/teams/3": {"id": "3", "name": "a_b_2", "seats": [{"row": -0.1, "remark": ""}, {}]},
+        "/teams/4": {"id": "4", "name": "水", "extra": {"a": [1, null, {"b": "${c}"}], "d": {}}},
+        "/teams/5": {"id": "5", "name": "", "level": "not in the enum"},
+        "/teams/%24%7Bx%7D%22": {"id": "${x}\"", "name": "\"}\n%{ if ${file(\"x\")}\u{1b}[2J"},
+    }))
+    .await;
+    let report = club.run("import", 0);
+    assert!(!report.contains("review"), "{report}");
+    assert_has(
+        &club.file("club_team.tf"),
+        &[
+            "\"a_b_2_2\"",
+            "\"n4\"",
+            "\"for\" =",
+            "18446744073709551615",
+            "= -0.1",
+            "$${c}",
+        ],
+    );
+    assert!(club.file("club_team.tf").lines().count() > 200);
+    club.assert_only_imports(6);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn failures_are_reported_and_the_rest_is_written() {
+    let mut club = Club::start(json!({
+        "/teams": [{"id": "1", "name": "open"}, {"id": "2", "name": "closed"}],
+        "/teams/1": {"id": "1", "name": "open"},
+        "/teams/2": 403,
+        "/teams/2/members": 403,
+        "/regions/north/halls/1": {"id": "1", "name": "first page"},
+        "/regions/north/halls?page=2": 400,
+        "/regions/south/halls/1": {"id": "1", "name": "elsewhere"},
+    }))
+    .await;
+    let report = club.run("import --set region=north --set region=south", 1);
+    assert_has(
+        &report,
+        &[
+            "failed: club_team.closed:",
+            "failed: club_member:",
+            "failed: club_hall:",
+            "page 2",
+        ],
+    );
+    club.assert_only_imports(3);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_parent_that_is_not_imported_is_named_by_its_id() {
+    let club = Club::start(otters()).await;
+    assert_has(&club.run("import --type membr", 1), &["`club_member`"]);
+    assert_has(&club.run("import --set regio=a", 1), &["`region`"]);
+    assert_has(&club.run("import --type note", 1), &["no file written"]);
+    let report = club.run("import --type member --format json", 0);
+    assert_has(
+        &report,
+        &[r#""resources":{"club_member":["club_member.otters_ann"]}"#],
+    );
+    assert_has(&club.file("club_member.tf"), &["= \"1\""]);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn an_id_with_the_separator_in_it_is_imported_by_identity() {
+    let club = Club::start(json!({"/regions/a%2Fb/halls/1": {"id": "1", "name": "x"}})).await;
+    club.run("import --set region=a/b", 0);
+    assert_has(
+        &club.file("imports.tf"),
+        &["identity = {", "region = \"a/b\""],
+    );
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_plan_that_will_not_be_empty_is_reported() {
+    let club = Club::start(otters()).await;
+    club.project.write("mapping.yaml", "version: 1\nresources: {team: {at: /teams, attributes: {name: {validate: {pattern: '^x'}}}}}");
+    assert_has(
+        &club.run("import", 0),
+        &["review: club_team.otters: its plan"],
+    );
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn one_existing_file_keeps_all_from_being_written() {
+    let club = Club::start(otters()).await;
+    club.workspace.write("variables.tf", "# mine");
+    assert_has(&club.run("import", 1), &["variables.tf` exists"]);
+    assert_eq!(
+        club.file("variables.tf") + &club.file("imports.tf"),
+        "# mine"
+    );
+}
+
+proptest! {
+    #[test]
+    fn addresses_are_canonical_and_unique(labels in vec(prop_oneof![hostile(), "[aA](_2){0,2}"], 0..12)) {
+        let (mut names, mut seen) = (Names::default(), BTreeSet::new());
+        for label in labels {
+            let address = Address::managed("club_team", names.unique(&label));
+            prop_assert_eq!(address.to_string().parse::<Address>(), Ok(address.clone()));
+            prop_assert!(seen.insert(address));
+        }
+    }
+
+    #[test]
+    fn a_quoted_string_parses_to_itself(text in hostile()) {
+        let literal = quoted(&text);
+        prop_assert!(!literal.contains(char::is_control));
+        let parsed = format!("a.b[{literal}]").parse::<Address>();
+        prop_assert_eq!(parsed, Ok(Address::managed("a", "b").instance(text)));
+    }
+}
