@@ -72,12 +72,7 @@ impl Inventory {
             .into_iter()
             .map(|(identity, (label, Scope { mut keys, parent }))| {
                 keys.extend(identifying(resource, &identity));
-                let last = resource.import.last().and_then(|name| keys.get(name));
-                let own = match last {
-                    _ if resource.operations.list.is_none() && !parent.is_empty() => "",
-                    Some(id) if !label.contains(|one: char| one.is_ascii_alphanumeric()) => id,
-                    _ => &label,
-                };
+                let own = own_name(resource, &keys, label);
                 let name = names.unique(&format!("{parent} {own}"));
                 Found {
                     address: Address::managed(type_name, &name),
@@ -168,6 +163,23 @@ fn obstacle(core: &Core, type_name: &str, resource: &Resource) -> Option<&'stati
     } else {
         None
     }
+}
+
+/// The display name if it says more than the ids do, otherwise the ids that are not the parents'.
+fn own_name(resource: &Resource, keys: &Keys, label: String) -> String {
+    let words = |text| str::split(text, |one: char| !one.is_ascii_alphanumeric());
+    let known: Vec<_> = keys.values().map(String::as_str).flat_map(words).collect();
+    if words(label.as_str()).any(|word| !word.is_empty() && !known.contains(&word)) {
+        return label;
+    }
+    let parents = route::scope(resource);
+    let own = resource
+        .import
+        .iter()
+        .filter(|name| !parents.contains(&name.as_str()));
+    own.filter_map(|name| keys.get(name).cloned())
+        .collect::<Vec<_>>()
+        .join(" ")
 }
 
 fn singleton(scope: &Scope) -> Listed {

@@ -62,7 +62,13 @@ pub fn item(resource: &Resource) -> Option<Prefix<'_>> {
         .into_iter()
         .flatten()
         .find(|one| one.among.is_empty() && ends_in_parameter(one));
-    prefixes(own.filter(|_| resource.element.is_none())?).pop()
+    let path = prefixes(own?).pop()?;
+    // What is written through the path of its parent has an id that the path lacks.
+    let is_own = resource
+        .import
+        .iter()
+        .all(|name| path.attributes.contains(&name.as_str()));
+    is_own.then_some(path)
 }
 
 /// The list, or the read of an object that exists once for each parent.

@@ -14,7 +14,7 @@ use crate::openapi::Schema;
 use crate::source::{Position, Tree};
 
 /// Names, or ends of names, of what is always a secret.
-const CERTAIN: [&str; 15] = [
+const CERTAIN: [&str; 16] = [
     "pre_shared_key",
     "psk",
     "pwd",
@@ -26,6 +26,7 @@ const CERTAIN: [&str; 15] = [
     "passwd",
     "secret",
     "private_key",
+    "privatekey",
     "api_key",
     "access_token",
     "client_secret",

@@ -75,3 +75,52 @@ fn what_exists_is_adopted_without_a_change_and_without_a_compiler() {
         .success();
     assert_eq!(zones().trim(), "[]");
 }
+
+#[test]
+fn records_refer_to_their_zone_and_private_keys_stay_out() {
+    if !terraform_available("real_servers::powerdns_import") {
+        return;
+    }
+    let Some(server) = RealServer::start("powerdns", &[]) else {
+        return;
+    };
+    let zone = r#"{"name": "a.", "kind": "Native", "nameservers": ["ns.a."], "dnssec": true}"#;
+    server.tell("POST", &format!("{ROOT}/zones"), KEY, zone);
+    let mut workspace = Workspace::new();
+    let document = workspace.write("openapi.yaml", &server.call("GET", "/api/docs", KEY, "").1);
+    let command = |name| {
+        let mut command = Command::new(build::program("gen"));
+        command
+            .args([name, "--spec"])
+            .arg(&document)
+            .arg("--mapping")
+            .arg(build::root().join("tests/it/real_servers/powerdns.mapping.yaml"))
+            .env("PDNS_ENDPOINT", server.url() + "/api/v1")
+            .env("PDNS_API_KEY", "changeme")
+            .env("PDNS_SERVER_ID", "localhost");
+        command
+    };
+    let output = command("import")
+        .args([
+            "--type=zone",
+            "--type=record_set",
+            "--type=cryptokey",
+            "--out",
+        ])
+        .arg(workspace.path())
+        .output()
+        .expect("gen runs");
+    assert!(output.status.success(), "{output:?}");
+    let preview = Preview::start(&mut command("preview"));
+    preview.attach(&mut workspace);
+    let file = |name| std::fs::read_to_string(workspace.path().join(name)).expect(name);
+    assert_eq!(
+        file("pdns_record_set.tf")
+            .matches("= pdns_zone.a.id")
+            .count(),
+        2
+    );
+    assert!(!file("pdns_cryptokey.tf").contains("PrivateKey"));
+    assert!(file("imports.tf").contains("to = pdns_cryptokey.a_1\n"));
+    assert_only_imports(&workspace, 4);
+}
