@@ -3,8 +3,10 @@
 mod cookbook;
 mod coverage;
 mod explain;
+mod import;
 mod init;
 mod test;
+mod preview;
 mod watch;
 
 use serde_json::Value;
