@@ -2,6 +2,7 @@
 //! anywhere.
 
 mod coverage;
+mod publishing;
 
 pub use coverage::coverage_page;
 
@@ -47,6 +48,8 @@ const TEMPLATES: &[(&str, &str)] = &[
     template!("src/ephemeral_resources/mod.rs"),
     template!("src/ephemeral_resources/ephemeral_resource.rs"),
     template!("docs/index.md"),
+    template!("docs/authentication.md"),
+    template!("docs/custom.md"),
     template!("docs/page.md"),
     template!("examples/example.tf"),
 ];
@@ -80,6 +83,7 @@ pub fn render(
         printer.print("src/objects/mod.rs".to_owned(), "src/objects/mod.rs", list)?;
     }
     printer.print("docs/index.md".to_owned(), "docs/index.md", &provider.index)?;
+    printer.print_publishing(model)?;
     for list in &provider.action_lists {
         printer.print("src/actions/mod.rs".to_owned(), "src/actions/mod.rs", list)?;
     }

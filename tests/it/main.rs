@@ -15,6 +15,7 @@ mod model;
 mod names;
 mod parameters;
 mod protocol;
+mod publishing;
 mod real_documents;
 mod real_servers;
 mod tidy;

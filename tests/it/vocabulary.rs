@@ -20,6 +20,10 @@ const UNUSED: &[(&str, &str)] = &[
 
 /// Fields of the view that are empty for the kiosk, and why.
 const EMPTY: &[(&str, &str)] = &[
+    ("actions[].page.timeouts[]", "a section of resources"),
+    ("data_sources[].page.timeouts[]", "a section of resources"),
+    ("ephemeral[].page.timeouts[]", "a section of resources"),
+    ("lists[].timeouts[]", "a section of resources"),
     (
         "provider.manifest.standalone[]",
         "the golden crates are members of this workspace",

@@ -4,7 +4,7 @@
 use tfsdk_rest::declaration::*;
 
 /// The provider.
-pub static PROVIDER: Provider = Provider::new("kiosk", "0.1.0", ENDPOINT)
+pub static PROVIDER: Provider = Provider::new("kiosk", VERSION, ENDPOINT)
     .address("acme/kiosk")
     .doc(
         "An invented API with one of everything: it exists to show, and to \
@@ -131,4 +131,10 @@ pub static PROVIDER: Provider = Provider::new("kiosk", "0.1.0", ENDPOINT)
 static ENDPOINT: Endpoint = Endpoint {
     default: "https://{region}.kiosk.example/v2",
     environment: "KIOSK_ENDPOINT",
+};
+
+/// `scripts/release.sh` sets the variable to the version that it builds.
+const VERSION: &str = match option_env!("PROVIDER_VERSION") {
+    Some(version) => version,
+    None => env!("CARGO_PKG_VERSION"),
 };

@@ -4,7 +4,7 @@
 use tfsdk_rest::declaration::*;
 
 /// The provider.
-pub static PROVIDER: Provider = Provider::new("powerdns", "0.1.0", ENDPOINT)
+pub static PROVIDER: Provider = Provider::new("powerdns", VERSION, ENDPOINT)
     .address("acme/powerdns")
     .doc(
         "Zones and transfer keys of an authoritative PowerDNS server. \
@@ -22,4 +22,10 @@ pub static PROVIDER: Provider = Provider::new("powerdns", "0.1.0", ENDPOINT)
 static ENDPOINT: Endpoint = Endpoint {
     default: "/api/v1",
     environment: "POWERDNS_ENDPOINT",
+};
+
+/// `scripts/release.sh` sets the variable to the version that it builds.
+const VERSION: &str = match option_env!("PROVIDER_VERSION") {
+    Some(version) => version,
+    None => env!("CARGO_PKG_VERSION"),
 };

@@ -4,7 +4,7 @@
 use tfsdk_rest::declaration::*;
 
 /// The provider.
-pub static PROVIDER: Provider = Provider::new("prefect", "0.1.0", ENDPOINT)
+pub static PROVIDER: Provider = Provider::new("prefect", VERSION, ENDPOINT)
     .address("acme/prefect")
     .doc(
         "The part of a Prefect server's interface that a platform team keeps \
@@ -23,4 +23,10 @@ pub static PROVIDER: Provider = Provider::new("prefect", "0.1.0", ENDPOINT)
 static ENDPOINT: Endpoint = Endpoint {
     default: "http://127.0.0.1:4200/api",
     environment: "PREFECT_ENDPOINT",
+};
+
+/// `scripts/release.sh` sets the variable to the version that it builds.
+const VERSION: &str = match option_env!("PROVIDER_VERSION") {
+    Some(version) => version,
+    None => env!("CARGO_PKG_VERSION"),
 };

@@ -164,7 +164,7 @@ pub struct ProviderArguments {
     #[arg(long, value_name = "FOLDER")]
     pub out: Option<PathBuf>,
 
-    /// Where the crate finds the SDK: `auto`, `workspace`, a folder or a version
+    /// Where the crate finds the SDK: `auto`, `workspace`, a folder, a version or a git `URL#REVISION`
     #[arg(long, default_value = "auto")]
     pub sdk: String,
 

@@ -11,7 +11,8 @@ use std::path::{Component, Path, PathBuf};
 pub fn choose(option: &str, folder: &Path) -> Result<Sdk, Problem> {
     let workspace = || workspace_around(folder).map(Sdk::Workspace);
     match option {
-        "auto" => workspace()
+        "auto" => pinned(folder)
+            .or_else(workspace)
             .or_else(|| known().map(|sdk| Sdk::Path(relative(folder, &sdk))))
             .ok_or_else(|| Problem {
                 sentence: format!(
@@ -30,6 +31,7 @@ pub fn choose(option: &str, folder: &Path) -> Result<Sdk, Problem> {
             ),
             help: "add it there, or give the SDK's folder or version with `--sdk`".to_owned(),
         }),
+        url if url.contains("://") => git(url),
         version
             if version
                 .starts_with(|first: char| first.is_ascii_digit() || "=^~".contains(first)) =>
@@ -43,6 +45,31 @@ pub fn choose(option: &str, folder: &Path) -> Result<Sdk, Problem> {
                 help: "give the folder of `tfsdk-rest`, or one that holds it".to_owned(),
             }),
     }
+}
+
+/// The revision is required: generated code fits only the SDK of the generator that wrote it.
+fn git(option: &str) -> Result<Sdk, Problem> {
+    match option.split_once('#') {
+        Some((url, revision)) if !revision.is_empty() => Ok(Sdk::Git {
+            url: url.to_owned(),
+            revision: revision.to_owned(),
+        }),
+        _ => Err(Problem {
+            sentence: "the git URL of the SDK has no revision".to_owned(),
+            help: "add the commit that `gen` was built from: `--sdk URL#REVISION`".to_owned(),
+        }),
+    }
+}
+
+/// The git revision that the crate already depends on.
+fn pinned(folder: &Path) -> Option<Sdk> {
+    let text = std::fs::read_to_string(folder.join("Cargo.toml")).ok()?;
+    let manifest: toml::Table = text.parse().ok()?;
+    let sdk = manifest.get("dependencies")?.get("tfsdk-rest")?;
+    Some(Sdk::Git {
+        url: sdk.get("git")?.as_str()?.to_owned(),
+        revision: sdk.get("rev")?.as_str()?.to_owned(),
+    })
 }
 
 /// The SDK of the checkout that the command runs in, or that this program was built in.

@@ -163,8 +163,8 @@ pub fn arguments(scheme: &Authentication) -> Vec<Argument<'_>> {
 
 const USER: &str = "The user's name.";
 const PASSWORD: &str = "The user's password.";
-const ID: &str = "The id of the client to get tokens with.";
-const CLIENT_SECRET: &str = "The secret of the client to get tokens with.";
+const ID: &str = "The OAuth client ID.";
+const CLIENT_SECRET: &str = "The OAuth client secret.";
 const PROGRAM: &str = "A program that prints the token, and its arguments. It is started without a \
                        shell and with all rights of Terraform, so take it from nowhere that others \
                        may write to. In the environment variable: words with spaces between them, \
@@ -190,7 +190,7 @@ fn of_grant(grant: &Grant) -> Vec<Argument<'_>> {
     let mut arguments = vec![match grant.flow {
         Flow::ClientCredentials => argument(first, OPEN, ID),
         Flow::Password | Flow::Login => argument(first, OPEN, USER),
-        Flow::RefreshToken => argument(first, SECRET, "The refresh token to get tokens with."),
+        Flow::RefreshToken => argument(first, SECRET, "The OAuth refresh token."),
         Flow::Command => argument(first, "List of String", PROGRAM),
         Flow::File => argument(
             first,
@@ -219,14 +219,14 @@ fn of_grant(grant: &Grant) -> Vec<Argument<'_>> {
         let default = match grant.default_address.as_str() {
             "" => String::new(),
             path if path.starts_with('/') => {
-                format!(" Default: {} on the host of `endpoint`.", code(path))
+                format!(" Defaults to {} on the host of `endpoint`.", code(path))
             }
-            default => format!(" Default: {}.", code(default)),
+            default => format!(" Defaults to {}.", code(default)),
         };
         arguments.push(argument(
             source,
             OPEN,
-            format!("Where tokens are asked for.{default}"),
+            format!("The URL of the token endpoint.{default}"),
         ));
     }
     arguments

@@ -2,9 +2,7 @@
 
 use super::prose::{block, code, line, plain, quoted};
 use super::schema::{self, Shown};
-use super::{
-    ImportView, IndexView, PageView, authentication, connection, example, manifest, waiting,
-};
+use super::{IndexView, PageView, authentication, connection, example, import, manifest, waiting};
 use crate::model;
 use std::collections::BTreeSet;
 
@@ -17,10 +15,6 @@ pub fn resource(
 ) -> PageView {
     let all = waiting::shown(resource);
     let all = schema::shelf(&all, Shown::Configured);
-    let ids = resource.import_formats().into_iter();
-    let ids: Vec<_> = ids
-        .map(|id| plain(&id.replace('{', "<").replace('}', ">")))
-        .collect();
     let mut description = block(&resource.description);
     if !resource.deprecated.is_empty() {
         let note = line(&resource.deprecated);
@@ -30,39 +24,32 @@ pub fn resource(
     let page = page(provider, type_name, file, "Resource", &resource.description);
     let page = PageView {
         descriptions: descriptions(description.trim()),
-        example: example::text("resource", type_name, &resource.attributes),
         schema: schema::text(&schema::provided(all, &resource.from_provider)),
-        imports: if ids.is_empty() {
-            Vec::new()
-        } else {
-            vec![ImportView {
-                commands: ids
-                    .iter()
-                    .map(|id| format!("terraform import {type_name}.example \"{id}\""))
-                    .collect(),
-            }]
-        },
+        imports: Vec::from_iter(import::import(type_name, resource)),
+        timeouts: Vec::from_iter(waiting::example(resource)),
         ..page
     };
     with_additions(page, provider.pages.get(type_name))
 }
 
-/// The page with the author's note and examples.
+/// The page with the author's note.
 fn with_additions(mut page: PageView, additions: Option<&model::Page>) -> PageView {
-    let Some(model::Page { note, examples, .. }) = additions else {
-        return page;
-    };
-    if !note.is_empty() {
+    if let Some(model::Page { note, .. }) = additions
+        && !note.is_empty()
+    {
         page.descriptions
-            .push(format!("-> **Note** {}", line(note)));
-    }
-    if !examples.is_empty() {
-        let all: Vec<_> = examples.iter().map(|text| text.trim_end()).collect();
-        page.example = all.join("\n\n").replace("\r\n", "\n");
-        let longest = page.example.split(|c| c != '`').map(str::len).max();
-        page.fence = "`".repeat(longest.unwrap_or(0).max(2) + 1);
+            .push(format!("-> **Note** {}", block(note)));
     }
     page
+}
+
+impl PageView {
+    /// Sets the example, in a fence that nothing in it can close.
+    pub(super) fn show(&mut self, example: String) {
+        let longest = example.split(|c| c != '`').map(str::len).max();
+        self.fence = "`".repeat(longest.unwrap_or(0).max(2) + 1);
+        self.example = example;
+    }
 }
 
 /// The page of a data source.
@@ -90,7 +77,6 @@ pub fn data_source(
         }
     }
     let page = PageView {
-        example: example::data_source(type_name, source),
         schema: schema::text(&all),
         ..page(
             provider,
@@ -115,7 +101,6 @@ pub fn action(
     let page = page(provider, type_name, file, "Action", &action.description);
     PageView {
         descriptions: descriptions(&warned(&action.deprecated, &action.description)),
-        example: example::action(type_name, &action.arguments),
         schema: schema::text(&schema::shelf(&shown, Shown::Configured)),
         ..page
     }
@@ -138,7 +123,6 @@ pub fn ephemeral(
     );
     PageView {
         descriptions: descriptions(&warned(&one.deprecated, &one.description)),
-        example: example::text("ephemeral", type_name, &one.attributes),
         schema: schema::text(&schema::provided(all, &one.from_provider)),
         ..page
     }
@@ -180,7 +164,7 @@ fn found(source: &model::DataSource) -> model::Attribute {
         default: None,
         validators: Vec::new(),
         example: None,
-        description: "All that the API answers.".to_owned(),
+        description: "The objects that the API returns.".to_owned(),
         deprecated: String::new(),
         reasons: Default::default(),
     }
@@ -212,16 +196,17 @@ pub fn page(
         file: file.to_owned(),
         page_title: quoted(&format!("{type_name} {what} - {}", provider.name)),
         summary: quoted(summary),
-        heading: format!("{} ({what})", line(type_name).replace('_', "\\_")),
+        heading: format!("{} ({what})", line(type_name)),
         descriptions: descriptions(&block(description)),
         example: String::new(),
         schema: String::new(),
+        timeouts: Vec::new(),
         imports: Vec::new(),
     }
 }
 
 /// `` `token` (String) … ``
-fn item(name: &str, options: &str, text: &str, environment: &str) -> String {
+pub fn item(name: &str, options: &str, text: &str, environment: &str) -> String {
     let mut item = format!("{} ({options}) {text}", code(name));
     if !environment.is_empty() {
         item += &format!(" Environment variable: {}.", code(environment));
@@ -237,12 +222,12 @@ pub fn index(provider: &model::Provider) -> IndexView {
         arguments.push(item(name, "String", text, environment));
     };
     let endpoint = match provider.endpoint.default.as_str() {
-        "" => "Where the API is.".to_owned(),
+        "" => "The base URL of the API.".to_owned(),
         path if path.starts_with('/') => format!(
-            "Where the API is. To an address without a path, {} is added.",
+            "The base URL of the API. To an address without a path, {} is added.",
             code(path)
         ),
-        default => format!("Where the API is. Default: {}.", code(default)),
+        default => format!("The base URL of the API. Defaults to {}.", code(default)),
     };
     add("endpoint", &endpoint, &provider.endpoint.environment);
     for (name, variable) in &provider.variables {
@@ -252,25 +237,28 @@ pub fn index(provider: &model::Provider) -> IndexView {
         };
         if !variable.values.is_empty() {
             let values: Vec<_> = variable.values.iter().map(|value| code(value)).collect();
-            text += &format!(" One of {}.", values.join(", "));
+            text += &format!(" Allowed values: {}.", values.join(", "));
         }
         text += &match variable.default.as_deref() {
             Some("") => String::new(),
-            Some(default) => format!(" Default: {}.", code(default)),
-            None => " Needed unless `endpoint` is set.".to_owned(),
+            Some(default) => format!(" Defaults to {}.", code(default)),
+            None => " Required unless `endpoint` is set.".to_owned(),
         };
         add(name, &text, &variable.environment);
     }
     for (name, parameter) in &provider.parameters {
         let text = match parameter.description.is_empty() {
-            true => format!("What {} is where nothing else is said.", code(name)),
+            true => format!(
+                "The default for {} in resources and data sources.",
+                code(name)
+            ),
             false => line(&parameter.description),
         };
         add(name, &text, &parameter.environment);
     }
     for (name, server) in &provider.servers {
         let text = format!(
-            "Where some of the calls go. Default: {}{}.",
+            "The base URL of some operations. Defaults to {}{}.",
             code(&server.default),
             match server.default.starts_with('/') {
                 true => " on the host of `endpoint`",
@@ -300,13 +288,12 @@ pub fn index(provider: &model::Provider) -> IndexView {
         provider.description.clone()
     };
     IndexView {
-        page_title: quoted(&format!("Provider: {}", provider.name)),
+        page_title: quoted(&format!("{} Provider", provider.name)),
         summary: quoted(description.split("\n\n").next().unwrap_or_default()),
         heading: format!("{} Provider", line(title)),
         description: block(&description),
-        name: provider.name.clone(),
         source: plain(&provider.registry),
-        version: plain(&provider.version),
+        example: example::provider(provider),
         arguments,
     }
 }

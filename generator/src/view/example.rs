@@ -2,87 +2,29 @@
 
 use super::prose::hcl;
 use super::sample::{Member, Sample, members};
-use super::{ExampleView, name};
 use crate::model;
 
-/// One for the provider, and for each of all that it offers.
-pub fn examples(provider: &model::Provider) -> impl Iterator<Item = ExampleView> {
-    let own = ExampleView {
-        path: "examples/provider/provider.tf".to_owned(),
-        text: format!("provider {} {{}}", hcl(&provider.name)),
-    };
-    let folders = name::files(provider.resources.keys().map(String::as_str));
-    let resources = provider.resources.iter().map(move |(type_name, resource)| {
-        let folder = &folders[type_name.as_str()];
-        ExampleView {
-            path: format!("examples/resources/{folder}/resource.tf"),
-            text: text("resource", type_name, &resource.attributes),
-        }
-    });
-    let folders = name::files(provider.data_sources.keys().map(String::as_str));
-    let sources = provider
-        .data_sources
-        .iter()
-        .map(move |(type_name, source)| {
-            let folder = &folders[type_name.as_str()];
-            ExampleView {
-                path: format!("examples/data-sources/{folder}/data-source.tf"),
-                text: data_source(type_name, source),
-            }
-        });
-    let folders = name::files(provider.actions.keys().map(String::as_str));
-    let actions = provider.actions.iter().map(move |(type_name, action)| {
-        let folder = &folders[type_name.as_str()];
-        ExampleView {
-            path: format!("examples/actions/{folder}/action.tf"),
-            text: self::action(type_name, &action.arguments),
-        }
-    });
-    let folders = name::files(provider.ephemeral.keys().map(String::as_str));
-    let ephemeral = provider.ephemeral.iter().map(move |(type_name, one)| {
-        let folder = &folders[type_name.as_str()];
-        ExampleView {
-            path: format!("examples/ephemeral-resources/{folder}/ephemeral-resource.tf"),
-            text: text("ephemeral", type_name, &one.attributes),
-        }
-    });
-    let alone = actions.chain(ephemeral);
-    std::iter::once(own)
-        .chain(resources)
-        .chain(sources)
-        .chain(alone)
+/// A name with the lines of its value, if a valid one was found.
+pub type Argument = (String, Option<Vec<String>>);
+
+/// Requires and configures the provider. It has no version, which only a release knows.
+pub fn provider(provider: &model::Provider) -> String {
+    let (name, source) = (&provider.name, hcl(&provider.registry));
+    let default = &provider.endpoint.default;
+    let endpoint = (default.is_empty() || default.starts_with('/'))
+        .then(|| "  endpoint = \"https://api.example.com\"".to_owned());
+    let block = block(&format!("provider {}", hcl(name)), endpoint.as_slice());
+    format!(
+        "terraform {{\n  required_providers {{\n    {name} = {{\n      source = {source}\n    }}\n  }}\n}}\n\n{block}"
+    )
 }
 
-/// The smallest valid block of a data source: what is found by one of several is found by a name.
-pub fn data_source(type_name: &str, source: &model::DataSource) -> String {
-    let mut arguments = source.arguments.clone();
-    let by = source.search.iter().filter_map(|search| search.by.first());
-    for name in by {
-        if let Some(argument) = arguments.get_mut(name) {
-            argument.presence = model::Presence::Required;
-        }
+/// A top-level block around lines that are indented already.
+pub fn block(head: &str, lines: &[String]) -> String {
+    match lines {
+        [] => format!("{head} {{}}"),
+        _ => format!("{head} {{\n{}\n}}", lines.join("\n")),
     }
-    text("data", type_name, &arguments)
-}
-
-/// The smallest valid block.
-pub fn text(keyword: &str, type_name: &str, attributes: &model::AttributeMap) -> String {
-    let lines = block(attributes, 1);
-    let start = format!("{keyword} {} \"example\" {{", hcl(type_name));
-    if lines.is_empty() {
-        return start + "}";
-    }
-    format!("{start}\n{}\n}}", lines.join("\n"))
-}
-
-/// The smallest valid block of an action, which has its arguments one level deeper.
-pub fn action(type_name: &str, arguments: &model::AttributeMap) -> String {
-    let start = format!("action {} \"example\" {{", hcl(type_name));
-    let lines = block(arguments, 2);
-    if lines.is_empty() {
-        return start + "}";
-    }
-    format!("{start}\n  config {{\n{}\n  }}\n}}", lines.join("\n"))
 }
 
 /// The smallest valid block of a query.
@@ -91,27 +33,29 @@ pub fn list(provider: &str, type_name: &str, arguments: &model::AttributeMap) ->
         "list {} \"example\" {{\n  provider = {provider}\n",
         hcl(type_name)
     );
-    let lines = block(arguments, 2);
+    let lines = align(&self::arguments(arguments, 2), 2);
     if lines.is_empty() {
         return start + "}";
     }
     format!("{start}\n  config {{\n{}\n  }}\n}}", lines.join("\n"))
 }
 
-/// The attributes; `=` stands in one column where values of one line follow each other.
-fn block(attributes: &model::AttributeMap, depth: usize) -> Vec<String> {
-    lay_out(&members(attributes, 0), depth)
+/// The arguments of the smallest valid block.
+pub fn arguments(attributes: &model::AttributeMap, depth: usize) -> Vec<Argument> {
+    spelled(&members(attributes, 0), depth)
 }
 
-fn lay_out(members: &[Member], depth: usize) -> Vec<String> {
+fn spelled(members: &[Member], depth: usize) -> Vec<Argument> {
+    let arguments = members.iter().map(|member| {
+        let lines = member.value.as_ref().map(|sample| value(sample, depth));
+        (member.name.clone(), lines)
+    });
+    arguments.collect()
+}
+
+/// The lines of arguments; `=` stands in one column where values of one line follow each other.
+pub fn align(values: &[Argument], depth: usize) -> Vec<String> {
     let indent = "  ".repeat(depth);
-    let values: Vec<(&String, Option<Vec<String>>)> = members
-        .iter()
-        .map(|member| {
-            let lines = member.value.as_ref().map(|sample| value(sample, depth));
-            (&member.name, lines)
-        })
-        .collect();
     let mut lines = Vec::new();
     let mut index = 0;
     while index < values.len() {
@@ -165,7 +109,7 @@ fn value(sample: &Sample, depth: usize) -> Vec<String> {
             row("{ ", all.collect(), " }")
         }
         Sample::Object(members) => {
-            let inner = lay_out(members, depth + 1);
+            let inner = align(&spelled(members, depth + 1), depth + 1);
             if inner.is_empty() {
                 return vec!["{}".to_owned()];
             }

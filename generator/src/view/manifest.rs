@@ -12,6 +12,8 @@ pub enum Sdk {
     Path(String),
     /// From the registry; the crate is a workspace of its own.
     Version(String),
+    /// From a git repository; the crate is a workspace of its own.
+    Git { url: String, revision: String },
 }
 
 /// What a member takes over from its workspace.
@@ -27,7 +29,7 @@ pub struct Inherited {
 pub fn manifest(provider: &model::Provider, sdk: &Sdk) -> ManifestView {
     let inherited = match sdk {
         Sdk::Workspace(inherited) => inherited.clone(),
-        Sdk::Path(_) | Sdk::Version(_) => Inherited::default(),
+        Sdk::Path(_) | Sdk::Version(_) | Sdk::Git { .. } => Inherited::default(),
     };
     let fields = [
         ("edition", "\"2024\""),
@@ -43,11 +45,16 @@ pub fn manifest(provider: &model::Provider, sdk: &Sdk) -> ManifestView {
     });
     let standalone = match sdk {
         Sdk::Workspace(_) => Vec::new(),
-        Sdk::Path(_) | Sdk::Version(_) => vec![name::package(&provider.name)],
+        Sdk::Path(_) | Sdk::Version(_) | Sdk::Git { .. } => vec![name::package(&provider.name)],
     };
     let sdk = match sdk {
         Sdk::Workspace(_) => "tfsdk-rest.workspace = true".to_owned(),
         Sdk::Path(path) => format!("tfsdk-rest = {{ path = {} }}", prose::quoted(path)),
+        Sdk::Git { url, revision } => format!(
+            "tfsdk-rest = {{ git = {}, rev = {} }}",
+            prose::quoted(url),
+            prose::quoted(revision)
+        ),
         Sdk::Version(version) => format!("tfsdk-rest = {}", prose::quoted(version)),
     };
     ManifestView {

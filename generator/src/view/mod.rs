@@ -12,8 +12,10 @@ mod ephemeral;
 mod example;
 mod expression;
 mod fence;
+mod guide;
 mod hooks;
 mod identity;
+mod import;
 #[cfg(test)]
 mod kitchen_sink;
 mod layout;
@@ -23,6 +25,7 @@ mod manifest;
 mod name;
 mod operation;
 mod paging;
+mod parents;
 mod path_parameter;
 mod prose;
 mod provider;
@@ -32,10 +35,13 @@ mod schema;
 mod state;
 #[cfg(test)]
 mod tests;
+mod usage;
 mod waiting;
 
 use serde::Serialize;
 
+pub use custom::custom_pages;
+pub use guide::authentication_guide;
 pub use manifest::{Inherited, Sdk};
 pub use name::package;
 pub use prose::plain;
@@ -213,9 +219,8 @@ pub struct IndexView {
     pub summary: String,
     pub heading: String,
     pub description: String,
-    pub name: String,
     pub source: String,
-    pub version: String,
+    pub example: String,
     pub arguments: Vec<String>,
 }
 
@@ -235,6 +240,8 @@ pub struct PageView {
     pub example: String,
     /// The attributes, and those of nested objects after them.
     pub schema: String,
+    /// Of length 1 when time limits can be set: an argument with their defaults.
+    pub timeouts: Vec<String>,
     /// Of length 1 when the resource can be imported.
     pub imports: Vec<ImportView>,
 }
@@ -244,6 +251,16 @@ pub struct PageView {
 pub struct ImportView {
     /// One for each format.
     pub commands: Vec<String>,
+    pub by_id: String,
+    /// Of length 1 when the resource has an identity.
+    pub identities: Vec<IdentityView>,
+}
+
+/// How an object is imported by its identity.
+#[derive(Clone, Debug, Serialize)]
+pub struct IdentityView {
+    pub example: String,
+    pub schema: String,
 }
 
 /// An example configuration.

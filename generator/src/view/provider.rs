@@ -4,14 +4,15 @@ use super::attribute::Speller;
 use super::expression::{Expression, atom, call, reference, slice, string, tuple};
 use super::layout::right_side;
 use super::literal;
+use super::usage::Usage;
 use super::{
     ActionView, CustomStubView, DataSourceView, EphemeralView, ExampleView, HookView, KeysView,
     ListView, ObjectsView, PageView, ProviderView, ResourceView,
 };
 use super::{Sdk, SharedView};
 use super::{
-    action, authentication, connection, custom, data_source, documentation, ephemeral, example,
-    hooks, listed, manifest, name, path_parameter, prose, resource,
+    action, authentication, connection, custom, data_source, documentation, ephemeral, hooks,
+    listed, manifest, name, path_parameter, prose, resource,
 };
 use crate::model;
 use std::collections::BTreeMap;
@@ -21,6 +22,7 @@ pub struct Crate<'a> {
     model: &'a model::Provider,
     sdk: &'a Sdk,
     speller: Speller<'a>,
+    usage: Usage<'a>,
     resources: Names<'a>,
     data_sources: Names<'a>,
     actions: Names<'a>,
@@ -49,6 +51,7 @@ impl<'a> Crate<'a> {
             model,
             sdk,
             speller: Speller::new(model),
+            usage: Usage::new(model),
             resources: Names::new(&model.name, model.resources.keys()),
             data_sources: Names::new(&model.name, model.data_sources.keys()),
             actions: Names::new(&model.name, model.actions.keys()),
@@ -119,7 +122,10 @@ impl<'a> Crate<'a> {
             let short = self.short(name);
             let names = &self.resources;
             let (module, file) = (&names.modules[short], &names.pages[short]);
-            resource::resource(self.model, name, module, file, resource, &self.speller)
+            let mut view =
+                resource::resource(self.model, name, module, file, resource, &self.speller);
+            view.page.show(self.usage.resource(name));
+            view
         })
     }
 
@@ -139,7 +145,7 @@ impl<'a> Crate<'a> {
             let owner = source.attributes.shared();
             let owner = owner.and_then(|owner| self.resources.modules.get(self.short(owner)));
             let hooked = self.resources.modules.get(self.short(&source.hooks_of));
-            data_source::data_source(
+            let mut view = data_source::data_source(
                 self.model,
                 name,
                 place,
@@ -147,7 +153,9 @@ impl<'a> Crate<'a> {
                 owner.map(String::as_str),
                 hooked.map(String::as_str),
                 &self.speller,
-            )
+            );
+            view.page.show(self.usage.data_source(name));
+            view
         })
     }
 
@@ -164,7 +172,9 @@ impl<'a> Crate<'a> {
             let short = self.short(name);
             let names = &self.actions;
             let place = (names.modules[short].as_str(), names.pages[short].as_str());
-            action::action(self.model, name, place, action, &self.speller)
+            let mut view = action::action(self.model, name, place, action, &self.speller);
+            view.page.show(self.usage.action(name));
+            view
         })
     }
 
@@ -173,7 +183,9 @@ impl<'a> Crate<'a> {
             let short = self.short(name);
             let names = &self.ephemeral;
             let place = (names.modules[short].as_str(), names.pages[short].as_str());
-            ephemeral::ephemeral(self.model, name, place, one, &self.speller)
+            let mut view = ephemeral::ephemeral(self.model, name, place, one, &self.speller);
+            view.page.show(self.usage.ephemeral(name));
+            view
         })
     }
 
@@ -216,7 +228,7 @@ impl<'a> Crate<'a> {
     }
 
     pub fn examples(&self) -> impl Iterator<Item = ExampleView> {
-        example::examples(self.model)
+        self.usage.files().into_iter()
     }
 
     fn object_lists(&self) -> Vec<ObjectsView> {
@@ -250,11 +262,7 @@ fn field(text: &str) -> String {
 fn declaration(model: &model::Provider) -> Expression {
     let mut words = call(
         "Provider::new",
-        [
-            string(&model.name),
-            string(&model.version),
-            atom("ENDPOINT"),
-        ],
+        [string(&model.name), atom("VERSION"), atom("ENDPOINT")],
     );
     if !model.registry.is_empty() {
         words = words.method("address", [string(&model.registry)]);

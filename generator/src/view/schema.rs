@@ -128,7 +128,7 @@ fn item(text: &mut String, path: &str, name: &str, attribute: &Attribute, shown:
     if configured {
         let form = attribute.is_form();
         if form && attribute.presence != Presence::Computed {
-            sentence("One of several forms, of which exactly one is given.");
+            sentence("Exactly one of these variants must be set.");
         }
         for validator in &attribute.validators {
             if let Some(words) = told(validator) {
@@ -147,23 +147,23 @@ fn item(text: &mut String, path: &str, name: &str, attribute: &Attribute, shown:
         match &attribute.default {
             Some(_) if attribute.sensitive => sentence("It has a default, which is not shown."),
             Some(Literal::String(value) | Literal::Number(value) | Literal::Json(value)) => {
-                sentence(&format!("Default: {}.", code(value)));
+                sentence(&format!("Defaults to {}.", code(value)));
             }
-            Some(Literal::Boolean(value)) => sentence(&format!("Default: `{value}`.")),
+            Some(Literal::Boolean(value)) => sentence(&format!("Defaults to `{value}`.")),
             None => {}
         }
         let kept = shown == Shown::Configured && attribute.default.is_none();
         if kept && attribute.presence == Presence::OptionalComputed {
-            sentence("Removing it keeps the value.");
+            sentence("If omitted, the current value is kept.");
         }
         for change in &attribute.replaces_when {
             sentence(&format!(
-                "{} forces a new object.",
+                "{} forces a new resource to be created.",
                 changing(change, &attribute.kind)
             ));
         }
         if attribute.replaces {
-            sentence("A change forces a new object.");
+            sentence("Changing this forces a new resource to be created.");
         }
     }
     if attribute.kind.object().is_some() {
@@ -172,6 +172,13 @@ fn item(text: &mut String, path: &str, name: &str, attribute: &Attribute, shown:
         text.push_str("))");
     }
     text.push('\n');
+}
+
+/// Name, type and description, without the rules for configuring the attribute.
+pub fn brief(name: &str, attribute: &Attribute) -> String {
+    let mut text = String::new();
+    item(&mut text, "", name, attribute, Shown::Answered);
+    text.trim_end().to_owned()
 }
 
 fn changing(change: &Change, kind: &Kind) -> String {
@@ -205,20 +212,20 @@ fn told(validator: &Validator) -> Option<String> {
         names.join(", ")
     };
     Some(match validator {
-        Validator::OneOf(values) => format!("One of {}.", list(values)),
+        Validator::OneOf(values) => format!("Allowed values: {}.", list(values)),
         Validator::OnlyWith { attribute, values } => {
-            format!("Only where {} is {}.", code(attribute), list(values))
+            format!("Only allowed when {} is {}.", code(attribute), list(values))
         }
         Validator::NeededWith { attribute, values } => {
-            format!("Needed where {} is {}.", code(attribute), list(values))
+            format!("Required when {} is {}.", code(attribute), list(values))
         }
-        Validator::Requires(others) => format!("Only together with {}.", list(others)),
-        Validator::ConflictsWith(others) => format!("Not together with {}.", list(others)),
+        Validator::Requires(others) => format!("Requires {}.", list(others)),
+        Validator::ConflictsWith(others) => format!("Conflicts with {}.", list(others)),
         Validator::AtLeastOneOf(others) => {
-            format!("At least one of this and {} is given.", list(others))
+            format!("At least one of this and {} must be set.", list(others))
         }
         Validator::ExactlyOneOf(others) => {
-            format!("Exactly one of this and {} is given.", list(others))
+            format!("Exactly one of this and {} must be set.", list(others))
         }
         _ => return None,
     })

@@ -103,15 +103,10 @@ pub fn shown(resource: &model::Resource) -> Attributes {
         return all;
     }
     let members = limits.iter().map(|(step, seconds)| {
-        let name = match step {
-            LifeStep::Create => "create",
-            LifeStep::Read => "read",
-            LifeStep::Update => "update",
-            LifeStep::Delete => "delete",
-        };
+        let name = step_name(step);
         let default = spelled(*seconds);
         let text =
-            format!("How long it may take to {name}, such as `1h30m`. Default: `{default}`.");
+            format!("How long it may take to {name}, such as `1h30m`. Defaults to `{default}`.");
         (name.to_owned(), optional(model::Kind::String, text))
     });
     let members = model::Kind::Object(members.collect());
@@ -120,12 +115,33 @@ pub fn shown(resource: &model::Resource) -> Attributes {
     all
 }
 
-/// The same for the page of an action.
+fn step_name(step: &LifeStep) -> &'static str {
+    match step {
+        LifeStep::Create => "create",
+        LifeStep::Read => "read",
+        LifeStep::Update => "update",
+        LifeStep::Delete => "delete",
+    }
+}
+
+/// The argument `timeouts` with its defaults, if the resource has it.
+pub fn example(resource: &model::Resource) -> Option<String> {
+    let limits = resource.waiting.timeouts.iter().map(|(step, seconds)| {
+        (
+            step_name(step).to_owned(),
+            Some(vec![format!("\"{}\"", spelled(*seconds))]),
+        )
+    });
+    let lines = super::example::align(&Vec::from_iter(limits), 1);
+    (!lines.is_empty()).then(|| super::example::block("timeouts =", &lines))
+}
+
+/// The arguments as the page of an action shows them.
 pub fn shown_in_action(action: &model::Action) -> Attributes {
     let mut all = action.arguments.clone();
     if let Some(seconds) = action.limit {
         let text = format!(
-            "How long it may take, such as `1h30m`. Default: `{}`.",
+            "How long it may take, such as `1h30m`. Defaults to `{}`.",
             spelled(seconds)
         );
         let limit = ("invoke".to_owned(), optional(model::Kind::String, text));

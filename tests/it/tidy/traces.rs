@@ -106,6 +106,8 @@ fn path_faults(name: &str, text: &str) -> Vec<String> {
 }
 
 fn host_faults(name: &str, text: &str) -> Vec<String> {
+    // A mirror has a folder for each registry: the default ones, unless the owner has chosen another.
+    let text = text.replace(":-registry.terraform.io registry.opentofu.org}", "");
     let hosts = [
         "crates.io",
         "registry.terraform.io",

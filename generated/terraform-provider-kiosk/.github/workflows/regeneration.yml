@@ -1,0 +1,71 @@
+# This file is yours: `gen provider` wrote it once. Set SPEC to the path of your OpenAPI document.
+name: Regeneration
+
+on:
+  pull_request:
+    types: [opened, synchronize, reopened, labeled, unlabeled]
+
+permissions:
+  contents: read
+
+defaults:
+  run:
+    shell: bash
+
+env:
+  SPEC: openapi.yaml
+
+jobs:
+  report:
+    runs-on: ubuntu-24.04
+    permissions:
+      contents: read
+      pull-requests: write
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      - id: cache
+        uses: actions/cache@v4
+        with:
+          path: ~/.cargo/bin/gen
+          key: gen-${{ hashFiles('Cargo.toml') }}
+      - if: steps.cache.outputs.cache-hit != 'true'
+        run: rustup default 1.95.0 && bash scripts/install-gen.sh
+      - name: Report
+        env:
+          ALLOW_BREAKING: ${{ contains(github.event.pull_request.labels.*.name, 'breaking-change') }}
+        run: >-
+          bash scripts/regeneration.sh "origin/$GITHUB_BASE_REF" --spec "$SPEC"
+          | tee report.md >>"$GITHUB_STEP_SUMMARY"
+      # The token of a fork cannot comment; the job's summary has the same report.
+      - name: Comment
+        if: ${{ !cancelled() && hashFiles('report.md') != '' && !github.event.pull_request.head.repo.fork }}
+        env:
+          GH_TOKEN: ${{ github.token }}
+          NUMBER: ${{ github.event.number }}
+        run: gh pr comment "$NUMBER" --body-file report.md --edit-last --create-if-none
+
+  test:
+    strategy:
+      fail-fast: false
+      matrix:
+        cli: [terraform, tofu]
+    runs-on: ubuntu-24.04
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - if: matrix.cli == 'terraform'
+        uses: hashicorp/setup-terraform@v3
+        with:
+          terraform_wrapper: false
+      - if: matrix.cli == 'tofu'
+        uses: opentofu/setup-opentofu@v1
+        with:
+          tofu_wrapper: false
+      - run: rustup default 1.95.0
+      - env:
+          CLI: ${{ matrix.cli }}
+        run: TERRAFORM_BINARY=$(command -v "$CLI") cargo test --locked

@@ -1,0 +1,90 @@
+//! The authentication guide.
+
+use super::prose::{code, hcl};
+use super::{authentication, documentation, example};
+use crate::model::{Authentication, Flow, Provider};
+use serde::Serialize;
+
+/// `docs/guides/authentication.md`.
+#[derive(Clone, Debug, Serialize)]
+pub struct GuideView {
+    introduction: String,
+    methods: Vec<MethodView>,
+}
+
+#[derive(Clone, Debug, Serialize)]
+struct MethodView {
+    heading: String,
+    arguments: Vec<String>,
+    example: String,
+}
+
+/// A section for each authentication method.
+pub fn authentication_guide(provider: &Provider) -> GuideView {
+    let methods = provider.authentication.iter();
+    GuideView {
+        introduction: introduction(provider),
+        methods: methods.map(|one| method(&provider.name, one)).collect(),
+    }
+}
+
+fn introduction(provider: &Provider) -> String {
+    if provider.authentication.is_empty() {
+        return "This provider has no authentication methods to configure.".to_owned();
+    }
+    let mut text =
+        "Set credentials in the `provider` block or in environment variables. The block takes \
+        precedence. Environment variables keep secrets out of configuration and plan files."
+            .to_owned();
+    if !provider.signing.is_empty() {
+        text += "\n\nMost requests need one of these methods, each named by its first argument:\n";
+    }
+    for together in &provider.signing {
+        let names: Vec<_> = together.iter().map(|name| code(name)).collect();
+        text += &match names.is_empty() {
+            true => "\n- no credentials".to_owned(),
+            false => format!("\n- {}", names.join(" together with ")),
+        };
+    }
+    text
+}
+
+fn method(provider: &str, scheme: &Authentication) -> MethodView {
+    let (title, needed) = match scheme {
+        Authentication::ApiKey { .. } => ("API key", 1),
+        Authentication::Bearer { .. } => ("Bearer token", 1),
+        Authentication::Basic { .. } => ("HTTP basic authentication", 2),
+        Authentication::Granted(grant) => match grant.flow {
+            Flow::ClientCredentials => ("OAuth 2.0 client credentials", 2),
+            Flow::Password => ("OAuth 2.0 password grant", 2),
+            Flow::RefreshToken => ("OAuth 2.0 refresh token", 1),
+            Flow::Login => ("Login", 2),
+            Flow::Command => ("Token from a command", 1),
+            Flow::File => ("Token from a file", 1),
+        },
+    };
+    let arguments = authentication::arguments(scheme);
+    let names: Vec<_> = arguments
+        .iter()
+        .take(needed)
+        .map(|one| one.source.0)
+        .collect();
+    let variables = names
+        .iter()
+        .map(|name| format!("variable {} {{\n  sensitive = true\n}}", hcl(name)));
+    let values = names
+        .iter()
+        .map(|name| (name.to_string(), Some(vec![format!("var.{name}")])));
+    let block = example::block(
+        &format!("provider {}", hcl(provider)),
+        &example::align(&Vec::from_iter(values), 1),
+    );
+    let items = arguments
+        .iter()
+        .map(|one| documentation::item(one.source.0, one.options, &one.text, one.source.1));
+    MethodView {
+        heading: format!("{title} ({})", code(names[0])),
+        arguments: items.collect(),
+        example: Vec::from_iter(variables.chain([block])).join("\n\n"),
+    }
+}

@@ -1,0 +1,85 @@
+//! The three ways to import a resource: by command, by block, and by identity.
+
+use super::prose::{hcl, plain};
+use super::{IdentityView, ImportView, example, schema};
+use crate::model::{Attribute, Kind, Resource, import_names};
+
+/// An attribute of the identity.
+struct Part<'a> {
+    name: String,
+    attribute: &'a Attribute,
+    required: bool,
+}
+
+/// Nothing if the resource cannot be imported.
+pub fn import(type_name: &str, resource: &Resource) -> Option<ImportView> {
+    let formats = resource.import_formats().into_iter();
+    let ids: Vec<_> = formats
+        .map(|id| plain(&id.replace('{', "<").replace('}', ">")))
+        .collect();
+    Some(ImportView {
+        by_id: block(type_name, &format!("id = {}", hcl(ids.first()?))),
+        identities: Vec::from_iter(parts(resource).map(|parts| identity(type_name, &parts))),
+        commands: ids
+            .iter()
+            .map(|id| format!("terraform import {type_name}.example \"{id}\""))
+            .collect(),
+    })
+}
+
+fn block(type_name: &str, argument: &str) -> String {
+    format!("import {{\n  to = {type_name}.example\n  {argument}\n}}")
+}
+
+fn identity(type_name: &str, parts: &[Part]) -> IdentityView {
+    let values = parts.iter().map(|part| {
+        let value = match part.attribute.kind {
+            Kind::Integer | Kind::Number => "123".to_owned(),
+            Kind::Boolean => "true".to_owned(),
+            _ => hcl(&format!("<{}>", part.name)),
+        };
+        (part.name.clone(), Some(vec![value]))
+    });
+    let values = example::align(&Vec::from_iter(values), 2).join("\n");
+    let groups = [("Required", true), ("Optional", false)]
+        .into_iter()
+        .filter_map(|(title, required)| {
+            let group = parts.iter().filter(|part| part.required == required);
+            let items: Vec<_> = group
+                .map(|part| schema::brief(&part.name, part.attribute))
+                .collect();
+            (!items.is_empty()).then(|| format!("#### {title}\n\n{}", items.join("\n")))
+        });
+    IdentityView {
+        example: block(type_name, &format!("identity = {{\n{values}\n  }}")),
+        schema: Vec::from_iter(groups).join("\n\n"),
+    }
+}
+
+/// The identity as the runtime derives it; `tests/it/publishing/pages.rs` compares the two.
+fn parts(resource: &Resource) -> Option<Vec<Part<'_>>> {
+    let formats = resource.import_formats();
+    let in_id = import_names(formats.first()?).ok()?;
+    let mut parts = Vec::<Part>::new();
+    for path in resource.identity() {
+        let mut steps = path.split('.');
+        let outermost = resource.attributes.get(steps.next()?)?;
+        let attribute = steps.try_fold(outermost, |outer, step| outer.kind.object()?.get(step))?;
+        let is_scalar = matches!(
+            attribute.kind,
+            Kind::String | Kind::Scalar(_) | Kind::Integer | Kind::Number | Kind::Boolean
+        );
+        if !is_scalar || attribute.sensitive || attribute.write_only {
+            return None;
+        }
+        let last = path.rsplit('.').next()?;
+        let is_taken =
+            resource.attributes.contains_key(last) || parts.iter().any(|part| part.name == last);
+        parts.push(Part {
+            name: if is_taken { path } else { last }.replace('.', "_"),
+            attribute,
+            required: in_id.contains(&path.as_str()) && !resource.from_provider.contains_key(path),
+        });
+    }
+    (!parts.is_empty()).then_some(parts)
+}

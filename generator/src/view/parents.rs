@@ -1,0 +1,106 @@
+//! Which arguments of an example refer to another resource.
+
+use crate::model::{AttributeMap, Kind, Operation, Presence, Provider};
+use std::collections::BTreeMap;
+
+/// A resource's type name and one of its attributes.
+type Target<'a> = (&'a str, &'a str);
+
+/// A block that an example is written for.
+pub struct Subject<'a> {
+    pub type_name: &'a str,
+    pub attributes: &'a AttributeMap,
+    pub operation: &'a Operation,
+    pub from_provider: &'a BTreeMap<String, String>,
+    /// Whether the whole path is the subject's own, and so not that of a parent.
+    pub owns_path: bool,
+}
+
+/// The resources that others can refer to.
+pub struct Parents<'a> {
+    provider: &'a Provider,
+    by_path: BTreeMap<Vec<&'a str>, Target<'a>>,
+}
+
+impl<'a> Parents<'a> {
+    pub fn new(provider: &'a Provider) -> Self {
+        // In reverse, so that the first resource of a path wins.
+        let paths = provider
+            .resources
+            .iter()
+            .rev()
+            .filter_map(|(name, resource)| {
+                let read = resource.operations.read.as_ref()?;
+                let key = attribute_of(read, segments(read).last()?)?;
+                let is_whole = resource.element.is_none() && read.among.is_empty();
+                is_whole.then(|| (shape(read), (name.as_str(), key)))
+            });
+        Self {
+            provider,
+            by_path: paths.collect(),
+        }
+    }
+
+    /// By argument: path parameters that address a resource, and required arguments called `RESOURCE_id`.
+    pub fn of<'s>(&self, subject: &Subject<'s>) -> BTreeMap<&'s str, Target<'a>> {
+        let by_name = subject.attributes.iter().filter_map(|(name, _)| {
+            let parent = format!("{}_{}", self.provider.name, name.strip_suffix("_id")?);
+            let (parent, _) = self.provider.resources.get_key_value(&parent)?;
+            Some((name.as_str(), (parent.as_str(), "id")))
+        });
+        let mut path = shape(subject.operation);
+        if subject.owns_path {
+            path.pop();
+        }
+        let known: &BTreeMap<Vec<&str>, Target<'a>> = &self.by_path;
+        let by_path = segments(subject.operation)
+            .enumerate()
+            .filter_map(|(index, segment)| {
+                Some((
+                    attribute_of(subject.operation, segment)?,
+                    *known.get(path.get(..=index)?)?,
+                ))
+            });
+        by_name
+            .chain(by_path)
+            .filter(|(name, target)| self.fits(subject, name, *target))
+            .collect()
+    }
+
+    fn fits(&self, subject: &Subject, name: &str, (parent, key): Target) -> bool {
+        let key = self.provider.resources[parent].attributes.get(key);
+        subject
+            .attributes
+            .get(name)
+            .zip(key)
+            .is_some_and(|(own, key)| {
+                let is_needed =
+                    own.presence == Presence::Required || subject.from_provider.contains_key(name);
+                let converts = matches!(
+                    (&key.kind, &own.kind),
+                    (Kind::String, Kind::String)
+                        | (
+                            Kind::Integer | Kind::Number,
+                            Kind::String | Kind::Integer | Kind::Number
+                        )
+                );
+                is_needed && converts && !key.write_only && parent != subject.type_name
+            })
+    }
+}
+
+fn segments(operation: &Operation) -> impl Iterator<Item = &str> {
+    operation.path.split('/').filter(|part| !part.is_empty())
+}
+
+/// The path without the names of its parameters.
+fn shape(operation: &Operation) -> Vec<&str> {
+    segments(operation)
+        .map(|part| attribute_of(operation, part).map_or(part, |_| "{}"))
+        .collect()
+}
+
+fn attribute_of<'a>(operation: &'a Operation, segment: &str) -> Option<&'a str> {
+    let parameter = segment.strip_prefix('{')?.strip_suffix('}')?;
+    operation.path_parameters.get(parameter).map(String::as_str)
+}

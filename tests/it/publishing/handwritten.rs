@@ -1,0 +1,91 @@
+//! Hand-written files survive regeneration, and the compiler names the one that no longer fits.
+
+use super::{GENERATE, Repository, assert_has};
+use tests::build;
+
+fn mapping(variable: &str) -> String {
+    format!(
+        "resources:\n  variable: {{{variable}}}\ncustom: {{resources: [a], data_sources: [b], functions: [c]}}\n"
+    )
+}
+
+#[test]
+fn regeneration_neither_overwrites_nor_removes_them() {
+    let repository = Repository::new(&mapping("hooks: [plan]"));
+    repository.write("docs/guides/upgrading.md", "# Upgrading\n");
+    let edited = [
+        ".github/workflows/release.yml",
+        "docs/functions/c.md",
+        "docs/guides/upgrading.md",
+        "docs/resources/a.md",
+        "src/custom/a_resource.rs",
+        "src/custom/b_data_source.rs",
+        "src/custom/c_function.rs",
+        "src/hooks/variable.rs",
+    ]
+    .map(|file| (file, repository.read(file) + "edited\n"));
+    for (file, text) in &edited {
+        repository.write(file, text);
+    }
+    repository.shell(&format!("{GENERATE} --check"), 0);
+    for mapping in [&mapping("hooks: [plan, before_read]"), "version: 1"] {
+        repository.regenerate(mapping);
+        for (file, text) in &edited {
+            assert_eq!(&repository.read(file), text, "{file}");
+        }
+    }
+}
+
+/// Checks types against the SDK that is built already, without generating code.
+#[track_caller]
+fn type_check(repository: &Repository, code: i32) -> String {
+    let libraries = build::target().join("deps");
+    let sdk = libraries
+        .read_dir()
+        .expect("a folder")
+        .flatten()
+        .filter(|entry| {
+            let name = entry.file_name().to_string_lossy().into_owned();
+            name.starts_with("libtfsdk_rest-") && name.ends_with(".rlib")
+        });
+    let newest = sdk.max_by_key(|entry| entry.metadata().and_then(|data| data.modified()).ok());
+    let sdk = newest.expect("the SDK is built").path();
+    repository.shell(
+        &format!(
+            "CARGO_PKG_VERSION=0.1.0 rustc src/main.rs --edition 2024 --emit metadata \
+        --error-format short -L dependency={libraries:?} --extern tfsdk_rest={sdk:?}"
+        ),
+        code,
+    )
+}
+
+const HOOK: &str = "use tfsdk_rest::hooks::{Maybe, Outcome, Planning};
+pub fn plan(planning: &mut Planning<'_>) -> Outcome {
+    let _: Maybe<Vec<String>> = planning.plan().get(crate::keys::variable::TAGS);
+    Ok(())
+}
+";
+
+#[test]
+fn compile_errors_name_the_hook_to_change() {
+    let repository = Repository::new(&mapping("hooks: [plan]"));
+    repository.write("src/hooks/variable.rs", HOOK);
+    type_check(&repository, 0);
+    for (change, expected) in [
+        (
+            "hooks: [plan], attributes: {tags: {type: json}}",
+            ["src/hooks/variable.rs:3:", "mismatched types"],
+        ),
+        (
+            "hooks: [plan], attributes: {tags: {rename: labels}}",
+            ["src/hooks/variable.rs:3:", "`TAGS`"],
+        ),
+        (
+            "hooks: [plan, before_read]",
+            ["`before_read`", "in module `crate::hooks::variable`"],
+        ),
+    ] {
+        repository.regenerate(&mapping(change));
+        assert_has(&type_check(&repository, 1), &expected);
+    }
+}

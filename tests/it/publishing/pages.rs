@@ -1,0 +1,209 @@
+//! Registry pages and examples agree with Terraform and with the provider.
+
+use super::{Repository, assert_has};
+use crate::golden::sdk;
+use generator::{declared, generate};
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+use tests::build;
+use tfsdk::identity::ForImport;
+use tfsdk::provider::Provider as _;
+use tfsdk_rest::RestProvider;
+use tfsdk_testing::terraform::{Workspace, terraform_available};
+
+fn entries(folder: &Path) -> Vec<PathBuf> {
+    let entries = folder.read_dir().into_iter().flatten();
+    entries
+        .map(|entry| entry.expect("readable").path())
+        .collect()
+}
+
+fn texts(path: &Path) -> Vec<String> {
+    match path.is_dir() {
+        true => entries(path).iter().flat_map(|path| texts(path)).collect(),
+        false => vec![std::fs::read_to_string(path).expect("text")],
+    }
+}
+
+fn snippets(page: &str) -> Vec<&str> {
+    let starts = page.split("```terraform\n").skip(1);
+    starts.filter_map(|rest| rest.split("```").next()).collect()
+}
+
+/// The syntax that the binary does not know yet.
+fn unsupported() -> Vec<&'static str> {
+    let version = Workspace::new().run(&["version"]).success().stdout;
+    let minor = version
+        .split('.')
+        .nth(1)
+        .and_then(|minor| minor.parse().ok());
+    let minor: u32 = minor
+        .filter(|_| version.starts_with("Terraform"))
+        .unwrap_or(11);
+    let syntax = [(12, "  identity = {"), (14, "action \""), (14, "list \"")];
+    syntax
+        .into_iter()
+        .filter(|(since, _)| minor < *since)
+        .map(|(_, text)| text)
+        .collect()
+}
+
+/// Gives blocks names of their own, so that all examples fit into one module.
+fn numbered(text: &str, number: usize) -> String {
+    let text = text
+        .replace("\"example\" {", &format!("\"e{number}\" {{"))
+        .replace("variable \"", &format!("variable \"e{number}_"))
+        .replace("= var.", &format!("= var.e{number}_"));
+    let lines = text.lines().map(|line| match line {
+        _ if line.starts_with("provider \"") => format!("{line}\n  alias = \"e{number}\"\n\n"),
+        _ if line.contains('"') => format!("{line}\n"),
+        _ => line.replace(".example", &format!(".e{number}")) + "\n",
+    });
+    lines.collect()
+}
+
+#[test]
+fn terraform_validates_every_example_and_leaves_its_format_alone() {
+    if !terraform_available("the examples") {
+        return;
+    }
+    let unsupported = unsupported();
+    for folder in entries(&build::root().join("generated")) {
+        let package = folder.file_name().expect("a name").to_string_lossy();
+        let name = package.trim_start_matches("terraform-provider-");
+        let workspace = Workspace::with_override(name, &build::program(&package));
+        let pages = texts(&folder.join("docs"));
+        let pages: Vec<_> = pages.iter().map(|page| snippets(page)).collect();
+        let all = pages.iter().flat_map(|page| {
+            page.iter()
+                .map(|snippet| match snippet.starts_with("import") {
+                    true => format!("{}\n{snippet}", page[0]),
+                    false => snippet.to_string(),
+                })
+        });
+        for (number, text) in all.enumerate() {
+            let ending = match &text {
+                _ if unsupported.iter().any(|syntax| text.contains(syntax)) => continue,
+                _ if text.starts_with("list") => "tfquery.hcl",
+                _ => "tf",
+            };
+            let text = match text.lines().find(|line| line.starts_with("      source =")) {
+                Some(source) => text.replace(
+                    source,
+                    &format!("      source = \"example.com/test/{name}\""),
+                ),
+                None => numbered(&text, number),
+            };
+            workspace.write(&format!("e{number}.{ending}"), &text);
+        }
+        let mut validate = vec!["validate", "-no-color"];
+        validate.extend(unsupported.is_empty().then_some("-query"));
+        workspace.run(&validate).success();
+        workspace
+            .run(&[
+                "fmt",
+                "-check",
+                "-diff",
+                "-recursive",
+                ".",
+                &folder.to_string_lossy(),
+            ])
+            .success();
+
+        // So the files of `examples/` were validated too.
+        let shown = BTreeSet::from_iter(pages.concat());
+        for file in texts(&folder.join("examples")) {
+            let (_, text) = file.split_once('\n').expect("the marker");
+            assert!(
+                shown.contains(text) || text.starts_with("terraform import"),
+                "{text}"
+            );
+        }
+    }
+}
+
+#[test]
+fn pages_show_the_identity_that_the_provider_has() {
+    let cases = entries(&build::root().join("tests/cases"));
+    for case in cases.iter().filter(|case| case.is_dir()) {
+        let (model, sdk) = (crate::lives::model(case), sdk());
+        let types = RestProvider::new(declared::provider(&model)).resource_types();
+        for view in generator::view::Crate::new(&model, &sdk).resources() {
+            let served = types.iter().find(|one| one.type_name() == view.type_name);
+            let served = served.expect("a resource").identity_schema();
+            let shown = view
+                .page
+                .imports
+                .first()
+                .and_then(|import| import.identities.first());
+            assert_eq!(
+                shown.is_some(),
+                served.is_some(),
+                "{case:?}: {}",
+                view.type_name
+            );
+            let Some((shown, served)) = shown.zip(served) else {
+                continue;
+            };
+            let (required, optional) = shown
+                .schema
+                .split_once("#### Optional")
+                .unwrap_or((&shown.schema, ""));
+            for (name, attribute) in served.attributes {
+                let provided = model.resources[&view.type_name]
+                    .from_provider
+                    .contains_key(&*name);
+                let group = if attribute.import == ForImport::Required && !provided {
+                    required
+                } else {
+                    optional
+                };
+                assert_has(group, &[&format!("- `{name}` (")]);
+            }
+        }
+    }
+}
+
+#[test]
+fn examples_use_parents_and_the_values_of_the_document() {
+    let model = crate::golden::model_of(include_str!("teams.yaml").to_owned(), None, "club");
+    let files = generate(&model, &sdk()).expect("files");
+    // Teams and members need each other: the cycle ends at a literal.
+    let expected = r#"resource "club_team" "example" {
+  team_member_id = "example"
+}
+
+resource "club_team_member" "example" {
+  nickname = "Ada"
+  team_id  = club_team.example.id
+}
+"#;
+    let example = |name| {
+        files
+            .get(&format!("examples/resources/{name}/resource.tf"))
+            .expect("an example")
+    };
+    assert_has(example("club_team_member"), &[expected]);
+    assert_has(
+        example("club_team"),
+        &["team_member_id = club_team_member.example.id"],
+    );
+}
+
+#[test]
+fn examples_of_the_mapping_reach_the_page_and_the_folder() {
+    let repository = Repository::new("version: 1");
+    let own = "resource \"prefect_variable\" \"own\" {}\n";
+    repository.write("own.tf", own);
+    repository.regenerate(
+        "resources: {variable: {examples: [own.tf], docs: {note: \"One.\\n\\nTwo.\"}}}",
+    );
+    assert_has(
+        &repository.read("docs/resources/variable.md"),
+        &[own, "One.\n\nTwo."],
+    );
+    assert_has(
+        &repository.read("examples/resources/prefect_variable/resource.tf"),
+        &[own],
+    );
+}
