@@ -5,8 +5,8 @@ mod coverage;
 mod explain;
 mod import;
 mod init;
-mod test;
 mod preview;
+mod test;
 mod watch;
 
 use serde_json::Value;

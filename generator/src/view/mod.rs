@@ -13,8 +13,10 @@ mod ephemeral;
 mod example;
 mod expression;
 mod fence;
+mod guide;
 mod hooks;
 mod identity;
+mod import;
 #[cfg(test)]
 mod kitchen_sink;
 mod layout;
@@ -24,6 +26,7 @@ mod manifest;
 mod name;
 mod operation;
 mod paging;
+mod parents;
 mod path_parameter;
 mod prose;
 mod provider;
@@ -33,11 +36,14 @@ mod schema;
 mod state;
 #[cfg(test)]
 mod tests;
+mod usage;
 mod waiting;
 
 use serde::Serialize;
 
 pub use cases::{cases, lifecycle};
+pub use custom::custom_pages;
+pub use guide::authentication_guide;
 pub use manifest::{Inherited, Sdk};
 pub use name::package;
 pub use prose::plain;
@@ -217,9 +223,8 @@ pub struct IndexView {
     pub summary: String,
     pub heading: String,
     pub description: String,
-    pub name: String,
     pub source: String,
-    pub version: String,
+    pub example: String,
     pub arguments: Vec<String>,
 }
 
@@ -239,6 +244,8 @@ pub struct PageView {
     pub example: String,
     /// The attributes, and those of nested objects after them.
     pub schema: String,
+    /// Of length 1 when time limits can be set: an argument with their defaults.
+    pub timeouts: Vec<String>,
     /// Of length 1 when the resource can be imported.
     pub imports: Vec<ImportView>,
 }
@@ -248,6 +255,16 @@ pub struct PageView {
 pub struct ImportView {
     /// One for each format.
     pub commands: Vec<String>,
+    pub by_id: String,
+    /// Of length 1 when the resource has an identity.
+    pub identities: Vec<IdentityView>,
+}
+
+/// How an object is imported by its identity.
+#[derive(Clone, Debug, Serialize)]
+pub struct IdentityView {
+    pub example: String,
+    pub schema: String,
 }
 
 /// An example configuration.
