@@ -104,3 +104,39 @@ fn every_command_has_a_man_page_with_an_example() {
         assert_has(&page, &[".TH gen", "Example"]);
     }
 }
+
+#[test]
+fn a_delete_that_does_not_name_the_object_is_reported() {
+    let project = Project::new(GARDEN);
+    project.write(
+        "mapping.yaml",
+        "resources: {bed: {delete: DELETE /v1/weeds}}",
+    );
+    assert_has(
+        &project.error("model --strict"),
+        &["may delete all of them"],
+    );
+}
+
+#[test]
+fn the_crate_quotes_keywords_in_examples_and_has_no_default_of_a_secret() {
+    let document = GARDEN
+        .replace("example: swordfish", "default: swordfish")
+        .replace("required: [name]", "required: [name, soil]")
+        .replace(
+            "sandShare: {type: number}",
+            "for: {type: number}\n          required: [for]",
+        );
+    let files = Project::new(&document).text("provider --print --sdk 1");
+    assert_has(&files, &["    \"for\" = ", "==> tests/openapi.json"]);
+    assert!(!files.contains("swordfish"));
+}
+
+#[test]
+fn a_crate_keeps_the_checkout_that_it_was_given() {
+    let project = Project::new(GARDEN);
+    std::fs::create_dir(project.0.path().join("tfsdk-rest")).expect("a folder");
+    project.write("tfsdk-rest/Cargo.toml", "name = \"tfsdk-rest\"");
+    project.text("provider --out out --sdk tfsdk-rest");
+    assert_has(&project.text("provider --out out --check"), &["up to date"]);
+}

@@ -20,8 +20,8 @@ pub fn choose(option: &str, folder: &Path) -> Result<Sdk, Problem> {
                     folder.display()
                 ),
                 help:
-                    "say where your checkout of it is: `--sdk PATH/TO/provider-gen`, or a version \
-                       that your registry has: `--sdk 0.1`"
+                    "say where your checkout of it is: `--sdk PATH/TO/provider-gen`, a git revision: \
+                     `--sdk URL#REVISION`, or a version that your registry has: `--sdk 0.1`"
                         .to_owned(),
             }),
         "workspace" => workspace().ok_or_else(|| Problem {
@@ -61,11 +61,14 @@ fn git(option: &str) -> Result<Sdk, Problem> {
     }
 }
 
-/// The git revision that the crate already depends on.
+/// The git revision, or the existing checkout, that the crate already depends on.
 fn pinned(folder: &Path) -> Option<Sdk> {
     let text = std::fs::read_to_string(folder.join("Cargo.toml")).ok()?;
     let manifest: toml::Table = text.parse().ok()?;
     let sdk = manifest.get("dependencies")?.get("tfsdk-rest")?;
+    if let Some(path) = sdk.get("path").and_then(toml::Value::as_str) {
+        return sdk_folder(&folder.join(path)).map(|_| Sdk::Path(path.to_owned()));
+    }
     Some(Sdk::Git {
         url: sdk.get("git")?.as_str()?.to_owned(),
         revision: sdk.get("rev")?.as_str()?.to_owned(),
@@ -73,7 +76,7 @@ fn pinned(folder: &Path) -> Option<Sdk> {
 }
 
 /// The SDK of the checkout that the command runs in, or that this program was built in.
-fn known() -> Option<PathBuf> {
+pub fn known() -> Option<PathBuf> {
     let program = std::env::current_exe().ok();
     let here = std::env::current_dir().ok();
     [here, program].into_iter().flatten().find_map(|place| {

@@ -1,6 +1,8 @@
 //! Whether the method of a call that the mapping names fits the step that it is named for.
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
+use crate::mapping::Mapping;
+use crate::model::{Provider, Resource};
 use crate::openapi::{Method, Operation};
 use crate::source::Position;
 
@@ -48,5 +50,26 @@ fn what(verb: &str) -> &str {
         "create" => "make",
         "update" => "change",
         verb => verb,
+    }
+}
+
+/// Warns of each delete of the mapping that cannot tell one object from its siblings.
+pub fn report_deletes(provider: &Provider, mapping: &Mapping, sink: &mut Sink) {
+    for (name, own) in &mapping.resources {
+        let resource = provider.resources.get(&format!("{}_{name}", provider.name));
+        if let Some(delete) = own
+            .delete
+            .as_ref()
+            .filter(|_| resource.is_some_and(Resource::deletes_others))
+        {
+            sink.push(
+                Diagnostic::warning(
+                    Code::MappingContradiction,
+                    format!("destroying one `{name}` may delete all of them"),
+                )
+                .at(&delete.position, "this request does not name the object")
+                .help("name an operation whose path, parameters or `body` have the id"),
+            );
+        }
     }
 }

@@ -47,6 +47,7 @@ mod methods;
 mod missing;
 mod moved;
 mod named_sources;
+mod needed;
 mod notes;
 mod objects;
 mod one_each;
@@ -339,6 +340,7 @@ pub fn lower_after(
     if !sink.has_errors() {
         rules.report(&provider, sink);
     }
+    methods::report_deletes(&provider, mapping, sink);
     lint::report(api, &provider, mapping.lint, sink);
     let empty = provider.resources.is_empty() && provider.data_sources.is_empty();
     let empty = empty && provider.actions.is_empty() && provider.ephemeral.is_empty();

@@ -210,6 +210,7 @@ impl Bundler<'_> {
                 | "else" => self.schema(&here, value),
                 "discriminator" => self.discriminator(&here, value),
                 "required" if !value.elements().is_empty() => copy(),
+                "default" if may_be_secret(position, node) => continue,
                 other if COPIED.split(' ').any(|copied| copied == other) => copy(),
                 _ => continue,
             };
@@ -230,4 +231,23 @@ impl Bundler<'_> {
         }
         result
     }
+}
+
+/// Generous, because the mock loses little with a default, and does not ask the model.
+fn may_be_secret(position: &Position, node: &Tree) -> bool {
+    let text = |key| node.get(key).and_then(Tree::as_str);
+    let words = [
+        Some(position.pointer.last().as_str()),
+        text("name"),
+        text("format"),
+    ]
+    .map(Option::unwrap_or_default)
+    .join(" ")
+    .to_lowercase();
+    let is_named = ["pass", "pwd", "secret", "token", "key", "credential"]
+        .iter()
+        .any(|word| words.contains(word));
+    let is_free_text =
+        text("default").is_some_and(|text| !text.is_empty()) && node.get("enum").is_none();
+    is_free_text && (is_named || node.get("writeOnly") == Some(&Tree::Boolean(true)))
 }

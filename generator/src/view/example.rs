@@ -109,7 +109,11 @@ fn value(sample: &Sample, depth: usize) -> Vec<String> {
             row("{ ", all.collect(), " }")
         }
         Sample::Object(members) => {
-            let inner = align(&spelled(members, depth + 1), depth + 1);
+            let mut inner = spelled(members, depth + 1);
+            for (name, _) in &mut inner {
+                *name = key(name);
+            }
+            let inner = align(&inner, depth + 1);
             if inner.is_empty() {
                 return vec!["{}".to_owned()];
             }

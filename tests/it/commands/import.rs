@@ -245,3 +245,17 @@ proptest! {
         prop_assert_eq!(parsed, Ok(Address::managed("a", "b").instance(text)));
     }
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_bad_element_does_not_cost_the_others() {
+    for bad in [
+        json!({"name": "Nameless"}),
+        json!({"id": "0", "name": "Odd", "size": []}),
+    ] {
+        let mut objects = otters();
+        objects["/teams/0"] = bad;
+        let club = Club::start(objects).await;
+        assert!(!club.run("import", 1).contains("bug"));
+        assert_has(&club.file("club_team.tf"), &["Otters"]);
+    }
+}
