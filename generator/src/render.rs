@@ -3,6 +3,7 @@
 
 mod coverage;
 mod lifecycle;
+mod publishing;
 
 pub use coverage::coverage_page;
 pub use lifecycle::test_document;
@@ -13,6 +14,7 @@ use crate::source;
 use crate::view::{Crate, PageView, Sdk};
 use handlebars::{Handlebars, no_escape};
 use serde::Serialize;
+use std::sync::LazyLock;
 
 macro_rules! template {
     ($name:literal) => {
@@ -51,6 +53,8 @@ const TEMPLATES: &[(&str, &str)] = &[
     template!("src/ephemeral_resources/mod.rs"),
     template!("src/ephemeral_resources/ephemeral_resource.rs"),
     template!("docs/index.md"),
+    template!("docs/authentication.md"),
+    template!("docs/custom.md"),
     template!("docs/page.md"),
     template!("examples/example.tf"),
 ];
@@ -84,6 +88,7 @@ pub fn render(
         printer.print("src/objects/mod.rs".to_owned(), "src/objects/mod.rs", list)?;
     }
     printer.print("docs/index.md".to_owned(), "docs/index.md", &provider.index)?;
+    printer.print_publishing(model)?;
     for list in &provider.action_lists {
         printer.print("src/actions/mod.rs".to_owned(), "src/actions/mod.rs", list)?;
     }
@@ -159,8 +164,21 @@ fn page_path(folder: &str, page: &PageView) -> String {
     format!("docs/{folder}/{}.md", page.file)
 }
 
+/// Once a process: `--watch` renders many times.
+static COMPILED: LazyLock<Result<Handlebars<'static>, Problem>> = LazyLock::new(|| {
+    let mut templates = Handlebars::new();
+    templates.set_strict_mode(true);
+    templates.register_escape_fn(no_escape);
+    for (name, text) in TEMPLATES {
+        templates
+            .register_template_string(name, text)
+            .map_err(|error| Problem::bug(&error.to_string()))?;
+    }
+    Ok(templates)
+});
+
 struct Printer<'a, To> {
-    templates: Handlebars<'static>,
+    templates: &'static Handlebars<'static>,
     destination: &'a mut To,
     /// Whether pages and examples are printed.
     docs: bool,
@@ -168,14 +186,7 @@ struct Printer<'a, To> {
 
 impl<'a, To: Destination> Printer<'a, To> {
     fn new(destination: &'a mut To, docs: bool) -> Result<Self, Problem> {
-        let mut templates = Handlebars::new();
-        templates.set_strict_mode(true);
-        templates.register_escape_fn(no_escape);
-        for (name, text) in TEMPLATES {
-            templates
-                .register_template_string(name, text)
-                .map_err(|error| Problem::bug(&error.to_string()))?;
-        }
+        let templates = COMPILED.as_ref().map_err(Problem::clone)?;
         Ok(Self {
             templates,
             destination,

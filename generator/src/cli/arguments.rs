@@ -23,6 +23,10 @@ pub struct Arguments {
 pub enum Command {
     /// Write, compare or print a provider crate
     Provider(ProviderArguments),
+    /// Serve the provider to Terraform without compiling it
+    Preview(super::preview::Arguments),
+    /// Write import blocks and configuration for the objects on a server
+    Import(super::import::Arguments),
     /// Draft a mapping, or convert another generator's configuration
     Init(super::init::Arguments),
     /// Show why a resource or an attribute is as it is, and how to change it
@@ -168,7 +172,7 @@ pub struct ProviderArguments {
     #[arg(long, value_name = "FOLDER")]
     pub out: Option<PathBuf>,
 
-    /// Where the crate finds the SDK: `auto`, `workspace`, a folder or a version
+    /// Where the crate finds the SDK: `auto`, `workspace`, a folder, a version or a git `URL#REVISION`
     #[arg(long, default_value = "auto")]
     pub sdk: String,
 

@@ -4,7 +4,7 @@ use super::arguments::{Format, InputArguments};
 use super::progress::Progress;
 use super::{DONE, WRONG, input, report};
 use crate::Inputs;
-use crate::diagnostic::Sink;
+use crate::diagnostic::{Code, Diagnostic, Severity, Sink};
 use crate::draft::{self, Draft, Origin, SCHEMA_FILE};
 use crate::files::Problem;
 use crate::report::{Analysis, one_line};
@@ -115,6 +115,14 @@ fn init(arguments: &Arguments) -> Result<u8, Problem> {
             &super::print::schema_text(),
         )?;
     }
+    // The draft has its own comments on deletes and secrets.
+    let mut warnings = Sink::default();
+    let is_news =
+        |one: &&Diagnostic| one.severity == Severity::Warning && one.code != Code::NoDelete;
+    for warning in sink.diagnostics().iter().filter(is_news) {
+        warnings.push(warning.clone());
+    }
+    report::diagnostics(&warnings, &analysis.api.sources, input);
     conclude(arguments, &draft, &analysis, &path);
     Ok(report::strictly(input, draft.not_carried.is_empty(), DONE))
 }
@@ -187,7 +195,8 @@ fn conclude(arguments: &Arguments, draft: &Draft, analysis: &Analysis, path: &Pa
         report::err(&format!("note: not carried over: {}\n", one_line(note)));
     }
     report::out(&format!(
-        "{}: {}, {} to check, {} more commented out\nnext: gen provider {}\n",
+        "{}: {}, {} to check, {} more commented out\nnext: gen provider {}{} --no-lock\n\
+         after the first release leave out `--no-lock`, so that names stay and states are upgraded\n",
         path.display(),
         report::count(model.resources.len(), "resource"),
         model
@@ -197,5 +206,6 @@ fn conclude(arguments: &Arguments, draft: &Draft, analysis: &Analysis, path: &Pa
             .count(),
         model.candidates.len(),
         input.spelled().join(" "),
+        super::sdk::known().map_or(" --sdk PATH/TO/provider-gen", |_| ""),
     ));
 }

@@ -76,7 +76,7 @@ pub fn run(arguments: &Arguments) -> u8 {
     }
     report::strictly(
         input,
-        complete,
+        complete && skipped == 0,
         if failed == 0 || arguments.record {
             DONE
         } else {

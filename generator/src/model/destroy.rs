@@ -1,6 +1,6 @@
 //! What destroying means, and how an API says that an object is gone.
 
-use super::Literal;
+use super::{Argument, Body, Literal, Method, Resource, mentioned};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
@@ -38,4 +38,38 @@ pub struct SoftDelete {
     /// The values that mean so; none when any value does.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub values: Vec<String>,
+}
+
+impl Resource {
+    /// Whether the delete names less than the read does, as one of a whole collection would.
+    pub fn deletes_others(&self) -> bool {
+        let (Some(read), Some(delete)) = (&self.operations.read, &self.operations.delete) else {
+            return false;
+        };
+        let arguments = delete
+            .arguments()
+            .filter(|one| !matches!(one, Argument::Constant(_)));
+        let has_body = match &delete.body {
+            Body::None => false,
+            Body::ByMethod => delete.method != Method::Delete,
+            Body::Fixed(text) => !mentioned(text).is_empty(),
+            _ => true,
+        };
+        let key = read.among.values().next().or_else(|| {
+            let last = read
+                .path
+                .trim_end_matches('/')
+                .strip_suffix('}')?
+                .rsplit('{')
+                .next()?;
+            read.path_parameters.get(last)
+        });
+        let is_parent =
+            |name| Some(name) != key && read.path_parameters.values().any(|own| own == name);
+        key.is_some()
+            && self.element.is_none()
+            && !has_body
+            && arguments.count() == 0
+            && delete.path_parameters.values().all(is_parent)
+    }
 }

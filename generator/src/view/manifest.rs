@@ -14,6 +14,8 @@ pub enum Sdk {
     Path(String),
     /// From the registry; the crate is a workspace of its own.
     Version(String),
+    /// From a git repository; the crate is a workspace of its own.
+    Git { url: String, revision: String },
 }
 
 /// What a member takes over from its workspace.
@@ -31,7 +33,7 @@ pub struct Inherited {
 pub fn manifest(provider: &model::Provider, sdk: &Sdk) -> ManifestView {
     let inherited = match sdk {
         Sdk::Workspace(inherited) => inherited.clone(),
-        Sdk::Path(_) | Sdk::Version(_) => Inherited::default(),
+        Sdk::Path(_) | Sdk::Version(_) | Sdk::Git { .. } => Inherited::default(),
     };
     let fields = [
         ("edition", "\"2024\""),
@@ -47,7 +49,7 @@ pub fn manifest(provider: &model::Provider, sdk: &Sdk) -> ManifestView {
     });
     let standalone = match sdk {
         Sdk::Workspace(_) => Vec::new(),
-        Sdk::Path(_) | Sdk::Version(_) => vec![name::package(&provider.name)],
+        Sdk::Path(_) | Sdk::Version(_) | Sdk::Git { .. } => vec![name::package(&provider.name)],
     };
     let test_sdk = dependency(
         "tfsdk-acceptance",
@@ -70,6 +72,11 @@ fn dependency(package: &str, sdk: &Sdk) -> String {
     match sdk {
         Sdk::Workspace(_) => format!("{package}.workspace = true"),
         Sdk::Version(version) => format!("{package} = {}", prose::quoted(version)),
+        Sdk::Git { url, revision } => format!(
+            "{package} = {{ git = {}, rev = {} }}",
+            prose::quoted(url),
+            prose::quoted(revision)
+        ),
         Sdk::Path(runtime) => {
             let path = match runtime.strip_suffix(RUNTIME) {
                 Some(folder) => format!("{folder}{package}"),

@@ -150,27 +150,53 @@ fn lowered(line: String) -> String {
     }
 }
 
+/// Code spans stay as they are. As in CommonMark, one begins at backticks that are not escaped and ends
+/// at the next run of the same length.
 fn without_html(line: String) -> String {
-    if !line.contains('<') && !line.contains('`') {
+    if !line.contains(['<', '`', ']']) {
         return line;
     }
-    let mut text = String::with_capacity(line.len());
-    let mut in_code = false;
-    for letter in line.chars() {
-        match letter {
-            '`' => {
-                in_code = !in_code;
-                text.push('`');
-            }
-            '<' if !in_code => text.push_str("&lt;"),
-            letter => text.push(letter),
-        }
-    }
-    // A span that never ends would have hidden the rest from this function only.
-    if in_code {
-        return line.replace('`', "'").replace('<', "&lt;");
+    let (mut text, mut rest) = (String::with_capacity(line.len()), line.as_str());
+    while let Some(letter) = rest.chars().next() {
+        let (length, instead) = match letter {
+            '\\' if rest[1..].starts_with(['`', '\\']) => (2, None),
+            // A span that is left open could end in the next line.
+            '`' => match code_span(rest) {
+                Some(length) => (length, None),
+                None => return text + &without_html(rest.replace('`', "'")),
+            },
+            '<' => (1, Some("&lt;")),
+            ']' if rest[1..].starts_with(['(', ':']) && is_script(&rest[2..]) => (1, Some("&#93;")),
+            other => (other.len_utf8(), None),
+        };
+        text.push_str(instead.unwrap_or(&rest[..length]));
+        rest = &rest[length..];
     }
     text
+}
+
+/// The length of the code span with which `text` begins.
+fn code_span(text: &str) -> Option<usize> {
+    let run = |at: usize| text[at..].bytes().take_while(|byte| *byte == b'`').count();
+    let opening = run(0);
+    let mut end = opening;
+    loop {
+        let start = end + text[end..].find('`')?;
+        end = start + run(start);
+        if end - start == opening {
+            return Some(end);
+        }
+    }
+}
+
+/// Whether the target of a link has a scheme that runs code, or hides its scheme in an entity.
+fn is_script(target: &str) -> bool {
+    let target = target.trim_start();
+    let rest = target.trim_start_matches(|one: char| one.is_ascii_alphabetic());
+    let scheme = target[..target.len() - rest.len()].to_ascii_lowercase();
+    rest.starts_with('&')
+        || rest.starts_with([':', '\\'])
+            && ["javascript", "vbscript", "data"].contains(&scheme.as_str())
 }
 
 /// Code in a line of Markdown.
@@ -217,6 +243,16 @@ pub(super) fn hcl(text: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::{block, line};
+
+    #[test]
+    fn html_hides_neither_in_false_code_spans_nor_in_links() {
+        assert_eq!(line(r"\`<b>\` `<i>`"), r"\`&lt;b>\` `<i>`");
+        assert_eq!(line("`<b>``` x"), "'&lt;b>''' x");
+        assert_eq!(
+            line("[a](JavaScript:x) [b](/c?d&e)"),
+            "[a&#93;(JavaScript:x) [b](/c?d&e)"
+        );
+    }
 
     #[test]
     fn code_between_fences_stays() {

@@ -69,5 +69,6 @@ fn name(resource: &Resource) -> Option<String> {
                 && !one.sensitive
         })
     })?;
-    (resource.on_destroy == OnDestroy::Delete).then(|| name.to_owned())
+    (resource.on_destroy == OnDestroy::Delete && !resource.deletes_others())
+        .then(|| name.to_owned())
 }

@@ -127,6 +127,7 @@ impl RestListResource {
         let known = Known::nothing().config(request.config);
         let exchange = resource.exchange(client, request.context, known);
         let mut elements = Elements::new(&exchange, self.list, request.config, None)?;
+        let mut unsound = None;
         let mut wanted = request.limit;
         while wanted != Some(0) {
             let element = match elements.next().await? {
@@ -136,8 +137,15 @@ impl RestListResource {
                 }
                 Found::End => break,
             };
-            let Some(item) = self.item(&exchange, &request, &element).await? else {
-                continue;
+            let item = match self.item(&exchange, &request, &element).await {
+                Ok(Some(item)) => item,
+                Ok(None) => continue,
+                // An error ends the list for Terraform, so it comes after the elements that are sound.
+                Err(failure) if !request.include_resource => {
+                    unsound.get_or_insert(failure);
+                    continue;
+                }
+                Err(failure) => return Err(failure),
             };
             if results.push(item).await.is_break() {
                 return Ok(());
@@ -149,7 +157,7 @@ impl RestListResource {
             diagnostics.warning("There are more objects than were read", unread);
             let _ = results.report(diagnostics).await;
         }
-        Ok(())
+        unsound.map_or(Ok(()), Err)
     }
 
     /// An element as Terraform wants it; `None` when the object is gone meanwhile.
@@ -182,6 +190,13 @@ impl RestListResource {
         if let Some(limits) = time_limits::given(declaration, &Value::Null) {
             time_limits::keep(&mut state, limits);
         }
+        let identity = super::named::of_state(declaration, &state);
+        if identity.is_null() {
+            return Err(Failure::new(format!(
+                "An element of the response lacks part of its identity ({}).",
+                names.join(", ")
+            )));
+        }
         let mut known = NAMES.iter().filter_map(|name| {
             let attribute = named(attributes, name).filter(|one| !one.sensitive)?;
             state.attribute(attribute.name)?.as_str()
@@ -190,7 +205,7 @@ impl RestListResource {
             display_name: exchange
                 .shown_text(known.next().unwrap_or_default())
                 .to_string(),
-            identity: super::named::of_state(declaration, &state),
+            identity,
             resource: Some(state),
             ..ListItem::default()
         }))
