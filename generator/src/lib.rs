@@ -2,7 +2,7 @@
 //!
 //! Modules in order; each may use only what stands to its left:
 //! source, diagnostic, naming ▸ model ▸ openapi | mapping ▸ infer ▸ lower ▸ check ▸ replay | view ▸
-//! evolve | report ▸ draft | lifecycle ▸ files ▸ render ▸ cli
+//! evolve | report | declared ▸ draft | lifecycle ▸ files ▸ render | adopt ▸ cli
 
 pub mod adopt;
 pub mod check;

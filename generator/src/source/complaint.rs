@@ -186,7 +186,7 @@ mod tests {
                 "half of a character",
                 "both halves",
             ),
-            (format!("a: {key}: 1\n"), "mapping values", "correct"),
+            (format!("a: {key}: 1\n"), "mapping values", "`at:`"),
         ] {
             let (told, helped) = complaint(&text);
             assert!(told.contains(message), "{message}: {told}");
