@@ -3634,6 +3634,8 @@ resources:
               reasons:
               - rule: presence.optional_in_answer
                 because: requests may have it, and answers show what the server chose otherwise
+              - rule: request.needs
+                because: the first form of the create's body requires it
             capacity:
               wire: capacity
               kind: number

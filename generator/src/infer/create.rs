@@ -41,8 +41,18 @@ pub fn ranked(api: &Api, item: &Group, around: Around) -> Vec<Scored> {
     let in_bulk = around.post.is_some_and(|index| takes_list(api, index));
     let put = own(Method::Put).filter(|_| !in_bulk);
     let post = own(Method::Post).filter(|_| around.below.is_none());
+    // `POST /plugins/{name}` writes another item, and is not the collection of `/plugins/{type}/{name}`.
+    let is_collection = |index: &usize| {
+        let last = |index: usize| api.operations[index].path.rsplit('/').next();
+        post.is_none_or(|post| last(post) != last(*index))
+    };
     let usual = [
-        (around.post, COLLECTION, 10, "POST on the collection"),
+        (
+            around.post.filter(is_collection),
+            COLLECTION,
+            10,
+            "POST on the collection",
+        ),
         (
             around.create_verb,
             "create.verb",

@@ -9,6 +9,8 @@ pub struct Taken {
     whole: BTreeSet<String>,
     /// What is in the only property, where that is an object which may be an envelope.
     inside: Option<BTreeSet<String>>,
+    /// The fields of the elements, where the body is a batch: `{items: [{…}]}`.
+    batched: BTreeSet<String>,
 }
 
 impl Taken {
@@ -31,7 +33,20 @@ impl Taken {
             },
             _ => None,
         };
+        let mut batched = BTreeSet::new();
+        if let [only] = &main[..]
+            && only.name == "items"
+            && let Shape::Array(Some(element)) = &api.schema(&only.schema).shape
+        {
+            batched.extend(
+                api.schema(element)
+                    .properties()
+                    .iter()
+                    .map(|one| one.name.clone()),
+            );
+        }
         Self {
+            batched,
             whole: main.into_iter().map(|one| one.name.clone()).collect(),
             inside,
         }
@@ -54,7 +69,7 @@ impl Taken {
         match create.inside {
             Some(_) => both(self.fields(), create.fields()),
             None => match both(&self.whole, &create.whole) {
-                0 => both(self.fields(), create.fields()),
+                0 => both(self.fields(), create.fields()).max(both(self.fields(), &create.batched)),
                 shared => shared,
             },
         }

@@ -11,7 +11,7 @@ use super::{
 use crate::model::{Attribute, AttributeMap, Presence, Reason};
 use crate::naming;
 use crate::openapi::{Api, Schema};
-use crate::source::Position;
+use crate::source::{Position, Tree};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -55,6 +55,7 @@ impl Sides {
 /// The attributes of an object by name. What cannot be named is noted in `around.dropped`.
 pub fn lower(api: &Api, sides: &Sides, around: &Surroundings) -> AttributeMap {
     let parts = variants::split(api, &requests::of_object(api, sides), around);
+    let unsplit = sides.create.as_deref();
     let sides = parts.sides;
     if let Some(create) = &sides.create {
         let is_named = |wire: &str| {
@@ -81,6 +82,9 @@ pub fn lower(api: &Api, sides: &Sides, around: &Surroundings) -> AttributeMap {
     }
     if let Some(tag) = parts.tag {
         variants::add_tag(&tag, &mut attributes);
+    }
+    if let Some(create) = unsplit.filter(|_| !around.address.is_empty()) {
+        super::needed::note_first_form(api, create, &mut attributes);
     }
     attributes
 }
@@ -208,9 +212,13 @@ pub fn property(
     let once = of(&sides.created).filter(|(_, schema)| absent && !schema.write_only);
     let (in_read, shown_once) = (read.is_some(), once.is_some());
     let required = create.as_ref().is_some_and(|(required, _)| *required);
-    let always_answered = read
-        .as_ref()
-        .is_some_and(|(required, schema)| *required && !schema.nullable);
+    let always_answered = read.as_ref().is_some_and(|(required, schema)| {
+        let has_default = schema
+            .default
+            .as_ref()
+            .is_some_and(|value| !matches!(value, Tree::Null));
+        (*required || has_default) && !schema.nullable
+    });
     let own = Sides {
         create: create.map(|(_, schema)| schema),
         update: update.map(|(_, schema)| schema),
@@ -249,7 +257,11 @@ pub fn property(
         && let Some(value) = fits::only(&schema)
     {
         let reason = decided.reasons.into_iter().next();
-        return Some(variants::constant(wire, value, reason.unwrap_or_default()));
+        let mut constant = variants::constant(wire, value, reason.unwrap_or_default());
+        if sides.update.as_deref().is_some_and(requests::is_closed) {
+            constant.sent = decided.sent;
+        }
+        return Some(constant);
     }
     let configured = decided.presence != Presence::Computed;
     let (inner, single) = validators::scalar(api, &schema, &kind);

@@ -87,6 +87,51 @@ pub fn answer(
     }
 }
 
+/// Where the response to a write has the object. In `{certificate: {…}, action: {…}}`, an object with the
+/// resource's name cannot be the text that `read` has under that name, so it is the resource.
+pub fn of_write(
+    api: &Api,
+    response: &Position,
+    object: &infer::Inside<'_>,
+    read: &Schema,
+) -> String {
+    let found = infer::unwrap(api, response, object).0;
+    if !found.is_empty() {
+        return found;
+    }
+    let of_forms = super::form::choice(read)
+        .into_iter()
+        .flat_map(|choice| &choice.properties);
+    let known: Vec<_> = read.properties().iter().chain(of_forms).collect();
+    let shared = |schema: &Position| {
+        let schema = api.schema(schema);
+        known
+            .iter()
+            .filter(|one| schema.property(&one.name).is_some())
+            .count()
+    };
+    let is_text = |name: &str| {
+        known
+            .iter()
+            .any(|one| one.name == name && api.schema(&one.schema).shape == Shape::String)
+    };
+    infer::possible(api, response, object.noun)
+        .filter(|inner| is_text(&inner.name) && shared(&inner.schema) > 2 * shared(response))
+        .map_or(found, |inner| pointer(&inner.name))
+}
+
+/// The pointer to the first element, where `body` has nothing but a list of `object`s: `{items: [{…}]}`.
+pub fn batch(api: &Api, body: &Position, object: &Position) -> Option<String> {
+    let body = api.schema(body);
+    let [only] = body.properties() else {
+        return None;
+    };
+    let first = format!("{}/0", pointer(&only.name));
+    let element = api.schema(&inside(api, &only.schema, "/0")?);
+    let object = api.schema(object);
+    (element.position == object.position && object.property(&only.name).is_none()).then_some(first)
+}
+
 /// The steps of an undocumented `pointer` that the schema lacks, the first at least, and the others.
 fn parted<'p>(api: &Api, schema: &Position, pointer: &'p str) -> (&'p str, &'p str) {
     let mut parts = pointer

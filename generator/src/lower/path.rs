@@ -28,7 +28,7 @@ pub fn bind(
     let mut in_create = infer::parameters(&create.path);
     let foreign = foreign(create, read);
     in_create.retain(|parameter| !foreign.contains(parameter));
-    let mut bound = BTreeMap::new();
+    let mut bound: BTreeMap<String, String> = BTreeMap::new();
     for (position, parameter) in parameters.iter().enumerate() {
         let last = position + 1 == parameters.len() && proposal.form == Form::Item;
         // At the place of another parameter it is called like this one by chance.
@@ -53,7 +53,9 @@ pub fn bind(
             }
             true => candidates(parameter, &proposal.noun)
                 .into_iter()
-                .find(|name| scalar(attributes, name) && !is_reference(attributes, name)),
+                .filter(|name| bound.values().all(|parent| parent != name))
+                .filter(|name| scalar(attributes, name) && !is_reference(attributes, name))
+                .find(|name| !is_upload(api, create, &attributes[name.as_str()])),
             false => naming::root_attribute(&spelled, &proposal.noun)
                 .ok()
                 .map(|root| root.name)
@@ -217,6 +219,16 @@ fn is_reference(attributes: &AttributeMap, name: &str) -> bool {
             .is_some_and(|one| one.presence != Presence::Required)
         && returned(name) == Some(Returned::Never)
         && returned("id") == Some(Returned::Always)
+}
+
+/// Whether the attribute is the content of a file, which identifies nothing.
+fn is_upload(api: &Api, create: &Operation, attribute: &Attribute) -> bool {
+    let body = create.body().and_then(|body| body.schema.as_ref());
+    body.is_some_and(|body| {
+        api.schema(body)
+            .property(&attribute.wire)
+            .is_some_and(|one| api.schema(&one.schema).format == "binary")
+    })
 }
 
 /// The same for one call, which may use a name of the read path for what stands there under another one:

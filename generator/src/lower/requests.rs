@@ -3,7 +3,7 @@
 
 use super::attributes::Sides;
 use super::form::choice;
-use crate::openapi::{Api, Schema};
+use crate::openapi::{Additional, Api, Schema, Shape};
 use std::collections::HashSet;
 use std::rc::Rc;
 
@@ -61,4 +61,9 @@ fn widen<T: Clone>(own: &mut Option<T>, other: &Option<T>, is_wider: impl Fn(&T,
 /// Whether each allows one value, and not the same.
 pub fn are_other_constants(create: &Schema, update: &Schema) -> bool {
     matches!((&create.values[..], &update.values[..]), ([one], [other]) if one != other)
+}
+
+/// Whether a request forbids properties that it does not name.
+pub fn is_closed(request: &Schema) -> bool {
+    matches!(&request.shape, Shape::Object(object) if object.additional == Additional::Forbidden)
 }

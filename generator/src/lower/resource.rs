@@ -103,6 +103,17 @@ fn build(
         None => envelope::answer(api, answer, &object, own_read),
     };
     let (create_wrap, create_schema) = envelope::request(api, create, &object, own_create);
+    let batch = create_schema
+        .as_ref()
+        .filter(|_| create_wrap.is_empty() && own_create.is_none() && create.method == Method::Post)
+        .and_then(|body| envelope::batch(api, body, &answer));
+    let batch_response = batch
+        .as_ref()
+        .and_then(|_| envelope::batch(api, create.success()?, &answer));
+    let (create_wrap, create_schema) = match batch.filter(|_| batch_response.is_some()) {
+        Some(first) => (first, Some(answer.clone())),
+        None => (create_wrap, create_schema),
+    };
     let made = create_schema
         .as_ref()
         .map(|schema| infer::flat(api, schema));
@@ -242,7 +253,7 @@ fn build(
                     format!("{outer}/0{}", infer::unwrap_part(api, element, &object).0)
                 }
                 _ if envelope::is_empty(api, answer, read, &read_pointer) => read_pointer.clone(),
-                _ => infer::unwrap(api, answer, &object).0,
+                _ => envelope::of_write(api, answer, &object, &read_schema),
             };
         }
         lowered
@@ -261,6 +272,9 @@ fn build(
             }),
         then: Vec::new(),
     };
+    if let Some(first) = batch_response {
+        operations.create.unwraps = envelope::undocumented(api, create, None) + &first;
+    }
     if let Some(call) = &mut operations.read {
         call.unwraps = read_pointer;
         call.answers = value.and_then(operation::whole);

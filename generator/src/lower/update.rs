@@ -78,12 +78,17 @@ pub fn demanded(
     let Some(schema) = schema.filter(|_| partial && !patch) else {
         return Vec::new();
     };
+    let of_all_forms = |attribute: &model::Attribute| {
+        super::form::choice(schema).is_some_and(|choice| choice.required.contains(&attribute.wire))
+    };
     let demanded = attributes.iter().filter(|(_, attribute)| {
         let travels = matches!(attribute.sent, Sent::Always | Sent::OnUpdate);
         let configured = attribute.presence != Presence::Computed;
         let alone = !attribute.inline && !attribute.write_only;
         let property = schema.property(&attribute.request_property());
-        travels && configured && alone && property.is_some_and(|property| property.required)
+        let required = property.is_some_and(|property| property.required) || of_all_forms(attribute);
+let holds_required = attribute.inline && matches!(&attribute.kind, model::Kind::Object(members) if members.values().any(of_all_forms));
+travels && configured && (alone && required || holds_required)
     });
     demanded.map(|(name, _)| name.clone()).collect()
 }

@@ -60,3 +60,17 @@ pub fn apply(schema: &mut Schema, wanted: BTreeSet<String>) {
         _ => {}
     }
 }
+
+impl Api {
+    /// The properties that the first branch of the `oneOf` or `anyOf` at `place` requires.
+    pub fn required_by_first_branch(&self, place: &Position) -> BTreeSet<String> {
+        let mut wanted = Wanted::default();
+        for keyword in ["oneOf", "anyOf"] {
+            let first = place.child(keyword).child("0");
+            if self.sources.file(first.file).at(&first.pointer).is_some() {
+                collect(self, &first, &mut wanted);
+            }
+        }
+        wanted.names
+    }
+}

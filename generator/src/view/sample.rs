@@ -44,6 +44,20 @@ impl Sample {
         }
     }
 
+    /// Whether an empty object stands for JSON whose schema may require more.
+    fn has_placeholder(&self) -> bool {
+        match self {
+            Sample::Json => true,
+            Sample::List(elements) => elements.iter().any(Sample::has_placeholder),
+            Sample::Map(members) => members.iter().any(|(_, value)| value.has_placeholder()),
+            Sample::Object(members) => members
+                .iter()
+                .filter_map(|member| member.value.as_ref())
+                .any(Sample::has_placeholder),
+            _ => false,
+        }
+    }
+
     /// The value as the JSON of a configuration; nothing where no value of a member was found.
     pub fn to_json(&self) -> Option<Json> {
         Some(match self {

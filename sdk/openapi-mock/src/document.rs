@@ -105,6 +105,50 @@ impl Index {
         below.min_by_key(|route| route.verb != Verb::Get)
     }
 
+    /// A route to items with a key of two properties: `/tags/{type}/{value}` for `/tags`.
+    pub fn composite_item(&self, create: &Route) -> Option<&Route> {
+        let item = self.route(Verb::Delete, &format!("{}/{{}}/{{}}", create.shape))?;
+        let body = self.body(&create.operation["requestBody"]);
+        let is_sent = item
+            .parameters
+            .iter()
+            .rev()
+            .take(2)
+            .all(|name| body.has(name));
+        (is_sent && self.route(Verb::Delete, split(&item.shape).0).is_none()).then_some(item)
+    }
+
+    /// Other routes to items that have no create of their own: `/volumes/snapshots/{id}` for `/snapshots/{id}`.
+    pub fn aliases<'a>(&'a self, item: &'a Route) -> impl Iterator<Item = &'a Route> {
+        self.routes.iter().filter(move |other| {
+            other.verb == Verb::Get
+                && item.is_item()
+                && other.is_item()
+                && other.shape != item.shape
+                && other.parameters == item.parameters
+                && other.noun() == item.noun()
+                && [item, *other].iter().all(|one| {
+                    self.route(Verb::Post, split(&one.shape).0).is_none()
+                        && self.route(Verb::Put, &one.shape).is_none()
+                        && self.route(Verb::Post, &one.shape).is_none()
+                })
+                && self.object(other).names() == self.object(item).names()
+        })
+    }
+
+    /// Whether the POST takes all the fields that the read returns, so it writes one object and no list element.
+    pub fn is_posted_whole(&self, shape: &str) -> bool {
+        let [Some(post), Some(read), Some(_)] =
+            [Verb::Post, Verb::Get, Verb::Delete].map(|verb| self.route(verb, shape))
+        else {
+            return false;
+        };
+        let sent = self.body(&post.operation["requestBody"]).names();
+        post.suffix.is_empty()
+            && !sent.is_empty()
+            && sent == self.body(read.success(false).1).names()
+    }
+
     /// A route elsewhere that reads what `create` returns: `/repos/{owner}/{repo}` for `/orgs/{org}/repos`.
     pub fn distant_item(&self, create: &Route) -> Option<&Route> {
         let (noun, fields) = (words::stem(create.noun()), self.payload(create).names());

@@ -51,7 +51,10 @@ pub fn list<'a>(schema: &Schema<'a>, noun: &str) -> Option<Vec<&'a str>> {
     let names = schema.names();
     let expected = |name: &str| among(name, WRAPPERS) || words::stem(name) == words::stem(noun);
     let arrays = names.iter().filter(|name| {
-        schema.property(name).kind() == "array" && (expected(name) || !among(name, METADATA))
+        schema.property(name).kind() == "array"
+            && (expected(name)
+                || names.len() == 1 && noun.ends_with(**name)
+                || !among(name, METADATA))
     });
     let array = *arrays.max_by_key(|name| expected(name))?;
     let is_metadata = |name: &str| {
@@ -75,4 +78,13 @@ pub fn wrap(path: &[&str], value: Value) -> Value {
     path.iter()
         .rev()
         .fold(value, |inner, name| json!({*name: inner}))
+}
+
+/// The only property of a body, if that is a list of `item`s.
+pub fn batch<'a>(schema: &Schema<'a>, item: &Schema) -> Option<&'a str> {
+    let [name] = schema.names()[..] else {
+        return None;
+    };
+    let fields = schema.property(name).items().names();
+    (!item.has(name) && !fields.is_empty() && fields == item.names()).then_some(name)
 }

@@ -22,7 +22,7 @@ pub fn read(request: &Request, store: &mut Store) -> Reply {
         .filter(|_| !(route.is_item() && (is_posted || supports(Verb::Delete))))
         .filter(|_| {
             !(supports(Verb::Delete)
-                && store.deleted.contains(path)
+                && (store.deleted.contains(path) || document.is_posted_whole(&route.shape))
                 && document.child(route).is_none())
         });
     if let (Some(list), None) = (list, store.key(path)) {

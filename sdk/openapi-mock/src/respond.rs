@@ -80,7 +80,9 @@ pub fn object(request: &Request, entry: &Entry, object: &Schema, created: bool) 
             let schema = request.document.body(response).narrow(&entry.value);
             let list =
                 envelope::list(&schema, request.route.noun()).filter(|_| entry.value.is_array());
-            let path = list.unwrap_or_else(|| envelope::around(&schema, object));
+            let path = list
+                .or_else(|| Some(vec![envelope::batch(&schema, object)?]))
+                .unwrap_or_else(|| envelope::around(&schema, object));
             let payload = view(&schema.at(&path), entry, &request.faults);
             success(request, status, wrap(&schema, &path, payload))
         }

@@ -122,6 +122,8 @@ impl Mock {
         let entry = store
             .objects
             .remove(&key)
+            // An object that is put back returns to the collection that listed it.
+            .or_else(|| store.stale.remove(&key)?.0)
             .unwrap_or_else(|| store.new_entry(split(path).0));
         store.write(
             &key,

@@ -78,7 +78,13 @@ impl Store {
 
     /// Finds an object by its path, by another identifier in its place, or by one in the query or body.
     pub fn find(&self, request: &Request) -> Option<String> {
-        if let Some(key) = self.key(&request.path) {
+        let aliased = || {
+            request
+                .document
+                .aliases(request.route)
+                .find_map(|other| self.key(&other.expand(&request.arguments)))
+        };
+        if let Some(key) = self.key(&request.path).or_else(aliased) {
             return Some(key);
         }
         let identifies = |name: &str| among(name, words::IDS) || among(name, words::NAMES);

@@ -34,7 +34,7 @@ pub fn stem(noun: &str) -> String {
 /// Which of `fields` holds the value of an item's path parameter.
 pub fn field_for<'a>(parameter: &str, fields: &[&'a str]) -> Option<&'a str> {
     // Of `id_or_name`, the first.
-    let parameter = fold(parameter.split("_or_").next()?);
+    let parameter = fold(parameter.split("_or_").next()?.trim_end_matches("OrId"));
     let named = |word: &str| fields.iter().copied().find(|field| fold(field) == word);
     let suffixes = fields
         .iter()

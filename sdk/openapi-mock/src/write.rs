@@ -21,7 +21,8 @@ pub fn write(request: &Request, store: &mut Store) -> Reply {
             && route.suffix.is_empty()
             && (supports(Verb::Get) || supports(Verb::Delete));
         let item = document
-            .child(route)
+            .composite_item(route)
+            .or_else(|| document.child(route))
             .or_else(|| document.distant_item(route).filter(|_| !is_singleton));
         if item.is_some() || element.is_some() || !route.suffix.is_empty() {
             let read = item
@@ -103,10 +104,14 @@ fn adds_to_collection(request: &Request, element: Option<&Schema>) -> bool {
             let is_object = [Verb::Get, Verb::Delete]
                 .iter()
                 .any(|verb| document.route(*verb, &route.shape).is_some());
-            (sends_element || !is_object) && document.child(route).is_some()
+            let creates_element = element.is_some() && route.success(true).0 == 201;
+            (sends_element || creates_element || !is_object) && document.child(route).is_some()
         }
         Verb::Post => {
-            document.child(route).is_some() || !(request.body.is_array() || sends_whole())
+            document.child(route).is_some()
+                || !(request.body.is_array()
+                    || sends_whole()
+                    || document.is_posted_whole(&route.shape))
         }
         Verb::Put => {
             (sends_element || !route.is_item() && document.route(Verb::Get, &route.shape).is_none())
@@ -133,7 +138,10 @@ fn may_upsert(request: &Request) -> bool {
     let Request {
         document, route, ..
     } = request;
-    let is_posted = route.is_item() && document.route(Verb::Post, split(&route.shape).0).is_some();
+    let is_posted = route.is_item()
+        && document
+            .route(Verb::Post, split(&route.shape).0)
+            .is_some_and(|post| split(&post.template).1 != split(&route.template).1);
     match route.verb {
         Verb::Delete => false,
         Verb::Patch => !route.is_item() && route.suffix.is_empty() || is_setting(request),
@@ -153,6 +161,11 @@ fn sent<'a>(request: &Request<'a>, object: &Schema) -> (Value, Schema<'a>) {
         .document
         .schema(request.body_schema)
         .narrow(&request.body);
+    if let Some(name) = envelope::batch(&schema, object)
+        && let [only] = elements(&request.body[name])
+    {
+        return (only.clone(), schema.property(name).items());
+    }
     match envelope::around(&schema, object)[..] {
         [name] if request.body[name].is_object() => {
             (request.body[name].clone(), schema.property(name))
@@ -184,6 +197,14 @@ fn create(request: &Request, store: &mut Store, item: Option<&Route>, object: &S
                         .map(|value| codec::encode(&value))
                         .or(request.arguments.get(index).cloned()),
                 };
+                // The item's path may name a parent that the collection's path only calls `id`.
+                if let Some(parent) = &inherited
+                    && object.property(name).kind() == "string"
+                    && request.argument(name).is_none()
+                    && entry.value[name].is_null()
+                {
+                    entry.value[name] = json!(codec::decode(parent));
+                }
                 inherited.unwrap_or_else(|| {
                     identify(request, &mut entry, object, name, item.parameter(name))
                 })
@@ -232,6 +253,7 @@ fn identify(
         .iter()
         .find(|(key, _)| fold(key) == fold(name) || *key == field);
     let id = codec::text(&entry.value[&field])
+        .or_else(|| codec::text(&entry.value[field.trim_start_matches('_')]))
         .or(in_query.map(|(_, id)| id.clone()))
         .unwrap_or_else(|| {
             let id = Sampler::new(entry.serial)
@@ -321,6 +343,7 @@ pub fn complete(request: &Request, entry: &mut Entry, object: &Schema) {
         }
     }
     let returned = request.document.payload(request.route);
+    let is_map = names.is_empty() && object.get("additionalProperties").is_object();
     let in_path = request
         .route
         .parameters
@@ -330,6 +353,7 @@ pub fn complete(request: &Request, entry: &mut Entry, object: &Schema) {
         if let Some(owner) = [&object, &returned]
             .into_iter()
             .find(|schema| schema.has(&name))
+            && !is_map
         {
             let value = codec::typed(&owner.property(&name), json!(text));
             if owner.property(&name).admits(&value) {
@@ -341,6 +365,15 @@ pub fn complete(request: &Request, entry: &mut Entry, object: &Schema) {
     let mut pending = Map::new();
     for name in names {
         let property = object.property(name);
+        // The server chooses among the values that a client could have sent.
+        if object.requires(name)
+            && property.values().is_empty()
+            && property.get("default").is_null()
+            && let Some(first) = writable.property(name).values().first()
+            && property.admits(first)
+        {
+            fields.entry(name).or_insert_with(|| first.clone());
+        }
         if fields.contains_key(name) || writable.has(name) && !property.flag("readOnly") {
             continue;
         }

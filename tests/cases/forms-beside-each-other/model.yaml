@@ -101,6 +101,8 @@ resources:
               reasons:
               - rule: presence.optional_in_answer
                 because: requests may have it, and answers show what the server chose otherwise
+              - rule: request.needs
+                because: the first form of the create's body requires it
         presence: optional_computed
         plan: keeps_prior_value
         sent: always

@@ -238,3 +238,25 @@ async fn a_replacement_counts_unchanged_secrets_anew() -> Result<(), Failure> {
     bench.settled("vault_door.a", &door("second")).await?;
     bench.core.shut_down().await
 }
+
+#[tokio::test]
+async fn only_a_real_change_inside_an_imported_object_replaces_it() -> Result<(), Failure> {
+    let mut bench = bench("unreturned-inside-create-only", Behaviour::default()).await?;
+    let address = "garden_bed.a";
+    let lock = |brand: &str, digits: &str| json!({"lock": {"brand": brand, "digits": digits}});
+    bench.apply(address, &lock("a", "1")).await?;
+    let id = bench.state(address)["id"].clone();
+    bench.core.set_state(address, None);
+    bench
+        .core
+        .import(address, id.as_str().expect("an id"))
+        .await?;
+    let plan = bench.core.plan(address, lock("b", "1")).await?;
+    assert_eq!(plan.action, Action::Replace);
+    bench.apply(address, &lock("a", "1")).await?;
+    bench.settled(address, &lock("a", "1")).await?;
+    assert_eq!(bench.bodies("POST").len(), 1);
+    let plan = bench.core.plan(address, lock("a", "2")).await?;
+    assert_eq!(plan.action, Action::Replace);
+    bench.core.shut_down().await
+}

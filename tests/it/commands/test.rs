@@ -110,3 +110,27 @@ fn the_test_library_is_found_where_the_runtime_is() {
     assert!(!project.read("crate/Cargo.toml").contains("acceptance"));
     assert!(!project.0.path().join("crate/tests/openapi.json").exists());
 }
+
+#[test]
+fn defects_found_in_real_documents_stay_fixed() {
+    for case in [
+        "computed-inside-create-only",
+        "unreturned-inside-create-only",
+        "constant-only-in-create",
+        "default-only-in-responses",
+        "envelope-named-like-a-property",
+        "parent-is-not-the-id",
+        "upload-is-not-the-id",
+        "patch-requires-the-form",
+        "create-takes-a-batch",
+        "import-by-an-object",
+        "item-above-an-item",
+    ] {
+        let path = format!("{}/cases/{case}/openapi.yaml", env!("CARGO_MANIFEST_DIR"));
+        let text = Project::new(&std::fs::read_to_string(path).unwrap()).text("test");
+        assert!(
+            text.ends_with("1 passed, 0 failed, 0 skipped\n"),
+            "{case}: {text}"
+        );
+    }
+}

@@ -1,7 +1,7 @@
 //! Which attributes a smallest valid object has: the required ones, and what rules about several want.
 
 use super::{Sample, of};
-use crate::model::{Attribute, AttributeMap, Presence, Validator};
+use crate::model::{Attribute, AttributeMap, Kind, NEEDED, Presence, Sent, Validator};
 use std::collections::BTreeMap;
 
 /// An attribute of an example.
@@ -31,6 +31,13 @@ pub fn with(attributes: &AttributeMap, wanted: &[&str], which: usize) -> Vec<Mem
     }
     for name in wanted {
         chosen.take_one_of(&[name]);
+    }
+    for (name, attribute) in attributes {
+        if attribute.sent != Sent::OnUpdate
+            && attribute.reasons.iter().any(|reason| reason.rule == NEEDED)
+        {
+            chosen.take_one_of(&[name.as_str()]);
+        }
     }
     // Each rule may want an attribute that has rules of its own.
     for _ in 0..=attributes.len() {
@@ -119,15 +126,19 @@ impl<'a> Chosen<'a> {
             .map(|(name, _)| name)
             .collect();
         // In the order of the rule.
-        let open: Vec<&str> = names
+        let mut open: Vec<&str> = names
             .iter()
             .copied()
             .filter(|name| open.contains(name))
             .collect();
-        let whole = open.iter().find(|&&name| {
-            let sample = of(&self.attributes[name], self.which);
-            sample.is_some_and(|sample| sample.to_json().is_some())
-        });
+        open.sort_by_key(|&name| requires_mixed_scalar(&self.attributes[name]));
+        let find = |is_good: fn(&Sample) -> bool| {
+            open.iter().find(|&&name| {
+                let sample = of(&self.attributes[name], self.which);
+                sample.is_some_and(|sample| is_good(&sample) && sample.to_json().is_some())
+            })
+        };
+        let whole = find(|sample| !sample.has_placeholder()).or_else(|| find(|_| true));
         whole.or(open.first()).is_some_and(|name| self.take(name))
     }
 
@@ -154,4 +165,13 @@ impl<'a> Chosen<'a> {
     fn single(&self, name: &String) -> Option<String> {
         self.values.get(name)?.as_ref()?.single()
     }
+}
+
+/// The model lacks the limits of each type of such a value, so its sample is only a guess.
+fn requires_mixed_scalar(form: &Attribute) -> bool {
+    form.kind.object().is_some_and(|members| {
+        members
+            .values()
+            .any(|one| one.presence == Presence::Required && matches!(one.kind, Kind::Scalar(_)))
+    })
 }

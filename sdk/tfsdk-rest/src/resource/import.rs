@@ -11,7 +11,9 @@ use crate::plain_text::one_line;
 use crate::reconcile::{Against, reconcile};
 use crate::request::declared;
 use crate::request::path::next_parameter;
+use crate::response::from_text;
 use tfsdk::resource::{ImportRequest, ImportResponse};
+use tfsdk::value::json::Json;
 use tfsdk::{Number, Value};
 
 impl RestResource {
@@ -179,8 +181,35 @@ pub(crate) fn typed(
             "false" => false,
             _ => return Err(wrong("true or false")),
         }),
+        Kind::Object(_) => Json::parse(text)
+            .ok()
+            .and_then(|json| from_json(kind, &json))
+            .ok_or_else(|| wrong("a JSON object of its attributes"))?,
         _ => Value::string(text),
     })
+}
+
+/// A structured part of an id, written with the names of the attributes.
+fn from_json(kind: &Kind, json: &Json) -> Option<Value> {
+    match (kind, json) {
+        (_, Json::Null) => Some(Value::Null),
+        (Kind::Object(members), Json::Object(_)) => {
+            let shown = members.iter().filter(|member| member.is_shown());
+            let values = shown.map(|member| {
+                let given = json.get(member.name).unwrap_or(&Json::Null);
+                Some((member.name.to_owned(), from_json(&member.kind, given)?))
+            });
+            values.collect::<Option<_>>().map(Value::Object)
+        }
+        (Kind::List(element), Json::Array(all)) => all
+            .iter()
+            .map(|one| from_json(element, one))
+            .collect::<Option<_>>()
+            .map(Value::List),
+        (_, Json::String(text)) => Some(from_text(kind, text)).filter(|value| !value.is_null()),
+        (_, Json::Number(_) | Json::Bool(_)) => from_json(kind, &Json::String(json.to_string())),
+        _ => None,
+    }
 }
 
 #[cfg(test)]

@@ -18,6 +18,7 @@ mod named;
 mod owned;
 mod provided;
 mod read;
+mod replacement;
 mod stopped;
 mod then;
 pub(crate) mod time_limits;
@@ -168,7 +169,7 @@ impl Resource for RestResource {
         {
             failure.report(self.cannot("destroy"), &mut response.diagnostics);
         }
-        unreturned::spare_imported(self.declaration, request.prior, response);
+        replacement::spare_unchanged(self.declaration, &request, response);
         if let Err(failure) = self.plan_provided(&request, response) {
             failure.report(self.cannot("plan"), &mut response.diagnostics);
         }

@@ -186,6 +186,12 @@ impl RestResource {
                 .filter(|attribute| attribute.returned)
                 .filter(|attribute| !self.follows(When::Update, attribute))
                 .filter(differs)
+                .filter(|attribute| {
+                    super::replacement::is_change(
+                        attribute,
+                        [content.config, content.prior, content.plan],
+                    )
+                })
                 .map(|attribute| format!("`{}`", attribute.name))
                 .collect();
             return if fixed.is_empty() {

@@ -1,0 +1,82 @@
+//! Differences inside an object or a list that are no reason to replace the resource.
+
+use super::unreturned;
+use crate::declaration::{Attribute, Kind, Resource};
+use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
+use tfsdk::{Step, Value};
+
+/// Configuration, prior state and plan.
+type Values<'a> = [&'a Value; 3];
+
+/// Withdraws replacements caused only by members that the API computes, or that an import could not read.
+pub(super) fn spare_unchanged(
+    resource: &Resource,
+    request: &ModifyPlanRequest<'_>,
+    response: &mut ModifyPlanResponse,
+) {
+    let imported = !unreturned::was_created(&response.private);
+    let values = [request.config, request.prior, &response.plan];
+    response
+        .requires_replace
+        .retain(|path| changes_at(resource.attributes, path.steps(), values, imported));
+}
+
+/// Collections are compared as a whole, because their elements may have moved.
+fn changes_at(attributes: &[Attribute], path: &[Step], values: Values<'_>, imported: bool) -> bool {
+    let [Step::Attribute(name), rest @ ..] = path else {
+        return true;
+    };
+    let Some(attribute) = attributes.iter().find(|one| one.name == name.as_str()) else {
+        return true;
+    };
+    let own = member(values, name);
+    changes(attribute, own, imported)
+        && match (&attribute.kind, own) {
+            (Kind::Object(members), [_, Value::Object(_), Value::Object(_)]) => {
+                changes_at(members, rest, own, imported)
+            }
+            _ => true,
+        }
+}
+
+/// Whether the plan does more to `attribute` than supply values that no response has.
+pub(super) fn is_change(attribute: &Attribute, objects: Values<'_>) -> bool {
+    changes(attribute, member(objects, attribute.name), true)
+}
+
+fn member<'a>(values: Values<'a>, name: &str) -> Values<'a> {
+    values.map(|value| value.attribute(name).unwrap_or(&Value::Null))
+}
+
+fn changes(attribute: &Attribute, values: Values<'_>, imported: bool) -> bool {
+    let [config, prior, plan] = values;
+    let is_computed = config.is_null() && plan.is_unknown();
+    let was_unread = imported && prior.is_null() && is_unreadable(attribute);
+    !is_computed && !was_unread && differs(&attribute.kind, values, imported)
+}
+
+fn is_unreadable(attribute: &Attribute) -> bool {
+    !attribute.returned
+        || matches!(attribute.kind, Kind::Object(members) if !members.is_empty() && members.iter().all(is_unreadable))
+}
+
+fn differs(kind: &Kind, values: Values<'_>, imported: bool) -> bool {
+    match (kind, values) {
+        (Kind::Object(members), [_, Value::Object(_), Value::Object(_)]) => members
+            .iter()
+            .any(|one| changes(one, member(values, one.name), imported)),
+        (Kind::List(element), [Value::List(config), Value::List(prior), Value::List(plan)])
+            if config.len() == plan.len() && prior.len() == plan.len() =>
+        {
+            let mut all = config.iter().zip(prior).zip(plan);
+            all.any(|((config, prior), plan)| differs(element, [config, prior, plan], imported))
+        }
+        (Kind::Map(element), [Value::Map(config), Value::Map(prior), Value::Map(plan)])
+            if config.keys().eq(plan.keys()) && prior.keys().eq(plan.keys()) =>
+        {
+            let mut all = config.values().zip(prior.values()).zip(plan.values());
+            all.any(|((config, prior), plan)| differs(element, [config, prior, plan], imported))
+        }
+        (_, [_, prior, plan]) => prior != plan,
+    }
+}

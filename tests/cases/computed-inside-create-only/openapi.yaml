@@ -1,0 +1,29 @@
+openapi: 3.1.0
+info: {title: Garden, version: "1.0"}
+servers: [{url: https://garden.example}]
+paths:
+  /beds:
+    post:
+      requestBody: {content: {application/json: {schema: {$ref: "#/components/schemas/New"}}}}
+      responses: {"201": {description: OK, content: {application/json: {schema: {$ref: "#/components/schemas/Bed"}}}}}
+  /beds/{id}:
+    parameters: [{name: id, in: path, required: true, schema: {type: string}}]
+    get:
+      responses: {"200": {description: OK, content: {application/json: {schema: {$ref: "#/components/schemas/Bed"}}}}}
+    put:
+      requestBody: {content: {application/json: {schema: {$ref: "#/components/schemas/Update"}}}}
+      responses: {"200": {description: OK, content: {application/json: {schema: {$ref: "#/components/schemas/Bed"}}}}}
+    delete:
+      responses: {"204": {description: Deleted}}
+components:
+  schemas:
+    New:
+      type: object
+      required: [owner]
+      properties: {name: {type: string}, owner: {required: [login], properties: {login: {type: string}}}}
+    Bed:
+      type: object
+      properties: {id: {type: string}, name: {type: string}, owner: {properties: {login: {type: string}, mood: {type: string}}}}
+    Update:
+      type: object
+      properties: {name: {type: string}}

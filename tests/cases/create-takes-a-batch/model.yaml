@@ -1,0 +1,123 @@
+# warning[G311]: `{id}` of `/beds/{id}` is in no request and in no answer to `POST /beds`, so nothing tells which `bed` was made
+#  --> openapi.yaml:6:5
+#   |
+# 6 |     post:
+#   |     ^^^^ nothing that it answers has `{id}`
+#   |
+#   = help: say where it is: `resources: bed: {id: …}` with the attribute that has it, `header:Location`, or a pointer into the answer as `/data/id`; `attributes: {NAME: {from: PROPERTY}}` if a property has another name; or `find: {list: GET /…, where: {PROPERTY: ATTRIBUTE}}` if only a list has it
+name: garden
+registry: acme/garden
+version: 0.1.0
+title: Garden
+endpoint:
+  default: https://garden.example
+  environment: GARDEN_ENDPOINT
+resources:
+  garden_bed:
+    at: /beds
+    attributes:
+      id:
+        wire: id
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request takes it
+        - rule: plan.never_updated
+          because: nothing changes the object once it is there
+        - rule: identity.path_parameter
+          because: '`{id}` of the path is filled from it'
+      name:
+        wire: name
+        kind: string
+        presence: required
+        plan: as_configured
+        replaces: true
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.required
+          because: the request that makes the object requires it
+        - rule: replace.create_only
+          because: the request that makes the object takes it, and the one that changes it does not
+    operations:
+      create:
+        method: POST
+        path: /beds
+        body: by_method
+        wraps: /items/0
+        unwraps: /items/0
+      read:
+        method: GET
+        path: /beds/{id}
+        path_parameters:
+          id: id
+        body: by_method
+      delete:
+        method: DELETE
+        path: /beds/{id}
+        path_parameters:
+          id: id
+        body: by_method
+    import:
+    - id
+    on_destroy: delete
+    schema_version: 0
+    doubts:
+    - rule: update.unused
+      because: every change replaces the object, although there is `PUT /beds/{id}`
+      confidence: medium
+      alternatives:
+      - 'skip: [update]'
+      - 'update: PUT /beds/{id}'
+    reasons:
+    - rule: group.item
+      because: '`/beds/{id}` is one item of a collection'
+    - rule: create.post_collection
+      because: '`POST /beds` scores 10: POST on the collection (10); runner-up `PUT /beds/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /beds/{id}` scores 10: GET on the item (10)'
+    - rule: delete.item
+      because: '`DELETE /beds/{id}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`bed` is the last noun of its path'
+    - rule: update.none
+      because: no operation is used to update it
+    - rule: create.wrap
+      because: the request is an envelope around `/items/0`
+    - rule: create.unwrap
+      because: the response is an envelope around `/items/0`
+    - rule: identity.path_parameter
+      because: '`id` fills `{id}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
+data_sources:
+  garden_bed:
+    lookup: one
+    arguments:
+      id:
+        wire: id
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: never
+        returned: always
+        equality: exact
+    attributes: garden_bed
+    read:
+      method: GET
+      path: /beds/{id}
+      path_parameters:
+        id: id
+      body: by_method
+    reasons:
+    - rule: data_source.resource
+      because: it reads what the resource reads
+skipped:
+- subject: PUT /beds/{id}
+  reason: no resource needs this PUT; the mapping can name it as an operation of one

@@ -1,0 +1,141 @@
+name: garden
+registry: acme/garden
+version: 0.1.0
+title: Garden
+endpoint:
+  default: https://garden.example
+  environment: GARDEN_ENDPOINT
+resources:
+  garden_bed:
+    at: /beds
+    attributes:
+      bed:
+        wire: bed
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request takes it
+        - rule: plan.never_updated
+          because: nothing changes the object once it is there
+      id:
+        wire: id
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request takes it
+        - rule: plan.never_updated
+          because: nothing changes the object once it is there
+        - rule: identity.path_parameter
+          because: '`{id}` of the path is filled from it'
+      name:
+        wire: name
+        kind: string
+        presence: optional_computed
+        plan: keeps_prior_value
+        replaces: true
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.optional_in_answer
+          because: requests may have it, and answers show what the server chose otherwise
+        - rule: replace.create_only
+          because: the request that makes the object takes it, and the one that changes it does not
+      receipt:
+        wire: receipt
+        kind:
+          object:
+            total:
+              wire: total
+              kind: string
+              presence: computed
+              plan: keeps_prior_value
+              sent: always
+              returned: always
+              equality: exact
+              reasons:
+              - rule: presence.answer_only
+                because: no request takes it
+              - rule: plan.never_updated
+                because: nothing changes the object once it is there
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: never
+        equality: exact
+        reasons:
+        - rule: presence.shown_once
+          because: only the answer to the create has it, so Terraform keeps it from there
+    operations:
+      create:
+        method: POST
+        path: /beds
+        body: by_method
+        unwraps: /bed
+      read:
+        method: GET
+        path: /beds/{id}
+        path_parameters:
+          id: id
+        body: by_method
+      delete:
+        method: DELETE
+        path: /beds/{id}
+        path_parameters:
+          id: id
+        body: by_method
+    import:
+    - id
+    on_destroy: delete
+    schema_version: 0
+    reasons:
+    - rule: group.item
+      because: '`/beds/{id}` is one item of a collection'
+    - rule: create.post_collection
+      because: '`POST /beds` scores 10: POST on the collection (10)'
+    - rule: read.get_item
+      because: '`GET /beds/{id}` scores 10: GET on the item (10)'
+    - rule: delete.item
+      because: '`DELETE /beds/{id}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`bed` is the last noun of its path'
+    - rule: update.none
+      because: no operation is used to update it
+    - rule: create.unwrap
+      because: the response is an envelope around `/bed`
+    - rule: identity.path_parameter
+      because: '`id` fills `{id}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
+data_sources:
+  garden_bed:
+    lookup: one
+    arguments:
+      id:
+        wire: id
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: never
+        returned: always
+        equality: exact
+    attributes: garden_bed
+    read:
+      method: GET
+      path: /beds/{id}
+      path_parameters:
+        id: id
+      body: by_method
+    reasons:
+    - rule: data_source.resource
+      because: it reads what the resource reads

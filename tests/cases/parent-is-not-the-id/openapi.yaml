@@ -1,0 +1,23 @@
+openapi: 3.1.0
+info: {title: Garden, version: "1.0"}
+servers: [{url: https://garden.example}]
+paths:
+  /plots/{identifier}/beds:
+    parameters: [{name: identifier, in: path, required: true, schema: {type: string}}]
+    post:
+      requestBody: {content: {application/json: {schema: {$ref: "#/components/schemas/New"}}}}
+      responses: {"201": {description: OK, content: {application/json: {schema: {$ref: "#/components/schemas/Bed"}}}}}
+  /plots/{identifier}/beds/{bed_identifier}:
+    parameters: [{name: identifier, in: path, required: true, schema: {type: string}}, {name: bed_identifier, in: path, required: true, schema: {type: string}}]
+    get:
+      responses: {"200": {description: OK, content: {application/json: {schema: {$ref: "#/components/schemas/Bed"}}}}}
+    delete:
+      responses: {"204": {description: Deleted}}
+components:
+  schemas:
+    New:
+      type: object
+      properties: {name: {type: string}}
+    Bed:
+      type: object
+      properties: {id: {type: string}, name: {type: string}}

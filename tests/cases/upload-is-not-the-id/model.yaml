@@ -1,0 +1,121 @@
+name: garden
+registry: acme/garden
+version: 0.1.0
+title: Garden
+endpoint:
+  default: https://garden.example
+  environment: GARDEN_ENDPOINT
+resources:
+  garden_bed:
+    at: /beds
+    attributes:
+      bed:
+        wire: bed
+        kind: string
+        presence: required
+        plan: as_configured
+        replaces: true
+        sent: always
+        returned: never
+        equality: exact
+        description: In base 64, as `filebase64("path")` gives it.
+        reasons:
+        - rule: presence.required
+          because: the request that makes the object requires it
+        - rule: replace.create_only
+          because: the request that makes the object takes it, and the one that changes it does not
+      id:
+        wire: id
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request takes it
+        - rule: plan.never_updated
+          because: nothing changes the object once it is there
+        - rule: identity.path_parameter
+          because: '`{bed}` of the path is filled from it'
+      name:
+        wire: name
+        kind: string
+        presence: optional_computed
+        plan: keeps_prior_value
+        replaces: true
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.optional_in_answer
+          because: requests may have it, and answers show what the server chose otherwise
+        - rule: replace.create_only
+          because: the request that makes the object takes it, and the one that changes it does not
+    operations:
+      create:
+        method: POST
+        path: /beds
+        body: by_method
+        media_type: multipart/form-data
+        parts:
+          bed:
+            file: application/octet-stream
+      read:
+        method: GET
+        path: /beds/{bed}
+        path_parameters:
+          bed: id
+        body: by_method
+      delete:
+        method: DELETE
+        path: /beds/{bed}
+        path_parameters:
+          bed: id
+        body: by_method
+    import:
+    - id
+    on_destroy: delete
+    schema_version: 0
+    reasons:
+    - rule: group.item
+      because: '`/beds/{bed}` is one item of a collection'
+    - rule: create.post_collection
+      because: '`POST /beds` scores 12: POST on the collection (10), returns what the read returns (+2)'
+    - rule: read.get_item
+      because: '`GET /beds/{bed}` scores 10: GET on the item (10)'
+    - rule: delete.item
+      because: '`DELETE /beds/{bed}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`bed` is the last noun of its path'
+    - rule: update.none
+      because: no operation is used to update it
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: identity.path_parameter
+      because: '`id` fills `{bed}`'
+    - rule: wait.none
+      because: neither a status code nor a state calls for a wait
+data_sources:
+  garden_bed:
+    lookup: one
+    arguments:
+      id:
+        wire: id
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: never
+        returned: always
+        equality: exact
+    attributes: garden_bed
+    read:
+      method: GET
+      path: /beds/{bed}
+      path_parameters:
+        bed: id
+      body: by_method
+    reasons:
+    - rule: data_source.resource
+      because: it reads what the resource reads
