@@ -27,8 +27,8 @@ resources:
         reasons:
         - rule: presence.answer_only
           because: no request takes it
-        - rule: plan.never_updated
-          because: nothing changes the object once it is there
+        - rule: plan.stable_name
+          because: a server sets what is called so once
         - rule: identity.path_parameter
           because: '`{id}` of the path is filled from it'
       name:
@@ -36,15 +36,12 @@ resources:
         kind: string
         presence: required
         plan: as_configured
-        replaces: true
         sent: always
         returned: always
         equality: exact
         reasons:
         - rule: presence.required
           because: the request that makes the object requires it
-        - rule: replace.create_only
-          because: the request that makes the object takes it, and the one that changes it does not
     operations:
       create:
         method: POST
@@ -54,6 +51,12 @@ resources:
         unwraps: /items/0
       read:
         method: GET
+        path: /beds/{id}
+        path_parameters:
+          id: id
+        body: by_method
+      update:
+        method: PUT
         path: /beds/{id}
         path_parameters:
           id: id
@@ -68,13 +71,6 @@ resources:
     - id
     on_destroy: delete
     schema_version: 0
-    doubts:
-    - rule: update.unused
-      because: every change replaces the object, although there is `PUT /beds/{id}`
-      confidence: medium
-      alternatives:
-      - 'skip: [update]'
-      - 'update: PUT /beds/{id}'
     reasons:
     - rule: group.item
       because: '`/beds/{id}` is one item of a collection'
@@ -82,12 +78,12 @@ resources:
       because: '`POST /beds` scores 10: POST on the collection (10); runner-up `PUT /beds/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
     - rule: read.get_item
       because: '`GET /beds/{id}` scores 10: GET on the item (10)'
+    - rule: update.covers_create
+      because: '`PUT /beds/{id}` scores 8: PUT on the item with 1 of the create''s 1 fields (8)'
     - rule: delete.item
       because: '`DELETE /beds/{id}` scores 10: DELETE on the item (10)'
     - rule: name.noun
       because: '`bed` is the last noun of its path'
-    - rule: update.none
-      because: no operation is used to update it
     - rule: create.wrap
       because: the request is an envelope around `/items/0`
     - rule: create.unwrap
@@ -118,6 +114,3 @@ data_sources:
     reasons:
     - rule: data_source.resource
       because: it reads what the resource reads
-skipped:
-- subject: PUT /beds/{id}
-  reason: no resource needs this PUT; the mapping can name it as an operation of one
