@@ -7,6 +7,7 @@ use crate::model;
 use tfsdk_rest::declaration as declared;
 
 pub(super) fn binding(resource: &model::Resource) -> declared::Binding {
+    let resource = &resource.with_distinct_parameters();
     let operations = &resource.operations;
     let optional = |operation: &Option<model::Operation>| operation.as_ref().map(self::operation);
     let all = [Some(&operations.create), operations.read.as_ref()]

@@ -94,3 +94,41 @@ impl Operation {
         several.into_iter().flat_map(BTreeMap::values_mut)
     }
 }
+
+impl super::Resource {
+    /// The resource as the runtime needs it, with one attribute for each name of a path parameter.
+    /// `{id}` in `/barns/{id}/cows` is renamed where the read is `/barns/{barn}/cows/{id}`.
+    pub fn with_distinct_parameters(&self) -> Self {
+        let mut resource = self.clone();
+        let calls = &mut resource.operations;
+        let all = calls
+            .read
+            .iter_mut()
+            .chain(&mut calls.delete)
+            .chain(&mut calls.update)
+            .chain([&mut calls.create])
+            .chain(&mut calls.list)
+            .chain(&mut resource.find)
+            .chain(calls.then.iter_mut().map(|then| &mut then.call));
+        let mut meanings: BTreeMap<String, String> = BTreeMap::new();
+        for call in all {
+            for (parameter, attribute) in std::mem::take(&mut call.path_parameters) {
+                let mut name = parameter.clone();
+                while *meanings
+                    .entry(name.clone())
+                    .or_insert_with(|| attribute.clone())
+                    != attribute
+                {
+                    name.insert_str(0, "other_");
+                }
+                for end in ["}", "+}"] {
+                    call.path = call
+                        .path
+                        .replace(&format!("{{{parameter}{end}"), &format!("{{{name}{end}"));
+                }
+                call.path_parameters.insert(name, attribute);
+            }
+        }
+        resource
+    }
+}

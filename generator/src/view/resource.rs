@@ -64,6 +64,7 @@ fn declaration(type_name: &str, resource: &model::Resource) -> Expression {
 }
 
 fn binding(resource: &model::Resource) -> Expression {
+    let resource = &resource.with_distinct_parameters();
     let operations = &resource.operations;
     let roles = [
         ("create", Some(&operations.create)),

@@ -125,6 +125,7 @@ fn defects_found_in_real_documents_stay_fixed() {
         "create-takes-a-batch",
         "import-by-an-object",
         "item-above-an-item",
+        "one-parameter-name-two-meanings",
     ] {
         let path = format!("{}/cases/{case}/openapi.yaml", env!("CARGO_MANIFEST_DIR"));
         let text = Project::new(&std::fs::read_to_string(path).unwrap()).text("test");
