@@ -9,13 +9,15 @@ use tfsdk::{AttributePath, Context, PrivateState, Value};
 async fn replaced(prior: &Value) -> Vec<String> {
     let resource = RestResourceType::new(&BY_PATCH).resource(None);
     let root = AttributePath::root();
+    let config = Value::object([("stand", "south".into()), ("name", "Tea".into())]);
     let mut response = ModifyPlanResponse {
+        plan: config.clone(),
         requires_replace: vec![root.attribute("stand"), root.attribute("name")],
         ..ModifyPlanResponse::default()
     };
     let request = ModifyPlanRequest {
         context: &Context::default(),
-        config: &Value::Null,
+        config: &config,
         prior,
         identity: &Value::Null,
         planned_private: &PrivateState::new(),
