@@ -4,9 +4,11 @@ use super::disk::{self, Present, Problem};
 use super::{Destination, Paths, has_marker};
 use crate::source::is_invisible;
 use serde::Serialize;
-use similar::{Algorithm, ChangeTag, TextDiff};
+use similar::algorithms::{Capture, Replace, myers};
+use similar::udiff::UnifiedHunkHeader;
+use similar::{ChangeTag, group_diff_ops};
 use std::path::Path;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 /// Lines of all patches together: about a screenful.
 const SCREEN: usize = 60;
@@ -115,19 +117,22 @@ impl Destination for Comparison {
 }
 
 fn changed(path: &str, old: &str, new: &str) -> Difference {
-    let diff = TextDiff::configure()
-        .algorithm(Algorithm::Myers)
-        .timeout(Duration::from_millis(500))
-        .diff_lines(old, new);
-    let count = |tag| {
-        diff.iter_all_changes()
-            .filter(|one| one.tag() == tag)
-            .count()
-    };
+    let [old, new] = [old, new].map(|text| text.split_inclusive('\n').collect::<Vec<_>>());
+    // Not `TextDiff`, which compiles every algorithm many times over: two megabytes of code.
+    let mut capture = Replace::new(Capture::new());
+    let deadline = Some(Instant::now() + Duration::from_millis(500));
+    let Ok(()) = myers::diff_deadline(
+        &mut capture,
+        &old,
+        0..old.len(),
+        &new,
+        0..new.len(),
+        deadline,
+    );
     let mut patch = String::new();
-    for hunk in diff.unified_diff().context_radius(3).iter_hunks() {
-        patch += &format!("{}\n", hunk.header());
-        for change in hunk.iter_changes() {
+    for hunk in group_diff_ops(capture.into_inner().into_ops(), 3) {
+        patch += &format!("{}\n", UnifiedHunkHeader::new(&hunk));
+        for change in hunk.iter().flat_map(|edit| edit.iter_changes(&old, &new)) {
             let sign = match change.tag() {
                 ChangeTag::Delete => '-',
                 ChangeTag::Insert => '+',
@@ -142,10 +147,11 @@ fn changed(path: &str, old: &str, new: &str) -> Difference {
             }
         }
     }
+    let count = |sign: char| patch.lines().filter(|line| line.starts_with(sign)).count();
     Difference::Changed {
         path: path.to_owned(),
-        added: count(ChangeTag::Insert),
-        removed: count(ChangeTag::Delete),
+        added: count('+'),
+        removed: count('-'),
         patch,
     }
 }

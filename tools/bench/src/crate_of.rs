@@ -42,7 +42,7 @@ pub fn write(
 pub fn built(root: &Path, folder: &Path) -> Result<PathBuf> {
     let target = crate::build::target(root);
     let status = Command::new("cargo")
-        .args(["build", "--release", "--quiet"])
+        .args(["build", "--profile=provider", "--quiet"])
         .env("CARGO_TARGET_DIR", &target)
         .current_dir(folder)
         .status()?;
@@ -51,16 +51,20 @@ pub fn built(root: &Path, folder: &Path) -> Result<PathBuf> {
         "the crate in {} does not build",
         folder.display()
     );
-    Ok(target.join("release/leaf"))
+    Ok(target.join("provider/leaf"))
 }
 
-/// The release profile of the workspace, which is that of every generated crate.
+/// The workspace's profile `provider`, and the one that it inherits from.
 fn profile(root: &Path) -> Result<String> {
     let manifest = std::fs::read_to_string(root.join("Cargo.toml"))?;
-    let lines = manifest
-        .lines()
-        .skip_while(|line| *line != "[profile.release]")
-        .take_while(|line| !line.contains("generator") && !line.starts_with('#'));
+    let lines = ["[profile.release]", "[profile.provider]"]
+        .into_iter()
+        .flat_map(|heading| {
+            manifest
+                .lines()
+                .skip_while(move |line| *line != heading)
+                .take_while(|line| !line.is_empty())
+        });
     Ok(lines.fold(String::new(), |text, line| text + line + "\n"))
 }
 
