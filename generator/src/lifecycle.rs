@@ -1,7 +1,7 @@
 //! Runs the lifecycle tests of a model without compiling it.
 
-use crate::declared;
 use crate::model::{Provider, Resource};
+use crate::{declared, view};
 use openapi_mock::Document;
 use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError, mpsc};
@@ -12,11 +12,13 @@ use tfsdk_acceptance::{Cases, Outcome, Target};
 const POLL: u64 = 10;
 
 /// Runs all `cases`, several at a time, each within `limit`. Calls `finished` with each type name.
+/// A resource that passes is tested again for each attribute down to `attribute_depth`, as `type_name.path`.
 pub fn run(
     mut model: Provider,
     cases: &Cases,
     document: &Document,
     limit: Duration,
+    attribute_depth: usize,
     finished: impl Fn(&str),
 ) -> BTreeMap<String, Outcome> {
     let mut resources = std::mem::take(&mut model.resources);
@@ -28,18 +30,32 @@ pub fn run(
         if !resource.hooks.is_empty() {
             let skipped =
                 Some("its hooks need the compiled crate: run `cargo test` there".to_owned());
-            return Outcome {
+            let outcome = Outcome {
                 skipped,
                 ..Outcome::default()
             };
+            return vec![(name.to_owned(), outcome)];
         }
+        let more = view::attribute_cases(&resource, &cases.resources[name], attribute_depth);
         // With one resource, the cost of a test does not grow with the API.
         let resources = [(name.to_owned(), without_pauses(resource))].into();
         let provider = declared::provider(&Provider {
             resources,
             ..base.clone()
         });
-        tfsdk_acceptance::run(cases, name, document, Target::Declaration(provider), limit)
+        let run = |cases: &Cases| {
+            tfsdk_acceptance::run(cases, name, document, Target::Declaration(provider), limit)
+        };
+        let outcome = run(cases);
+        let passed = outcome.skipped.is_none() && outcome.failure().is_none();
+        let more = more.into_iter().filter(|_| passed).map(|(path, case)| {
+            let cases = Cases {
+                provider: cases.provider.clone(),
+                resources: [(name.to_owned(), case)].into(),
+            };
+            (format!("{name}.{path}"), run(&cases))
+        });
+        more.chain([(name.to_owned(), outcome)]).collect()
     };
     // More threads than cores, because a test also waits.
     let threads = 2 * std::thread::available_parallelism().map_or(1, usize::from);
@@ -48,14 +64,15 @@ pub fn run(
         for sender in std::iter::repeat_n(sender, threads) {
             scope.spawn(move || {
                 while let Some((name, resource)) = next() {
-                    let outcome = test(&name, resource);
-                    let _ = sender.send((name, outcome));
+                    let outcomes = test(&name, resource);
+                    let _ = sender.send((name, outcomes));
                 }
             });
         }
         outcomes
             .iter()
             .inspect(|(name, _)| finished(name))
+            .flat_map(|(_, outcomes)| outcomes)
             .collect()
     })
 }

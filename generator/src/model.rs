@@ -344,6 +344,14 @@ impl Kind {
             _ => None,
         }
     }
+
+    pub fn object_mut(&mut self) -> Option<&mut Attributes> {
+        match self {
+            Kind::Object(attributes) => Some(attributes),
+            Kind::List(element) | Kind::Set(element) | Kind::Map(element) => element.object_mut(),
+            _ => None,
+        }
+    }
 }
 
 /// Who sets an attribute.

@@ -70,7 +70,7 @@ fn compiled_and_in_memory_providers_behave_alike() {
             .resources
             .retain(|_, resource| resource.hooks.is_empty());
         let (cases, document) = (suite.cases(), suite.document());
-        let outcomes = lifecycle::run(model, cases, document, LIMIT, |_| {});
+        let outcomes = lifecycle::run(model, cases, document, LIMIT, 0, |_| {});
         assert!(!outcomes.is_empty());
         std::thread::scope(|scope| {
             for (type_name, in_memory) in &outcomes {

@@ -8,16 +8,21 @@ use crate::report::{Analysis, one_line};
 use crate::{lifecycle, openapi, view};
 use indicatif::{ProgressBar, ProgressStyle};
 use openapi_mock::Document;
+use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
-use std::time::Duration;
+use std::time::{Duration, Instant};
 use tfsdk_acceptance::{Cases, KNOWN_FAILURES, OVERRIDES, Outcome, Step, Verdict};
 
 const EXAMPLES: &str = "\
 Examples:
   gen test --spec openapi.yaml
   gen test pet --spec openapi.yaml --verbose    # with every request
+  gen test pet --spec openapi.yaml --attributes
   gen test --spec openapi.yaml --lock generated/terraform-provider-acme --record";
+
+/// Without a terminal, the time between two lines of progress.
+const SILENCE: Duration = Duration::from_secs(10);
 
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
@@ -34,7 +39,11 @@ pub struct Arguments {
     #[arg(long, requires = "lock", conflicts_with = "resources")]
     record: bool,
 
-    /// The time limit for one resource
+    /// Also test each attribute on its own, down to DEPTH levels of nesting [default: 1]
+    #[arg(long, value_name = "DEPTH", require_equals = true, num_args = 0..=1, default_missing_value = "1", conflicts_with = "record")]
+    attributes: Option<u8>,
+
+    /// The time limit for one test
     #[arg(long, value_name = "SECONDS", default_value_t = 30)]
     timeout: u32,
 
@@ -94,9 +103,22 @@ fn test(arguments: &Arguments, analysis: Analysis) -> Result<Outcomes, Problem> 
         .with_style(style.unwrap_or_else(|_| ProgressStyle::default_bar()));
     bar.enable_steady_tick(Duration::from_millis(250));
     let limit = Duration::from_secs(arguments.timeout.into());
-    let outcomes = lifecycle::run(analysis.model, &cases, &document, limit, |name| {
+    let depth = arguments.attributes.map_or(0, usize::from);
+    let reported = Cell::new(Instant::now());
+    let outcomes = lifecycle::run(analysis.model, &cases, &document, limit, depth, |name| {
         bar.set_message(name.to_owned());
         bar.inc(1);
+        if bar.is_hidden()
+            && arguments.input.format == Format::Text
+            && reported.get().elapsed() > SILENCE
+        {
+            reported.set(Instant::now());
+            report::err(&format!(
+                "tested {} of {} resources\n",
+                bar.position(),
+                cases.resources.len()
+            ));
+        }
     });
     bar.finish_and_clear();
     if let (true, Some(folder)) = (arguments.record, &arguments.input.lock) {
@@ -206,7 +228,7 @@ fn details(outcomes: &Outcomes, verbose: bool) -> String {
     for ((step, reason), count) in reasons {
         text += &format!(
             "{step} does not apply to {}: {}\n",
-            report::count(count, "resource"),
+            report::count(count, "test"),
             one_line(reason)
         );
     }

@@ -220,7 +220,7 @@ fn plain(attributes: &mut Attributes) {
         attribute.plan = PlanRule::AsConfigured;
         attribute.replaces = false;
         attribute.write_only = false;
-        if let Some(members) = members(&mut attribute.kind) {
+        if let Some(members) = attribute.kind.object_mut() {
             plain(members);
         }
     }
@@ -238,7 +238,7 @@ pub fn configured(attributes: &mut Attributes) {
         if !matches!(attribute.kind, Kind::Json | Kind::Dynamic) {
             attribute.equality = Equality::Exact;
         }
-        if let Some(members) = members(&mut attribute.kind) {
+        if let Some(members) = attribute.kind.object_mut() {
             configured(members);
             for member in members.values_mut() {
                 if member.presence == Presence::Optional {
@@ -247,13 +247,5 @@ pub fn configured(attributes: &mut Attributes) {
                 }
             }
         }
-    }
-}
-
-fn members(kind: &mut Kind) -> Option<&mut Attributes> {
-    match kind {
-        Kind::Object(members) => Some(members),
-        Kind::List(element) | Kind::Set(element) | Kind::Map(element) => members(element),
-        _ => None,
     }
 }

@@ -1,7 +1,7 @@
 //! Validators from the mapping: `validate` and `relations`.
 
 use super::select::unmatched;
-use super::{overrides, pattern, relations};
+use super::{pattern, relations};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::mapping::{AttributeMapping, Related, RelationMapping};
 use crate::model::{Attribute, AttributeMap, Kind, Presence, Reason, Validator};
@@ -78,10 +78,7 @@ pub fn addresses(attributes: &AttributeMap) -> Vec<String> {
 
 fn find<'a>(attributes: &'a mut AttributeMap, address: &str) -> Option<&'a mut Attribute> {
     match address.split_once('.') {
-        Some((outer, rest)) => find(
-            overrides::object(&mut attributes.get_mut(outer)?.kind)?,
-            rest,
-        ),
+        Some((outer, rest)) => find(attributes.get_mut(outer)?.kind.object_mut()?, rest),
         None => attributes.get_mut(address),
     }
 }

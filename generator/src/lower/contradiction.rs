@@ -4,7 +4,7 @@
 //! out.
 
 use super::kind::{Contradicted, Surroundings};
-use super::{overrides, relations};
+use super::relations;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::mapping::ResourceMapping;
 use crate::model::{AttributeMap, Presence};
@@ -108,7 +108,7 @@ fn take(attributes: &mut AttributeMap, segments: &[&str]) -> Loss {
     };
     if !rest.is_empty() {
         // What is around it, and is not spelled as an object, goes as a whole.
-        let inner = overrides::object(&mut attribute.kind);
+        let inner = attribute.kind.object_mut();
         let stays =
             inner.is_some_and(|inner| take(inner, rest) == Loss::Nothing && !inner.is_empty());
         if stays {

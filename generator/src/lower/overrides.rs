@@ -161,7 +161,7 @@ pub fn keep_secret(attributes: &mut AttributeMap, resource: &AttributeMap) {
             continue;
         };
         attribute.sensitive |= own.sensitive;
-        if let (Some(inner), Some(own)) = (object(&mut attribute.kind), own.kind.object()) {
+        if let (Some(inner), Some(own)) = (attribute.kind.object_mut(), own.kind.object()) {
             keep_secret(inner, own);
         }
     }
@@ -301,18 +301,9 @@ fn at(
         Some(Kind::List(_) | Kind::Set(_) | Kind::Map(_)) => Around::Collection,
         _ => around,
     };
-    match found.and_then(object) {
+    match found.and_then(Kind::object_mut) {
         Some(inner) => at(inner, rest, entry, around).map_err(|refusal| refusal.below(name)),
         None => Err(Refusal::Unknown(known)),
-    }
-}
-
-/// The attributes of an object, or of those in a collection.
-pub fn object(kind: &mut Kind) -> Option<&mut AttributeMap> {
-    match kind {
-        Kind::Object(attributes) => Some(&mut *attributes),
-        Kind::List(element) | Kind::Set(element) | Kind::Map(element) => object(element),
-        _ => None,
     }
 }
 
@@ -438,8 +429,10 @@ fn make_computed(attribute: &mut Attribute) {
     if attribute.sent == Sent::OnUpdate {
         attribute.sent = Sent::Never;
     }
-    object(&mut attribute.kind)
+    attribute
+        .kind
+        .object_mut()
         .into_iter()
-        .flat_map(AttributeMap::values_mut)
+        .flat_map(|members| members.values_mut())
         .for_each(make_computed);
 }

@@ -1,6 +1,6 @@
 //! Objects that stand in several places are spelled out once, under a name of their own.
 
-use super::{Attribute, AttributeMap, Attributes, Kind, Provider, Reasons, Resource};
+use super::{Attribute, AttributeMap, Attributes, Provider, Reasons, Resource};
 use crate::naming;
 use std::collections::hash_map::DefaultHasher;
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
@@ -30,7 +30,7 @@ impl Known {
             return;
         }
         for attribute in attributes.values_mut() {
-            if let Some(object) = object_of_mut(&mut attribute.kind) {
+            if let Some(object) = attribute.kind.object_mut() {
                 self.unite_nested(object);
             }
         }
@@ -67,14 +67,6 @@ fn digest(attributes: &Attributes) -> u64 {
         }
     }
     hasher.finish()
-}
-
-fn object_of_mut(kind: &mut Kind) -> Option<&mut Attributes> {
-    match kind {
-        Kind::Object(attributes) => Some(attributes),
-        Kind::List(element) | Kind::Set(element) | Kind::Map(element) => object_of_mut(element),
-        _ => None,
-    }
 }
 
 /// The owner and the path in it.
@@ -300,7 +292,7 @@ impl Spelling<'_> {
         let mut own = attributes.here();
         if attributes.values().any(|one| one.kind.object().is_some()) {
             for attribute in own.values_mut() {
-                if let Some(object) = object_of_mut(&mut attribute.kind) {
+                if let Some(object) = attribute.kind.object_mut() {
                     let inside = self.inside(object);
                     *object = match self.names.get(&object.identity()) {
                         Some(name) => inside.under(name),
@@ -350,7 +342,7 @@ fn link_all(
     object_called: &mut impl FnMut(&str) -> Result<Attributes, String>,
 ) -> Result<(), String> {
     for attribute in attributes.values_mut() {
-        let Some(object) = object_of_mut(&mut attribute.kind) else {
+        let Some(object) = attribute.kind.object_mut() else {
             continue;
         };
         match object.shared() {

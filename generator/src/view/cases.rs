@@ -1,6 +1,9 @@
 //! The lifecycle test of each resource, as data for `tfsdk-acceptance`.
 
+mod attribute;
 mod sweep;
+
+pub use attribute::attribute_cases;
 
 use super::name;
 use super::sample::{self, Sample};

@@ -41,7 +41,7 @@ mod waiting;
 
 use serde::Serialize;
 
-pub use cases::{cases, lifecycle};
+pub use cases::{attribute_cases, cases, lifecycle};
 pub use custom::custom_pages;
 pub use guide::authentication_guide;
 pub use manifest::{Inherited, Sdk};

@@ -18,6 +18,53 @@ fn steps_that_do_not_apply_are_reported_with_the_reason() {
 }
 
 #[test]
+fn each_attribute_gets_a_test_that_finds_what_the_small_configuration_misses() {
+    let more = "        roof: {type: object, properties: {pitch: {type: integer}, colour: {type: string}}}\n";
+    let project = Project::new(&format!("{FARM}{more}"));
+    let names = |words: &str| {
+        let result = project.json(words);
+        let tests = result["resources"].as_object().expect("a map");
+        tests.keys().cloned().collect::<Vec<_>>()
+    };
+    assert_eq!(
+        names("test barn --attributes"),
+        ["farm_barn", "farm_barn.roof"]
+    );
+    assert_eq!(
+        names("test barn --attributes=2"),
+        ["farm_barn", "farm_barn.roof.colour", "farm_barn.roof.pitch"]
+    );
+
+    project.write(
+        "mapping.yaml",
+        "resources: {barn: {attributes: {roof.pitch: {type: json}}}}",
+    );
+    project.text("test barn");
+    let output = project.output("test barn --attributes=2", 1);
+    super::assert_has(
+        &String::from_utf8_lossy(&output.stdout),
+        &[
+            "farm_barn.roof.pitch\n  create: invalid-request",
+            "2 passed, 1 failed",
+        ],
+    );
+}
+
+#[test]
+fn tests_of_attributes_inherit_overrides() {
+    let project = Project::new(&format!("{FARM}        age: {{type: integer}}\n"));
+    project.write(
+        "own.yaml",
+        "resources: {farm_cow: {create: {barn_id: north}}}",
+    );
+    let result = project.json("test cow --attributes --overrides own.yaml");
+    assert_eq!(
+        result["resources"]["farm_cow.age"]["requests"][0],
+        "POST /barns/north/cows 200"
+    );
+}
+
+#[test]
 fn owners_give_values_and_skip_tests() {
     let project = Project::new(FARM);
     let command = "test barn --overrides own.yaml";
