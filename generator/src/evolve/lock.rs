@@ -71,10 +71,9 @@ impl Lock {
             path.symlink_metadata()
                 .ok()
                 .filter(|entry| entry.is_file())?;
-            let number = sources.read(&path).map_err(|fault| faults.push(*fault));
-            let model = number
-                .ok()
-                .and_then(|number| replay::read(sources, number, &mut faults).ok());
+            // The text and the tree are several times the model's size, and only messages need them.
+            let model = parse(&path, &Sources::default(), &mut Sink::default())
+                .or_else(|| parse(&path, sources, &mut faults));
             for fault in faults.diagnostics() {
                 let help =
                     format!("this file is the lock: restore it from version control; {AFRESH}");
@@ -96,4 +95,9 @@ impl Lock {
     pub fn previous(&self) -> Option<&Provider> {
         self.model.get()?.as_ref()
     }
+}
+
+fn parse(path: &Path, sources: &Sources, sink: &mut Sink) -> Option<Provider> {
+    let number = sources.read(path).map_err(|fault| sink.push(*fault)).ok()?;
+    replay::read(sources, number, sink).ok()
 }

@@ -130,7 +130,7 @@ impl Tree {
             Tree::Null => out.push_str("null"),
             Tree::Boolean(value) => out.push_str(if *value { "true" } else { "false" }),
             Tree::Number(digits) => out.push_str(digits),
-            Tree::String(text) => out.push_str(&quoted(text)),
+            Tree::String(text) => write_quoted(text, out),
             Tree::Array(elements) => {
                 out.push('[');
                 for (index, element) in elements.iter().enumerate() {
@@ -147,7 +147,7 @@ impl Tree {
                     if index > 0 {
                         out.push(',');
                     }
-                    out.push_str(&quoted(key));
+                    write_quoted(key, out);
                     out.push(':');
                     value.write_json(out);
                 }
@@ -157,8 +157,14 @@ impl Tree {
     }
 }
 
-fn quoted(text: &str) -> String {
-    serde_json::Value::String(text.to_owned()).to_string()
+fn write_quoted(text: &str, out: &mut String) {
+    match text
+        .bytes()
+        .any(|byte| matches!(byte, ..0x20 | b'"' | b'\\'))
+    {
+        true => out.push_str(&serde_json::Value::from(text).to_string()),
+        false => out.extend(["\"", text, "\""]),
+    }
 }
 
 #[cfg(test)]
