@@ -6,7 +6,6 @@ mod lifecycle;
 mod publishing;
 
 pub use coverage::coverage_page;
-pub use lifecycle::test_document;
 
 use crate::files::{Destination, Problem};
 use crate::model::Provider;

@@ -4,7 +4,7 @@ use generator::diagnostic::Sink;
 use generator::files::{self, Destination, FileSet};
 use generator::model::Provider;
 use generator::openapi::Api;
-use generator::render::test_document;
+use generator::openapi::test_document;
 use generator::source::Sources;
 use generator::view::{Inherited, Sdk};
 use generator::{Inputs, generate, understand_with};
@@ -84,7 +84,9 @@ pub(crate) fn inputs(name: &str) -> (String, Option<String>) {
 fn files_of(name: &str) -> (String, FileSet) {
     let (document, mapping) = inputs(name);
     let mut bundled = String::new();
-    let model = model_with(document, mapping, name, |api| bundled = test_document(api));
+    let model = model_with(document, mapping, name, |api| {
+        bundled = test_document(api, generator::files::MARKER)
+    });
     let folder = format!("terraform-provider-{}", model.name.replace('_', "-"));
     let mut files = generate(&model, &sdk()).expect("templates fit their views");
     files

@@ -8,7 +8,8 @@ use super::{DIFFERS, DONE, WRONG, report, sdk, watch};
 use crate::evolve::{Change, Lock, changelog};
 use crate::files::{self, Comparison, Destination, FileSet, Problem, Writing};
 use crate::model::Provider;
-use crate::render::{render, test_document};
+use crate::openapi::test_document;
+use crate::render::render;
 use crate::view;
 use crate::view::Sdk;
 use std::path::{Path, PathBuf};
@@ -39,7 +40,10 @@ fn once(
     let understood = match &arguments.model {
         Some(path) => regenerate::replayed(path, &arguments.input, &lock),
         None => input::understand_with(&arguments.input, &lock, read, |api, mapping| {
-            document = mapping.generate.tests.then(|| test_document(api));
+            document = mapping
+                .generate
+                .tests
+                .then(|| test_document(api, files::MARKER));
         }),
     };
     let Some(Understood {

@@ -3,11 +3,12 @@
 
 use super::Draft;
 use super::annotations::{self, Annotations, text};
-use super::node::{Node, list};
+use super::node::Node;
 use crate::model::Resource;
 use crate::openapi::{Api, Method};
 use crate::report::Analysis;
 use crate::source::Tree;
+use crate::source::quote::list;
 use crate::{infer, naming};
 
 pub const FAMILY: &str = "x-terraform";

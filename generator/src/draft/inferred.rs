@@ -1,9 +1,10 @@
 //! The parts of a draft that come from inference: resources, doubts, secrets and unused operations.
 
 use super::Draft;
-use super::node::{Node, flow, scalar};
+use super::node::Node;
 use crate::infer;
 use crate::report::{Analysis, Coverage, Status};
+use crate::source::quote::{flow, scalar};
 use std::collections::BTreeMap;
 
 pub fn resources(draft: &mut Draft, analysis: &Analysis) {

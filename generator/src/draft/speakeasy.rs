@@ -3,11 +3,12 @@
 
 use super::Draft;
 use super::annotations::{self, Annotations, number};
-use super::node::{Node, flow, list};
+use super::node::Node;
 use crate::model::Resource;
 use crate::naming;
 use crate::report::Analysis;
 use crate::source::Tree;
+use crate::source::quote::{flow, list};
 use std::collections::{BTreeMap, BTreeSet};
 
 pub const FAMILY: &str = "x-speakeasy";

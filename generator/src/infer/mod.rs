@@ -171,9 +171,5 @@ pub fn reason(rule: &str, because: impl Into<String>) -> Reason {
 
 /// `key: value` as a line of the mapping, with quotes where YAML needs them.
 pub fn line(key: &str, value: &str) -> String {
-    let is_plain = |one: char| one.is_ascii_alphanumeric() || " /{}_-.".contains(one);
-    match value.chars().all(is_plain) {
-        true => format!("{key}: {value}"),
-        false => format!("{key}: '{}'", value.replace('\'', "''")),
-    }
+    format!("{key}: {}", crate::source::quote::scalar(value))
 }

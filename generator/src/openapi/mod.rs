@@ -37,6 +37,7 @@ mod second;
 mod security;
 mod server;
 mod several;
+mod test_document;
 mod unchecked;
 mod union;
 mod value;
@@ -58,6 +59,7 @@ pub use scalar::Scalars;
 pub use schema::{Additional, Object, Property, Schema, Shape};
 pub use security::{Flow, SecurityScheme, Way};
 pub use server::{Server, ServerVariable};
+pub use test_document::test_document;
 pub use union::{Branch, Choice, Whole};
 
 use crate::diagnostic::{Code, Diagnostic, Sink};

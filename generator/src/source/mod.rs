@@ -13,6 +13,7 @@ mod neighbours;
 mod parse;
 mod pieces;
 mod pointer;
+pub mod quote;
 mod read;
 mod remote;
 mod repeated;

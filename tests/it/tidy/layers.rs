@@ -13,10 +13,15 @@ const ROWS: [&[&str]; 12] = [
     &["check"],
     &["replay", "view"],
     &["evolve", "report", "declared"],
-    &["draft", "lifecycle"],
+    &["inputs", "draft", "lifecycle"],
     &["files"],
     &["render", "adopt"],
     &["cli"],
+];
+
+/// All other modules work from the model alone, which is why `--model` gives the same crate.
+const SEE_OPENAPI: [&str; 7] = [
+    "openapi", "infer", "lower", "report", "inputs", "draft", "cli",
 ];
 
 /// The lines of code of a file before its tests, with their numbers.
@@ -54,14 +59,25 @@ fn layer_faults(name: &str, text: &str) -> Vec<String> {
     for (number, line) in code(text) {
         // Rust that is printed into crates stands in quotes.
         let line = line.split('"').step_by(2).collect::<String>();
-        for used in line.split("crate::").skip(1) {
+        let paths = line
+            .split("crate::")
+            .skip(1)
+            .flat_map(|rest| match rest.strip_prefix('{') {
+                Some(group) => group.split(", ").collect(),
+                None => vec![rest],
+            });
+        for used in paths {
             let used: String = used
                 .chars()
                 .take_while(|c| c.is_alphanumeric() || *c == '_')
                 .collect();
             let Some(used_row) = row(&used) else { continue };
             let allowed = used == own || used_row < own_row || (used_row == 0 && own_row == 0);
-            if !allowed {
+            if used == "openapi" && !SEE_OPENAPI.contains(&own) {
+                faults.push(format!(
+                    "{name}:{number}: `{own}` uses `openapi`; put what it needs into the model"
+                ));
+            } else if !allowed {
                 faults.push(format!(
                     "{name}:{number}: `{own}` uses `{used}`, which stands to its right; move what is shared to the left"
                 ));
@@ -172,6 +188,10 @@ fn these_rules_can_fail() {
     assert_eq!(
         fault("generator/src/view/a.rs", "let a = \"crate::cli\";"),
         0
+    );
+    assert_eq!(
+        fault("generator/src/view/a.rs", "use crate::{model, openapi};"),
+        1
     );
     assert_eq!(word_faults("a", "use std::fs;", "std::fs", "no").len(), 1);
     assert_eq!(word_faults("a", "// std::fs", "std::fs", "no").len(), 0);

@@ -1,0 +1,66 @@
+//! The files of a run, and loading them.
+
+use crate::diagnostic::Sink;
+use crate::source::Sources;
+use crate::{evolve, infer, lower, mapping, openapi};
+
+/// What goes into a run. The numbers are those of files in the [`Sources`].
+#[derive(Clone, Debug, Default)]
+pub struct Inputs {
+    pub document: usize,
+    /// Documents whose operations are added to those of the first.
+    pub more_documents: Vec<usize>,
+    /// Overlays of the documents, applied after those that the mapping names.
+    pub overlays: Vec<usize>,
+    pub mapping: Option<usize>,
+    /// Names the provider when neither the mapping nor the document does.
+    pub fallback_name: String,
+    /// Names the provider whatever the mapping and the document say.
+    pub name: Option<String>,
+    /// The previous model, whose names are kept and whose states are upgraded.
+    pub lock: evolve::Lock,
+}
+
+/// Reads the mapping, the documents with their overlays, and the lock.
+///
+/// # Errors
+/// The sources, for the messages in `sink`.
+pub fn load(
+    sources: Sources,
+    inputs: &Inputs,
+    sink: &mut Sink,
+) -> Result<(openapi::Api, mapping::Mapping), Box<Sources>> {
+    let mut mapping = match inputs.mapping {
+        Some(number) => mapping::read(&sources, number, sink),
+        None => mapping::Mapping::default(),
+    };
+    if inputs.name.is_some() {
+        mapping.provider.name.clone_from(&inputs.name);
+    }
+    let mut documents = vec![inputs.document];
+    documents.extend(&inputs.more_documents);
+    let prefixes = mapping::add_specs(&sources, &mapping, &mut documents, sink);
+    let mut overlays = mapping::overlays(&sources, &mapping, sink);
+    overlays.extend(&inputs.overlays);
+    let families = mapping.extensions.clone();
+    openapi::overlay(&sources, &documents, &overlays, sink);
+    let Some(mut api) =
+        openapi::load_prefixed(sources.clone(), &documents, &prefixes, families, sink)
+    else {
+        return Err(Box::new(sources));
+    };
+    infer::pin_versions(&mut api, mapping.provider.parameters.keys());
+    api.envelope = lower::default_envelope(&api, &mapping, sink);
+    let name = lower::name(&api, &mapping, &inputs.fallback_name, &mut Sink::default());
+    let previous = inputs.lock.open(&name, &api.sources, sink);
+    if let Some(previous) = previous {
+        mapping
+            .provider
+            .name
+            .get_or_insert_with(|| previous.name.clone());
+    }
+    match sink.has_errors() {
+        true => Err(Box::new(api.into_sources())),
+        false => Ok((api, mapping)),
+    }
+}
