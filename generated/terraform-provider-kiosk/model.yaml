@@ -818,7 +818,7 @@ resources:
         sent: never
         returned: never
         equality: exact
-        description: 'Counts the values of `pin`, which Terraform does not store: it grows by itself when the value changes. Once configured, only another number counts as a change.'
+        description: The version of `pin`, which Terraform does not store. It increases automatically when that value changes. If you set it, change it to send a new value.
         reasons:
         - rule: mapping.version
           because: the mapping says so
@@ -999,7 +999,7 @@ resources:
         sent: never
         returned: never
         equality: exact
-        description: The stand's short name. By default the provider's `stand_code` where it is not set.
+        description: The stand's short name. Defaults to the provider's `stand_code`.
         reasons:
         - rule: attribute.path_parameter
           because: it is part of the path and of no body
@@ -1871,7 +1871,7 @@ resources:
         equality: exact
         default:
           boolean: true
-        description: Whether the object may not be destroyed or replaced. To do so, set it to `false` and apply that first. The API does not know it.
+        description: Prevents Terraform from destroying or replacing the resource. It is not sent to the API.
         reasons:
         - rule: mapping.protect
           because: the mapping says so
@@ -2092,7 +2092,7 @@ resources:
         sent: never
         returned: never
         equality: exact
-        description: The stand's short name. By default the provider's `stand_code` where it is not set.
+        description: The stand's short name. Defaults to the provider's `stand_code`.
         reasons:
         - rule: attribute.path_parameter
           because: it is part of the path and of no body
@@ -4912,7 +4912,7 @@ data_sources:
         sent: never
         returned: never
         equality: exact
-        description: The stand's short name. By default the provider's `stand_code` where it is not set.
+        description: The stand's short name. Defaults to the provider's `stand_code`.
     attributes: kiosk_drink
     read:
       method: GET
@@ -4962,7 +4962,7 @@ data_sources:
         sent: never
         returned: never
         equality: exact
-        description: The stand's short name. By default the provider's `stand_code` where it is not set.
+        description: The stand's short name. Defaults to the provider's `stand_code`.
         reasons:
         - rule: provider.parameter
           because: '`stand_code` of the provider block stands in for it'
@@ -5872,7 +5872,7 @@ data_sources:
         sent: never
         returned: never
         equality: exact
-        description: The stand's short name. By default the provider's `stand_code` where it is not set.
+        description: The stand's short name. Defaults to the provider's `stand_code`.
     attributes: kiosk_menu
     read:
       method: GET
@@ -7225,7 +7225,7 @@ actions:
         sent: never
         returned: always
         equality: exact
-        description: The stand's short name. By default the provider's `stand_code` where it is not set.
+        description: The stand's short name. Defaults to the provider's `stand_code`.
         reasons:
         - rule: provider.parameter
           because: '`stand_code` of the provider block stands in for it'
@@ -7298,7 +7298,7 @@ actions:
         sent: never
         returned: always
         equality: exact
-        description: The stand's short name. By default the provider's `stand_code` where it is not set.
+        description: The stand's short name. Defaults to the provider's `stand_code`.
         reasons:
         - rule: provider.parameter
           because: '`stand_code` of the provider block stands in for it'
@@ -7505,7 +7505,7 @@ ephemeral:
         sent: never
         returned: never
         equality: exact
-        description: The stand's short name. By default the provider's `stand_code` where it is not set.
+        description: The stand's short name. Defaults to the provider's `stand_code`.
         reasons:
         - rule: provider.parameter
           because: '`stand_code` of the provider block stands in for it'

@@ -171,6 +171,6 @@ fn complete(
 /// A mistake of ours.
 pub fn generate(model: &model::Provider, sdk: &view::Sdk) -> Result<FileSet, Problem> {
     let mut files = FileSet::default();
-    render::render(model, sdk, &mut files)?;
+    render::render(model, sdk, &files::Handwritten::default(), &mut files)?;
     Ok(files)
 }

@@ -2,17 +2,19 @@
 //! anywhere.
 
 mod coverage;
+mod handwritten;
 mod lifecycle;
 mod publishing;
 
 pub use coverage::coverage_page;
 pub use lifecycle::test_document;
 
-use crate::files::{Destination, Problem};
+use crate::files::{Destination, Handwritten, Problem};
 use crate::model::Provider;
 use crate::source;
 use crate::view::{Crate, PageView, Sdk};
 use handlebars::{Handlebars, no_escape};
+use handwritten::Inclusion;
 use serde::Serialize;
 use std::sync::LazyLock;
 
@@ -59,16 +61,17 @@ const TEMPLATES: &[(&str, &str)] = &[
     template!("examples/example.tf"),
 ];
 
-/// Prints all files of the crate.
+/// Prints all files of the crate, and returns warnings about the hand-written ones.
 ///
 /// # Errors
 /// What the destination says, and a template that does not fit its view.
 pub fn render(
     model: &Provider,
     sdk: &Sdk,
+    handwritten: &Handwritten,
     destination: &mut impl Destination,
-) -> Result<(), Problem> {
-    let mut printer = Printer::new(destination, model.docs)?;
+) -> Result<Vec<Problem>, Problem> {
+    let mut printer = Printer::new(destination, handwritten, model.docs)?;
     // First: the longest text comes while there is no other.
     printer.print_model(model)?;
     let whole = Crate::new(model, sdk);
@@ -87,6 +90,12 @@ pub fn render(
     for list in &provider.object_lists {
         printer.print("src/objects/mod.rs".to_owned(), "src/objects/mod.rs", list)?;
     }
+    if model.docs {
+        for mut example in whole.examples() {
+            printer.inclusion.example(&mut example);
+            printer.print(example.path.clone(), "examples/example.tf", &example)?;
+        }
+    }
     printer.print("docs/index.md".to_owned(), "docs/index.md", &provider.index)?;
     printer.print_publishing(model)?;
     for list in &provider.action_lists {
@@ -101,6 +110,7 @@ pub fn render(
     }
     for stub in whole.custom() {
         let text = printer.text(&stub.template, &stub)?;
+        printer.inclusion.module(&stub.path);
         printer.destination.put_once(stub.path, text)?;
     }
     for list in &provider.hook_lists {
@@ -110,6 +120,7 @@ pub fn render(
     for hook in whole.hooks() {
         let text = printer.text("src/hooks/stub.rs", &hook)?;
         let path = format!("src/hooks/{}.rs", hook.module);
+        printer.inclusion.hooks(&path, &hook);
         printer.destination.put_once(path, text)?;
     }
     for keys in whole.keys() {
@@ -154,10 +165,7 @@ pub fn render(
         let path = page_path("ephemeral-resources", &one.page);
         printer.print(path, "docs/page.md", &one.page)?;
     }
-    for example in whole.examples() {
-        printer.print(example.path.clone(), "examples/example.tf", &example)?;
-    }
-    Ok(())
+    Ok(printer.inclusion.finish())
 }
 
 fn page_path(folder: &str, page: &PageView) -> String {
@@ -180,16 +188,22 @@ static COMPILED: LazyLock<Result<Handlebars<'static>, Problem>> = LazyLock::new(
 struct Printer<'a, To> {
     templates: &'static Handlebars<'static>,
     destination: &'a mut To,
+    inclusion: Inclusion<'a>,
     /// Whether pages and examples are printed.
     docs: bool,
 }
 
 impl<'a, To: Destination> Printer<'a, To> {
-    fn new(destination: &'a mut To, docs: bool) -> Result<Self, Problem> {
+    fn new(
+        destination: &'a mut To,
+        handwritten: &'a Handwritten,
+        docs: bool,
+    ) -> Result<Self, Problem> {
         let templates = COMPILED.as_ref().map_err(Problem::clone)?;
         Ok(Self {
             templates,
             destination,
+            inclusion: Inclusion::new(handwritten),
             docs,
         })
     }
@@ -207,10 +221,14 @@ impl<'a, To: Destination> Printer<'a, To> {
         template: &str,
         view: &View,
     ) -> Result<(), Problem> {
-        if !self.docs && (path.starts_with("docs/") || path.starts_with("examples/")) {
+        let is_page = path.starts_with("docs/");
+        if is_page && !self.docs {
             return Ok(());
         }
-        let text = self.text(template, view)?;
+        let mut text = self.text(template, view)?;
+        if is_page {
+            text = self.inclusion.page(&path, text)?;
+        }
         self.destination.put(path, text)
     }
 

@@ -91,16 +91,21 @@ resource "sample_order" "example" {
   digest  = "ZXhhbXBsZQ=="
   due     = "2024-05-01T12:00:00Z"
   fee     = 3
-  # impossible is needed, with a value of your own
-  labels = { ABCDEF = "example" }
-  mail   = "someone@example.com"
+  mail    = "someone@example.com"
+  region  = "AB-3"
+  tags    = ["example", "example-2"]
+
+  labels = {
+    ABCDEF = "example"
+  }
+
   net = {
     fixed = {
       ip = "192.0.2.1"
     }
   }
-  region = "AB-3"
-  tags   = ["example", "example-2"]
+
+  # impossible is required: set a value of your own
 }
 "##;
     let (_, text) = example.expect("an example");

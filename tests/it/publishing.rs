@@ -1,5 +1,6 @@
 //! What surrounds the code of a generated crate: pages, examples, scripts, and hand-written files.
 
+mod additions;
 mod handwritten;
 mod pages;
 mod scripts;
@@ -35,7 +36,9 @@ impl Repository {
     }
 
     fn write(&self, file: &str, text: &str) {
-        std::fs::write(self.path().join(file), text).expect(file);
+        let path = self.path().join(file);
+        std::fs::create_dir_all(path.with_file_name("")).expect(file);
+        std::fs::write(path, text).expect(file);
     }
 
     fn read(&self, file: &str) -> String {

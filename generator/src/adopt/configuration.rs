@@ -1,8 +1,9 @@
 //! From the state of an object to the arguments that keep it as it is.
 
-use super::Names;
-use super::hcl::{Expression, Members, quoted};
+use super::expression::{Expression, Members, encodable};
+use super::{Names, secret};
 use crate::model::{Attribute, AttributeMap, Kind, Presence, Resource};
+use crate::view::hcl::quoted;
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_testing::Value;
 
@@ -12,6 +13,8 @@ pub struct Configuration {
     pub variables: Vec<Variable>,
     /// For `ignore_changes`: what is required, but missing from the state.
     pub ignored: BTreeSet<String>,
+    /// Paths of values that look like secrets, in attributes that are not sensitive.
+    pub suspected: Vec<String>,
 }
 
 pub struct Variable {
@@ -85,10 +88,7 @@ impl<'a> Builder<'a> {
     fn members(&mut self, attributes: &AttributeMap, object: &Value, place: &Place) -> Members {
         let member = |(name, attribute): (&String, &Attribute)| {
             let place = place.then(&format!(".{name}"));
-            Some((
-                name.clone(),
-                self.argument(attribute, object.member(name), place)?,
-            ))
+            Some((name.clone(), self.argument(attribute, object, name, place)?))
         };
         attributes.iter().filter_map(member).collect()
     }
@@ -96,9 +96,11 @@ impl<'a> Builder<'a> {
     fn argument(
         &mut self,
         attribute: &Attribute,
-        value: &Value,
+        object: &Value,
+        name: &str,
         place: Place,
     ) -> Option<Expression> {
+        let value = object.member(name);
         let secret = attribute.sensitive || attribute.write_only;
         let parent = self.parents.get(&place.path).filter(|_| !secret);
         let is_written = match attribute.presence {
@@ -120,12 +122,32 @@ impl<'a> Builder<'a> {
         }
         Some(match parent {
             Some(parent) => parent.clone(),
-            None if secret || value.is_null() => self.variable(attribute, value, place.path),
+            None if secret || value.is_null() => {
+                self.variable(&attribute.kind, secret, value, place.path)
+            }
+            None if secret::is_labelled(object, name) => {
+                self.suspect(&attribute.kind, value, place)
+            }
             None => self.value(&attribute.kind, value, place),
         })
     }
 
-    fn variable(&mut self, attribute: &Attribute, value: &Value, path: String) -> Expression {
+    fn suspect(&mut self, kind: &Kind, value: &Value, place: Place) -> Expression {
+        self.result.suspected.push(place.path.clone());
+        let kind = match (kind, value) {
+            (Kind::Dynamic, Value::String(_)) => &Kind::String,
+            _ => kind,
+        };
+        self.variable(kind, true, value, place.path)
+    }
+
+    fn variable(
+        &mut self,
+        kind: &Kind,
+        sensitive: bool,
+        value: &Value,
+        path: String,
+    ) -> Expression {
         let name = self
             .named
             .entry(path.clone())
@@ -133,14 +155,14 @@ impl<'a> Builder<'a> {
         self.result.variables.push(Variable {
             name: name.clone(),
             path,
-            constraint: match &attribute.kind {
+            constraint: match kind {
                 kind if kind.is_text() => "string",
                 Kind::Integer | Kind::Number => "number",
                 Kind::Boolean => "bool",
                 _ => "any",
             },
-            is_json: attribute.kind == Kind::Json,
-            sensitive: attribute.sensitive || attribute.write_only,
+            is_json: *kind == Kind::Json,
+            sensitive,
         });
         let assumed = match value {
             Value::Null => tfsdk_testing::unknown(),
@@ -150,11 +172,16 @@ impl<'a> Builder<'a> {
     }
 
     fn value(&mut self, kind: &Kind, value: &Value, mut place: Place) -> Expression {
+        let element = match kind {
+            Kind::List(element) | Kind::Set(element) | Kind::Map(element) => element,
+            _ => &Kind::Dynamic,
+        };
         match (kind, value) {
+            (_, Value::Dynamic(inner)) => self.value(kind, &inner.1, place),
             (Kind::Object(attributes), Value::Object(_)) => {
                 Expression::Object(self.members(attributes, value, &place))
             }
-            (Kind::List(element) | Kind::Set(element), Value::List(all) | Value::Set(all)) => {
+            (_, Value::List(all) | Value::Set(all)) => {
                 if matches!(value, Value::Set(_)) {
                     place.set.get_or_insert(place.path.clone());
                 }
@@ -162,15 +189,26 @@ impl<'a> Builder<'a> {
                     |(index, one)| self.value(element, one, place.then(&format!("[{index}]")));
                 Expression::List(all.iter().enumerate().map(one).collect())
             }
-            (Kind::Map(element), Value::Map(all)) => {
+            (_, Value::Map(all) | Value::Object(all)) => {
                 let one = |(key, one): (&String, _)| {
                     let place = place.then(&format!("[{}]", quoted(key)));
-                    (key.clone(), self.value(element, one, place))
+                    let expression = match secret::is_entry(value, key) {
+                        true => self.suspect(element, one, place),
+                        false => self.value(element, one, place),
+                    };
+                    (key.clone(), expression)
                 };
                 Expression::Object(all.iter().map(one).collect())
             }
-            (Kind::Json, Value::String(text)) => {
-                Expression::encoded(text).unwrap_or_else(|| Expression::of(value))
+            (_, Value::String(text)) => {
+                match (*kind == Kind::Json).then(|| encodable(text)).flatten() {
+                    Some(json) => {
+                        let argument = self.value(&Kind::Dynamic, &json, place).text();
+                        Expression::Atom(format!("jsonencode({argument})"), text.as_str().into())
+                    }
+                    None if secret::is_inside(value) => self.suspect(kind, value, place),
+                    None => Expression::of(value),
+                }
             }
             _ => Expression::of(value),
         }

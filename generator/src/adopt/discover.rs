@@ -2,11 +2,14 @@
 
 use super::route::{self, Routes};
 use super::{Adoption, Names, Severity, one_line, reason};
-use crate::model::Resource;
+use crate::model::{Literal, Resource, Validator};
 use serde_json::json;
 use std::collections::BTreeMap;
 use tfsdk::address::Address;
 use tfsdk_testing::{Core, Listed, Objects, Value};
+
+const TOO_LONG: &str = "so this type and its children are not imported; raise `--limit`, or correct \
+    `pagination` in the mapping";
 
 /// Values of attributes that locate an object or a list.
 type Keys = BTreeMap<String, String>;
@@ -29,10 +32,22 @@ struct Scope {
 }
 
 /// What has been found, by type.
-#[derive(Default)]
-pub struct Inventory(BTreeMap<String, Vec<Found>>);
+pub struct Inventory {
+    found: BTreeMap<String, Vec<Found>>,
+    /// The `--set` options without which a type could not be listed.
+    needed: BTreeMap<String, Vec<String>>,
+    limit: u32,
+}
 
 impl Inventory {
+    pub fn new(limit: u32) -> Self {
+        Self {
+            found: BTreeMap::new(),
+            needed: BTreeMap::new(),
+            limit,
+        }
+    }
+
     /// A failed request is noted and the rest goes on. An error is why the type cannot be listed.
     pub async fn list(
         &mut self,
@@ -54,13 +69,26 @@ impl Inventory {
             } else {
                 let config = json!(scope.keys);
                 match core
-                    .list_into(type_name, config, Objects::Omitted, i64::MAX, &mut listed)
+                    .list_into(
+                        type_name,
+                        config,
+                        Objects::Omitted,
+                        i64::from(self.limit) + 1,
+                        &mut listed,
+                    )
                     .await
                 {
                     Ok(warnings) if warnings.is_empty() => {}
                     Ok(warnings) => adoption.note(Severity::Failed, type_name, one_line(&warnings)),
                     Err(failure) => adoption.note(Severity::Failed, type_name, reason(&failure)),
                 }
+            }
+            // It may never end, and each object costs further requests.
+            if listed.len() > self.limit as usize {
+                let reason = format!("a list has more than {} objects, {TOO_LONG}", self.limit);
+                adoption.note(Severity::Failed, type_name, reason);
+                all.clear();
+                break;
             }
             for one in listed {
                 all.entry(one.identity)
@@ -83,17 +111,33 @@ impl Inventory {
                 }
             });
         Ok(self
-            .0
+            .found
             .entry(type_name.to_owned())
             .or_insert(found.collect()))
     }
 
-    fn scopes(&self, routes: &Routes<'_>, type_name: &str) -> Result<Vec<Scope>, String> {
+    fn scopes(&mut self, routes: &Routes<'_>, type_name: &str) -> Result<Vec<Scope>, String> {
         let resource = &routes.model.resources[type_name];
         let (mut open, mut scopes) = (route::scope(resource), vec![Scope::default()]);
-        if let Some(parent) = routes.parent(type_name)
-            && let Some(parents) = self.0.get(parent.type_name)
+        let mut missing = Vec::new();
+        let is_listable = |name| self.found.contains_key(name) || self.needed.contains_key(name);
+        if let Some(parent) = routes
+            .ancestors(type_name)
+            .into_iter()
+            .find(|one| is_listable(one.type_name))
         {
+            // Once the parent has what it needs, its list supplies the rest of its path.
+            missing.extend(
+                self.needed
+                    .get(parent.type_name)
+                    .into_iter()
+                    .flatten()
+                    .cloned(),
+            );
+            let parents = self
+                .found
+                .get(parent.type_name)
+                .map_or(&[][..], Vec::as_slice);
             open.drain(..parent.attributes.len());
             let inside = |one: &Found| {
                 let keys = parent.attributes.iter().filter_map(|(own, theirs)| {
@@ -116,7 +160,9 @@ impl Inventory {
                 .filter(|scope| scope.keys.iter().all(is_wanted))
                 .collect();
         }
-        let mut missing = Vec::new();
+        if scopes.is_empty() && missing.is_empty() {
+            return Ok(scopes);
+        }
         for name in open {
             let values = given(routes, resource, name);
             if values.is_empty() {
@@ -131,14 +177,16 @@ impl Inventory {
             };
             scopes = scopes.into_iter().flat_map(each).collect();
         }
-        match missing.is_empty() {
-            true => Ok(scopes),
-            false => Err(format!("it needs `{}`", missing.join(" "))),
+        if missing.is_empty() {
+            return Ok(scopes);
         }
+        let reason = format!("it needs `{}`", missing.join(" "));
+        self.needed.insert(type_name.to_owned(), missing);
+        Err(reason)
     }
 }
 
-/// The values of a parent from `--set`, or else from the provider's environment variable.
+/// The values of a parent from `--set`, the provider's environment variable or the schema.
 fn given(routes: &Routes<'_>, resource: &Resource, name: &str) -> Vec<String> {
     if let Some(values) = routes.given.get(name) {
         return values.iter().map(ToString::to_string).collect();
@@ -148,7 +196,26 @@ fn given(routes: &Routes<'_>, resource: &Resource, name: &str) -> Vec<String> {
         .get(name)
         .and_then(|source| routes.model.parameters.get(source));
     let value = setting.and_then(|setting| std::env::var(&setting.environment).ok());
-    value.into_iter().collect()
+    value
+        .map(|value| vec![value])
+        .or_else(|| declared(resource, name))
+        .unwrap_or_default()
+}
+
+/// All allowed values of an attribute, or else its default.
+fn declared(resource: &Resource, name: &str) -> Option<Vec<String>> {
+    let attribute = resource.attributes.get(name)?;
+    let allowed = attribute
+        .validators
+        .iter()
+        .find_map(|validator| match validator {
+            Validator::OneOf(values) => Some(values.clone()),
+            _ => None,
+        });
+    allowed.or(match &attribute.default {
+        Some(Literal::String(value) | Literal::Number(value)) => Some(vec![value.clone()]),
+        _ => None,
+    })
 }
 
 fn obstacle(core: &Core, type_name: &str, resource: &Resource) -> Option<&'static str> {

@@ -4,17 +4,18 @@
 
 mod configuration;
 mod discover;
-mod hcl;
+mod expression;
 mod names;
 mod object;
 mod output;
 mod route;
+mod secret;
 
-pub use hcl::quoted;
 pub use names::Names;
 pub use output::IMPORTS;
 
 use crate::declared;
+use crate::diagnostic::nearest;
 use crate::files::Problem;
 use crate::model::Provider;
 use route::Routes;
@@ -23,6 +24,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_rest::RestProvider;
 use tfsdk_testing::{Core, Failure, Message};
 
+const SUSPECTED: &str = "looks like a secret and is replaced by a variable; mark the attribute \
+    `sensitive` in the mapping, or the first plan shows an update";
+
 /// What to look for.
 #[derive(Clone, Copy, Debug)]
 pub struct Selection<'a> {
@@ -30,6 +34,8 @@ pub struct Selection<'a> {
     pub types: &'a [String],
     /// Attributes that name a parent, each with a value to look in.
     pub parents: &'a [(String, String)],
+    /// The most objects that one list may have.
+    pub limit: u32,
 }
 
 #[derive(Debug, Default, Serialize)]
@@ -80,7 +86,7 @@ pub async fn adopt(model: &Provider, selection: Selection<'_>) -> Result<Adoptio
     let routes = Routes::new(&model, selection.parents)?;
     let mut adoption = Adoption::default();
     let mut core = connect(&model, &mut adoption).await?;
-    let mut inventory = discover::Inventory::default();
+    let mut inventory = discover::Inventory::new(selection.limit);
     let mut output = output::Output::default();
     let mut importer = object::Importer::default();
     for type_name in routes.parents_first(&wanted) {
@@ -115,6 +121,9 @@ pub async fn adopt(model: &Provider, selection: Selection<'_>) -> Result<Adoptio
                     if let Some(doubt) = doubt {
                         adoption.note(Severity::Review, &address, doubt);
                     }
+                    for path in &configuration.suspected {
+                        adoption.note(Severity::Review, &address, format!("`{path}` {SUSPECTED}"));
+                    }
                     addresses.push(address);
                 }
                 Err(failure) => adoption.note(Severity::Failed, &address, reason(&failure)),
@@ -142,14 +151,14 @@ fn wanted<'m>(model: &'m Provider, types: &[String]) -> Result<BTreeSet<&'m str>
             .find(|name| name == given || *name == prefixed)
             .ok_or_else(|| Problem {
                 sentence: format!("there is no resource type `{given}`"),
-                help: closest(&prefixed, all()),
+                help: suggestion(nearest(all(), &prefixed)),
             })
     };
     types.iter().map(resolve).collect()
 }
 
-fn closest<'a>(given: &str, known: impl Iterator<Item = &'a str>) -> String {
-    match known.min_by_key(|name| strsim::levenshtein(name, given)) {
+fn suggestion(name: Option<&str>) -> String {
+    match name {
         Some(name) => format!("the closest is `{name}`"),
         None => "the provider has none; leave the option out".to_owned(),
     }

@@ -2,7 +2,7 @@
 
 use super::configuration::{Builder, Configuration, Detail};
 use super::discover::Found;
-use super::hcl::Expression;
+use super::expression::Expression;
 use super::route::{self, Prefix};
 use super::{Names, reason};
 use crate::model::{PlanRule, Resource};

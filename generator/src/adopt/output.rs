@@ -2,9 +2,10 @@
 
 use super::configuration::{Configuration, Variable};
 use super::discover::Found;
-use super::hcl::{Expression, assignments, block, paragraph, quoted};
+use super::expression::Expression;
 use crate::files::Problem;
 use crate::model::Provider;
+use crate::view::hcl::{assignments, block, paragraph, quoted};
 use std::collections::BTreeMap;
 use tfsdk::address::ImportSource;
 
@@ -57,15 +58,7 @@ impl Output {
 
     pub fn finish(mut self, model: &Provider) -> BTreeMap<String, String> {
         if !self.0.is_empty() {
-            let entry = format!(
-                "{} = {{ source = {} }}",
-                model.name,
-                quoted(&model.registry)
-            );
-            self.append(
-                "provider.tf",
-                &block("terraform", &block("required_providers", &entry)),
-            );
+            self.append("provider.tf", &crate::view::required_provider(model));
         }
         self.0
     }

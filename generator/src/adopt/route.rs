@@ -109,7 +109,7 @@ impl<'m> Routes<'m> {
             if !known.contains(name.as_str()) {
                 return Err(Problem {
                     sentence: format!("no list has a parent `{name}`"),
-                    help: super::closest(name, known.into_iter()),
+                    help: super::suggestion(crate::diagnostic::nearest(known, name)),
                 });
             }
             given.entry(name.as_str()).or_default().push(value.as_str());
@@ -129,13 +129,13 @@ impl<'m> Routes<'m> {
         })
     }
 
-    /// The nearest resource above the type whose id the user has not given.
-    pub fn parent(&self, child: &str) -> Option<Parent<'m>> {
-        let resource = self.model.resources.get(child)?;
-        prefixes(request(resource)?)
+    /// The resources above the type whose ids the user has not given, nearest first.
+    pub fn ancestors(&self, child: &str) -> Vec<Parent<'m>> {
+        request(&self.model.resources[child])
             .into_iter()
+            .flat_map(prefixes)
             .rev()
-            .find_map(|prefix| {
+            .filter_map(|prefix| {
                 let (type_name, theirs) = self.items.get(&prefix.shape)?;
                 let is_open = !self.given.contains_key(prefix.attributes.last()?);
                 (is_open && *type_name != child).then(|| Parent {
@@ -143,6 +143,7 @@ impl<'m> Routes<'m> {
                     attributes: prefix.attributes.into_iter().zip(theirs.clone()).collect(),
                 })
             })
+            .collect()
     }
 
     /// The wanted types and those that lead to them.
@@ -152,8 +153,9 @@ impl<'m> Routes<'m> {
         wanted.sort_by_key(|name| scope(&self.model.resources[*name]).len());
         let (mut order, mut seen) = (Vec::new(), BTreeSet::new());
         for name in wanted {
-            let upwards =
-                std::iter::successors(Some(name), |name| Some(self.parent(name)?.type_name));
+            let upwards = std::iter::successors(Some(name), |name| {
+                Some(self.ancestors(name).first()?.type_name)
+            });
             let new: Vec<_> = upwards.take_while(|name| seen.insert(*name)).collect();
             order.extend(new.into_iter().rev());
         }

@@ -32,6 +32,10 @@ pub struct Arguments {
     #[arg(long, value_name = "ATTRIBUTE=VALUE", value_parser = assignment)]
     set: Vec<(String, String)>,
 
+    /// Give up on a list that has more objects than this
+    #[arg(long, value_name = "OBJECTS", default_value_t = 1000, value_parser = clap::value_parser!(u32).range(1..))]
+    limit: u32,
+
     #[command(flatten)]
     input: InputArguments,
 }
@@ -69,6 +73,7 @@ fn import(arguments: &Arguments, model: &Provider) -> Result<Adoption, Problem> 
     let selection = Selection {
         types: &arguments.types,
         parents: &arguments.set,
+        limit: arguments.limit,
     };
     let runtime = tokio::runtime::Builder::new_current_thread()
         .enable_all()

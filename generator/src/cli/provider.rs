@@ -65,6 +65,7 @@ fn once(
     }
     let default = || Path::new(regenerate::GENERATED).join(view::package(&model.name));
     let folder = arguments.out.clone().unwrap_or_else(default);
+    read.push(folder.join(files::HANDWRITTEN));
     if let (Some(path), true) = (&arguments.model, model.tests) {
         document = regenerate::test_document(path, &folder);
     }
@@ -92,7 +93,7 @@ fn deliver(
     let format = arguments.input.format;
     if arguments.print {
         let mut files = FileSet::default();
-        render_all(model, document, sdk, &mut files)?;
+        render_all(arguments, folder, model, document, sdk, &mut files)?;
         print(&files, format);
         return Ok(DONE);
     }
@@ -112,7 +113,7 @@ fn deliver(
     }
     if arguments.check {
         let mut comparison = Comparison::new(folder)?;
-        render_all(model, document, sdk, &mut comparison)?;
+        render_all(arguments, folder, model, document, sdk, &mut comparison)?;
         if is_noted {
             comparison.amend(changelog::FILE, noted)?;
         }
@@ -135,7 +136,7 @@ fn deliver(
         });
     }
     let mut writing = Writing::new(folder)?;
-    render_all(model, document, sdk, &mut writing)?;
+    render_all(arguments, folder, model, document, sdk, &mut writing)?;
     if is_noted {
         writing.amend(changelog::FILE, noted)?;
     }
@@ -173,6 +174,8 @@ fn deliver(
 }
 
 fn render_all(
+    arguments: &ProviderArguments,
+    folder: &Path,
     model: &Provider,
     document: Option<String>,
     sdk: &Sdk,
@@ -181,7 +184,17 @@ fn render_all(
     if let Some(text) = document {
         destination.put(tfsdk_acceptance::DOCUMENT.to_owned(), text)?;
     }
-    render(model, sdk, destination)
+    let warnings = render(model, sdk, &files::Handwritten::read(folder)?, destination)?;
+    for warning in &warnings {
+        report::message("warning", warning, arguments.input.format);
+    }
+    if arguments.input.strict && !warnings.is_empty() {
+        return Err(Problem {
+            sentence: "with `--strict`, warnings about hand-written files are errors".to_owned(),
+            help: "correct those files; nothing was written".to_owned(),
+        });
+    }
+    Ok(())
 }
 
 fn print(files: &FileSet, format: Format) {

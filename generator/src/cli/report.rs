@@ -155,11 +155,16 @@ pub fn json(result: &impl serde::Serialize) {
 
 /// Prints an error that has no place in a file, and returns the exit code.
 pub fn problem(problem: &Problem, format: Format) -> u8 {
+    message("error", problem, format);
+    WRONG
+}
+
+/// Prints an error or warning that has no place in a document.
+pub fn message(severity: &str, problem: &Problem, format: Format) {
     err(&if format == Format::Json {
-        let said = serde_json::json!({"severity": "error", "message": problem.sentence, "help": problem.help});
+        let said = serde_json::json!({"severity": severity, "message": problem.sentence, "help": problem.help});
         visible_json(&said.to_string()) + "\n"
     } else {
-        format!("error: {}\n", harmless(&problem.to_string()))
+        format!("{severity}: {}\n", harmless(&problem.to_string()))
     });
-    WRONG
 }

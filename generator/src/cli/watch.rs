@@ -26,8 +26,7 @@ pub fn repeat(format: Format, mut run: impl FnMut(&mut Vec<PathBuf>)) -> ! {
         for path in read.into_iter().chain(folders) {
             if watched.insert(path.clone()) {
                 // A file that is saved while it is read for the first time counts as changed.
-                let stamp = Stamp::of(&path)
-                    .filter(|stamp| !matches!(stamp, Stamp::File(saved, _) if *saved > before));
+                let stamp = Stamp::of(&path).filter(|stamp| !stamp.is_after(before));
                 seen.insert((path, stamp));
             }
         }
@@ -68,13 +67,42 @@ enum Stamp {
     File(SystemTime, u64),
     /// Its documents: a new one may be a mapping, or match an `include`.
     Folder(BTreeSet<PathBuf>),
+    /// Everything below the folder of hand-written pages.
+    Tree(Stamps),
 }
 
 impl Stamp {
+    fn tree(path: &Path) -> Option<Self> {
+        let metadata = path.symlink_metadata().ok()?;
+        if !metadata.is_dir() {
+            return Some(Self::File(metadata.modified().ok()?, metadata.len()));
+        }
+        let entries = path.read_dir().ok()?.flatten();
+        Some(Self::Tree(
+            entries
+                .map(|entry| (entry.path(), Self::tree(&entry.path())))
+                .collect(),
+        ))
+    }
+
+    fn is_after(&self, time: SystemTime) -> bool {
+        match self {
+            Self::File(saved, _) => *saved > time,
+            Self::Folder(_) => false,
+            Self::Tree(all) => all
+                .iter()
+                .flat_map(|(_, one)| one)
+                .any(|one| one.is_after(time)),
+        }
+    }
+
     fn of(path: &Path) -> Option<Self> {
         let metadata = path.metadata().ok()?;
         if !metadata.is_dir() {
             return Some(Self::File(metadata.modified().ok()?, metadata.len()));
+        }
+        if path.ends_with(crate::files::HANDWRITTEN) {
+            return Self::tree(path);
         }
         let is_document = |path: &PathBuf| {
             path.extension()

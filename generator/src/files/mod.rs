@@ -4,6 +4,7 @@ mod beside;
 mod compare;
 mod create;
 mod disk;
+mod handwritten;
 mod paths;
 #[cfg(test)]
 mod tests;
@@ -12,6 +13,7 @@ mod write;
 pub use compare::{Comparison, Difference, summary};
 pub use create::{create_all, ensure_absent};
 pub use disk::Problem;
+pub use handwritten::{HANDWRITTEN, Handwritten};
 pub use write::{Writing, Written};
 
 use paths::Paths;

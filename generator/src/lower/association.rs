@@ -16,8 +16,8 @@ use crate::openapi::{self, Api, Shape};
 use std::collections::BTreeMap;
 
 /// What the page of a resource says that nothing reads.
-const UNREAD: &str = "Nothing tells whether it is still there, so Terraform does not notice when it is \
-                      taken away elsewhere.";
+const UNREAD: &str = "The API cannot read this resource, so Terraform does not detect its removal \
+                      outside of Terraform.";
 
 /// Whether a proposal is an association: made and deleted, without anything to send or to be read.
 pub fn is_one(api: &Api, proposal: &Proposal) -> bool {

@@ -75,8 +75,8 @@ pub fn protect(
         sent: Sent::Never,
         returned: Returned::Never,
         default: Some(Literal::Boolean(true)),
-        description: "Whether the object may not be destroyed or replaced. To do so, set it to \
-                      `false` and apply that first. The API does not know it."
+        description: "Prevents Terraform from destroying or replacing the resource. It is not \
+                      sent to the API."
             .to_owned(),
         reasons: vec![Reason {
             rule: "mapping.protect".to_owned(),

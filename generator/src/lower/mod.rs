@@ -102,6 +102,7 @@ mod whole;
 
 pub use self::operation::spelled;
 pub use self::pattern::is_safe_pattern;
+pub use self::secrets::is_secret_key;
 pub use self::shared_envelope::default_envelope;
 
 use self::calls::Calls;

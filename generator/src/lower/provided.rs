@@ -120,14 +120,14 @@ fn open(
 }
 
 fn describe(attribute: &mut Attribute, source: &str) {
-    let otherwise = format!("the provider's `{source}` where it is not set.");
+    let otherwise = format!("Defaults to the provider's `{source}`.");
     if attribute.description.ends_with(&otherwise) {
         return;
     }
     let text = attribute.description.trim_end_matches('.');
     attribute.description = match text {
-        "" => format!("By default {otherwise}"),
-        text => format!("{text}. By default {otherwise}"),
+        "" => otherwise,
+        text => format!("{text}. {otherwise}"),
     };
     attribute.reasons.push(Reason {
         rule: "provider.parameter".to_owned(),

@@ -68,7 +68,7 @@ pub fn add(api: &Api, sides: &Sides, around: &Surroundings, attributes: &mut Att
     let attribute = Attribute {
         inline: true,
         description: match is_all {
-            true => "All that the request has, by its keys.".to_owned(),
+            true => "The properties of the request body, by name.".to_owned(),
             false => "Properties that have no attribute of their own.".to_owned(),
         },
         ..decided.attribute(&name, kind, vec![reason])

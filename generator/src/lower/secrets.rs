@@ -88,6 +88,12 @@ pub fn is_likely(name: &str, schema: &Schema, kind: &Kind) -> bool {
     }
 }
 
+/// Whether a key in a free-form value, in any spelling, suggests a secret.
+pub fn is_secret_key(key: &str) -> bool {
+    crate::naming::attribute(key)
+        .is_ok_and(|name| is_named(&name, &CERTAIN) || is_named(&name, &LIKELY))
+}
+
 fn may_be_text(kind: &Kind) -> bool {
     match kind {
         // The password may be one of several forms, or the `value` of an object that says more of it.

@@ -102,8 +102,8 @@ fn beside(attributes: &mut AttributeMap, steps: &[String], version: &str) -> Res
         returned: Returned::Never,
         replaces,
         description: format!(
-            "Counts the values of `{first}`, which Terraform does not store: it grows by itself when \
-             the value changes. Once configured, only another number counts as a change."
+            "The version of `{first}`, which Terraform does not store. It increases automatically when \
+             that value changes. If you set it, change it to send a new value."
         ),
         reasons: vec![Reason {
             rule: "mapping.version".to_owned(),

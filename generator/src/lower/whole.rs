@@ -155,7 +155,7 @@ fn entries(api: &Api, schema: &Rc<Schema>, around: &Surroundings) -> Option<Attr
         sent: Sent::Never,
         returned: Returned::Always,
         inline: true,
-        description: "All entries of the answer, by their keys.".to_owned(),
+        description: "The entries of the response, by key.".to_owned(),
         reasons: vec![Reason {
             rule: "kind.map".to_owned(),
             because: "the answer names no property, and tells what each entry is like".to_owned(),

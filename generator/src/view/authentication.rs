@@ -138,8 +138,18 @@ pub fn arguments(scheme: &Authentication) -> Vec<Argument<'_>> {
         Authentication::ApiKey {
             attribute,
             environment,
+            location,
+            name,
             ..
-        } => vec![argument((attribute, environment), SECRET, "The API key.")],
+        } => {
+            let place = match location {
+                KeyLocation::Header => "header",
+                KeyLocation::Query => "query parameter",
+                KeyLocation::Cookie => "cookie",
+            };
+            let text = format!("The API key, sent in the {} {place}.", code(name));
+            vec![argument((attribute, environment), SECRET, text)]
+        }
         Authentication::Bearer {
             attribute,
             environment,
@@ -161,14 +171,13 @@ pub fn arguments(scheme: &Authentication) -> Vec<Argument<'_>> {
     }
 }
 
-const USER: &str = "The user's name.";
+const USER: &str = "The username.";
 const PASSWORD: &str = "The user's password.";
 const ID: &str = "The OAuth client ID.";
 const CLIENT_SECRET: &str = "The OAuth client secret.";
-const PROGRAM: &str = "A program that prints the token, and its arguments. It is started without a \
-                       shell and with all rights of Terraform, so take it from nowhere that others \
-                       may write to. In the environment variable: words with spaces between them, \
-                       or a JSON list.";
+const PROGRAM: &str = "A command that prints the token: the program and its arguments. It runs \
+                       without a shell and with Terraform's privileges, so use only a trusted one. \
+                       The environment variable takes space-separated words or a JSON list.";
 
 pub fn argument<'a>(
     source: (&'a str, &'a str),
@@ -192,11 +201,7 @@ fn of_grant(grant: &Grant) -> Vec<Argument<'_>> {
         Flow::Password | Flow::Login => argument(first, OPEN, USER),
         Flow::RefreshToken => argument(first, SECRET, "The OAuth refresh token."),
         Flow::Command => argument(first, "List of String", PROGRAM),
-        Flow::File => argument(
-            first,
-            OPEN,
-            "The path of a file that holds the token. Whoever can read the file can sign in.",
-        ),
+        Flow::File => argument(first, OPEN, "The path of a file that holds the token."),
     }];
     let second = match grant.flow {
         Flow::ClientCredentials => CLIENT_SECRET,

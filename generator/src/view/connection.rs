@@ -48,30 +48,27 @@ pub fn arguments(connection: &Connection) -> Vec<Argument<'_>> {
         (
             &connection.authority,
             "String",
-            "Certificates of authorities that the API's certificate may come from, beside those of \
-             the machine: PEM, or the path of a file.",
+            "CA certificates to trust in addition to the system's, as PEM or a file path.",
         ),
         (
             &connection.certificate,
             "String",
-            "The certificate that proves who calls: PEM, or the path of a file.",
+            "The client certificate for mutual TLS, as PEM or a file path.",
         ),
         (
             &connection.certificate_key,
             SECRET,
-            "The key of that certificate: PEM, or the path of a file.",
+            "The private key of the client certificate, as PEM or a file path.",
         ),
         (
             &connection.insecure,
             "Boolean",
-            "Whether the API's certificate is not checked, so that anybody in between can read and \
-             change everything. Each run warns of it.",
+            "Skips TLS certificate verification, which lets others read and alter requests.",
         ),
         (
             &connection.extra_headers,
             "Map of String, Sensitive",
-            "Headers that are added to each request. In the environment variable: a line for each, \
-             `Name: value`.",
+            "Headers to add to every request. The environment variable takes one `Name: value` per line.",
         ),
     ];
     let given = all.into_iter().filter_map(|(source, options, text)| {

@@ -44,24 +44,24 @@ pub fn note(resource: &Resource) -> String {
     let mut note = match &resource.on_destroy {
         OnDestroy::Delete => String::new(),
         OnDestroy::Forget => {
-            "\n\n~> Destroying it only makes Terraform forget it: the object stays as it is in the API."
+            "\n\n~> Destroying this resource only removes it from the Terraform state. The remote object is not deleted."
                 .to_owned()
         }
         OnDestroy::Error => {
-            "\n\n~> It cannot be destroyed: have Terraform forget it with a `removed` block instead."
+            "\n\n~> This resource cannot be destroyed. To stop managing it, use a `removed` block with `destroy = false`."
                 .to_owned()
         }
         OnDestroy::Reset(values) => {
             let names: Vec<_> = values.keys().map(|name| format!("`{name}`")).collect();
             format!(
-                "\n\n~> Destroying it resets {}: the object itself stays in the API.",
+                "\n\n~> Destroying this resource resets {}. The remote object is not deleted.",
                 names.join(", ")
             )
         }
     };
     if !resource.protected_by.is_empty() {
         note.push_str(&format!(
-            "\n\n~> It is protected: set `{} = false` and apply that before it is destroyed or replaced.",
+            "\n\n~> To destroy or replace this resource, first set `{} = false` and apply.",
             resource.protected_by
         ));
     }

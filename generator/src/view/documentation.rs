@@ -2,7 +2,9 @@
 
 use super::prose::{block, code, line, plain, quoted};
 use super::schema::{self, Shown};
-use super::{IndexView, PageView, authentication, connection, example, import, manifest, waiting};
+use super::{
+    IndexView, PageView, authentication, connection, example, import, manifest, wait_note, waiting,
+};
 use crate::model;
 use std::collections::BTreeSet;
 
@@ -22,13 +24,14 @@ pub fn resource(
     }
     description.push_str(&super::destroy::note(resource));
     let page = page(provider, type_name, file, "Resource", &resource.description);
-    let page = PageView {
+    let mut page = PageView {
         descriptions: descriptions(description.trim()),
         schema: schema::text(&schema::provided(all, &resource.from_provider)),
         imports: Vec::from_iter(import::import(type_name, resource)),
-        timeouts: Vec::from_iter(waiting::example(resource)),
         ..page
     };
+    page.descriptions
+        .extend(wait_note::resource(&resource.waiting));
     with_additions(page, provider.pages.get(type_name))
 }
 
@@ -46,8 +49,7 @@ fn with_additions(mut page: PageView, additions: Option<&model::Page>) -> PageVi
 impl PageView {
     /// Sets the example, in a fence that nothing in it can close.
     pub(super) fn show(&mut self, example: String) {
-        let longest = example.split(|c| c != '`').map(str::len).max();
-        self.fence = "`".repeat(longest.unwrap_or(0).max(2) + 1);
+        self.fence = super::fence::around(&example);
         self.example = example;
     }
 }
@@ -99,8 +101,10 @@ pub fn action(
 ) -> PageView {
     let shown = waiting::shown_in_action(action);
     let page = page(provider, type_name, file, "Action", &action.description);
+    let mut descriptions = descriptions(&warned(&action.deprecated, &action.description));
+    descriptions.extend(wait_note::action(action));
     PageView {
-        descriptions: descriptions(&warned(&action.deprecated, &action.description)),
+        descriptions,
         schema: schema::text(&schema::shelf(&shown, Shown::Configured)),
         ..page
     }
@@ -200,7 +204,6 @@ pub fn page(
         descriptions: descriptions(&block(description)),
         example: String::new(),
         schema: String::new(),
-        timeouts: Vec::new(),
         imports: Vec::new(),
     }
 }
@@ -224,7 +227,7 @@ pub fn index(provider: &model::Provider) -> IndexView {
     let endpoint = match provider.endpoint.default.as_str() {
         "" => "The base URL of the API.".to_owned(),
         path if path.starts_with('/') => format!(
-            "The base URL of the API. To an address without a path, {} is added.",
+            "The base URL of the API. If it has no path, {} is appended.",
             code(path)
         ),
         default => format!("The base URL of the API. Defaults to {}.", code(default)),
@@ -232,7 +235,7 @@ pub fn index(provider: &model::Provider) -> IndexView {
     add("endpoint", &endpoint, &provider.endpoint.environment);
     for (name, variable) in &provider.variables {
         let mut text = match variable.description.is_empty() {
-            true => "A part of the API's address.".to_owned(),
+            true => "A variable in the default `endpoint`.".to_owned(),
             false => line(&variable.description),
         };
         if !variable.values.is_empty() {
@@ -258,7 +261,7 @@ pub fn index(provider: &model::Provider) -> IndexView {
     }
     for (name, server) in &provider.servers {
         let text = format!(
-            "The base URL of some operations. Defaults to {}{}.",
+            "The base URL for operations that use a separate server. Defaults to {}{}.",
             code(&server.default),
             match server.default.starts_with('/') {
                 true => " on the host of `endpoint`",

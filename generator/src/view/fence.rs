@@ -35,3 +35,9 @@ fn parts(line: &str) -> Option<(char, usize, &str)> {
     let rest = text.trim_start_matches(letter);
     (line.len() - text.len() <= 3).then_some((letter, text.len() - rest.len(), rest))
 }
+
+/// Backticks that nothing in `code` can close.
+pub fn around(code: &str) -> String {
+    let longest = code.split(|letter| letter != '`').map(str::len).max();
+    "`".repeat(longest.unwrap_or(0).max(2) + 1)
+}

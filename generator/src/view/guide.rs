@@ -1,7 +1,8 @@
 //! The authentication guide.
 
-use super::prose::{code, hcl};
-use super::{authentication, documentation, example};
+use super::hcl::{assignments, block, quoted};
+use super::prose::code;
+use super::{authentication, documentation};
 use crate::model::{Authentication, Flow, Provider};
 use serde::Serialize;
 
@@ -37,7 +38,7 @@ fn introduction(provider: &Provider) -> String {
         precedence. Environment variables keep secrets out of configuration and plan files."
             .to_owned();
     if !provider.signing.is_empty() {
-        text += "\n\nMost requests need one of these methods, each named by its first argument:\n";
+        text += "\n\nConfigure one of the following. The sections below list all arguments of each method.\n";
     }
     for together in &provider.signing {
         let names: Vec<_> = together.iter().map(|name| code(name)).collect();
@@ -71,13 +72,11 @@ fn method(provider: &str, scheme: &Authentication) -> MethodView {
         .collect();
     let variables = names
         .iter()
-        .map(|name| format!("variable {} {{\n  sensitive = true\n}}", hcl(name)));
-    let values = names
-        .iter()
-        .map(|name| (name.to_string(), Some(vec![format!("var.{name}")])));
-    let block = example::block(
-        &format!("provider {}", hcl(provider)),
-        &example::align(&Vec::from_iter(values), 1),
+        .map(|name| block(&format!("variable {}", quoted(name)), "sensitive = true"));
+    let values = names.iter().map(|name| (name, format!("var.{name}")));
+    let configured = block(
+        &format!("provider {}", quoted(provider)),
+        &assignments(values),
     );
     let items = arguments
         .iter()
@@ -85,6 +84,6 @@ fn method(provider: &str, scheme: &Authentication) -> MethodView {
     MethodView {
         heading: format!("{title} ({})", code(names[0])),
         arguments: items.collect(),
-        example: Vec::from_iter(variables.chain([block])).join("\n\n"),
+        example: Vec::from_iter(variables.chain([configured])).join("\n\n"),
     }
 }

@@ -1,7 +1,7 @@
 //! Hooks of a resource: where they are called, the file that their author begins with, and the keys of
 //! the attributes.
 
-use super::expression::{Expression, atom, call, slice, string, tuple};
+use super::expression::{call, string};
 use super::layout::right_side;
 use super::{HookView, KeyView, KeysView, ObjectsView, name};
 use crate::model;
@@ -19,26 +19,69 @@ fn whole(resource: &model::Resource) -> impl Iterator<Item = &str> {
     places.filter(|place| !place.contains('.'))
 }
 
-/// The right side of `HOOKS`, if there are any.
+/// The right side of `HOOKS`, if there are any. The compiler quotes the line of a function that is
+/// missing or has another signature, so each line names the file to change.
 pub fn hooks(module: &str, resource: &model::Resource) -> Option<String> {
     if resource.hooks.is_empty() {
         return None;
     }
-    let own = |function: &str| atom(format!("crate::hooks::{module}::{function}"));
-    let mut words = call("hooks", []);
+    let (path, hint) = (
+        format!("crate::hooks::{module}"),
+        format!(" // Define it in src/hooks/{module}.rs."),
+    );
+    let mut lines = Vec::new();
     for place in whole(resource) {
-        words = words.method(place, [own(place)]);
+        lines.push((format!(".{place}({path}::{place})"), hint.as_str()));
     }
     for of in ["encode", "decode"] {
-        let names = split(resource, of).into_iter();
-        let pairs: Vec<Expression> = names
-            .map(|name| tuple([string(name), own(&format!("{of}_{name}"))]))
-            .collect();
-        if !pairs.is_empty() {
-            words = words.method(of, [slice(pairs)]);
+        let names = split(resource, of);
+        if !names.is_empty() {
+            lines.push((format!(".{of}(&["), ""));
+            for name in names {
+                lines.push((format!("    ({name:?}, {path}::{of}_{name}),"), &hint));
+            }
+            lines.push(("])".to_owned(), ""));
         }
     }
-    Some(right_side("pub static HOOKS: Hooks =", &words))
+    lines.last_mut()?.0.push(';');
+    let lines = lines
+        .iter()
+        .map(|(code, hint)| format!("\n    {code}{hint}"));
+    Some(format!(" hooks(){}", String::from_iter(lines)))
+}
+
+impl HookView {
+    /// The functions of this stub that `code` lacks, with the imports that they need. It goes by
+    /// words alone, which is enough for a warning.
+    pub fn missing_from(&self, code: &str) -> Option<String> {
+        let present = words(code);
+        let is_declared = |name: &str| present.windows(2).any(|pair| pair == ["fn", name]);
+        let is_exported = |name: &str| {
+            let mut exports = code
+                .split("\npub use ")
+                .skip(1)
+                .filter_map(|rest| rest.split(';').next());
+            exports.any(|export| export.contains('*') || words(export).contains(&name))
+        };
+        let missing = self.functions.iter().filter(|function| {
+            matches!(words(function)[..], ["pub", "fn", name, ..] if !is_declared(name) && !is_exported(name))
+        });
+        let functions = Vec::from_iter(missing.cloned()).join("\n\n");
+        let mut types = words(&self.types);
+        types.retain(|name| words(&functions).contains(name) && !present.contains(name));
+        let imports = types
+            .iter()
+            .map(|name| format!("use tfsdk_rest::hooks::{name};\n"));
+        let text = format!("{}\n{functions}", String::from_iter(imports));
+        (!functions.is_empty()).then(|| text.trim_start().to_owned())
+    }
+}
+
+/// The identifiers and keywords outside of line comments.
+fn words(code: &str) -> Vec<&str> {
+    let lines = code.lines().filter_map(|line| line.split("//").next());
+    let all = lines.flat_map(|line| line.split(|one: char| !one.is_alphanumeric() && one != '_'));
+    all.filter(|word| !word.is_empty()).collect()
 }
 
 /// The file that the author of hooks begins with.
@@ -47,28 +90,28 @@ pub fn stub(module: &str, type_name: &str, resource: &model::Resource) -> HookVi
     for place in whole(resource) {
         let (when, arguments, needs): (_, _, &[_]) = match place {
             "plan" => (
-                "Looks at a plan.",
+                "Checks or adjusts a plan.",
                 &[("planning", "&mut Planning<'_>")][..],
                 &["Planning"],
             ),
             "after_read" => (
-                "An object in an answer, before it becomes attributes.",
+                "An object in a response, before it becomes attributes.",
                 &[("object", "&mut Json"), ("known", "Known<'_>")],
                 &["Json", "Known"],
             ),
             "after_delete" => (
-                "The object is gone from the API.",
+                "After the object is deleted.",
                 &[("known", "Known<'_>")],
                 &["Known"],
             ),
             before => (
                 match before {
-                    "before_create" => "Before the object is made.",
-                    "before_update" => "Before it is changed.",
-                    "before_delete" => "Before it is deleted.",
-                    "before_read" => "Before it is read.",
+                    "before_create" => "Before the create request.",
+                    "before_update" => "Before the update request.",
+                    "before_delete" => "Before the delete request.",
+                    "before_read" => "Before the read request.",
                     "before_list" => "Before objects are listed.",
-                    _ => "Before a call that follows another one.",
+                    _ => "Before each `then` request.",
                 },
                 &[("call", "&mut Outgoing"), ("known", "Known<'_>")],
                 &["Outgoing", "Known"],
@@ -77,10 +120,10 @@ pub fn stub(module: &str, type_name: &str, resource: &model::Resource) -> HookVi
         types.extend(needs);
         functions.push(function(when, place, arguments));
     }
-    for (of, side) in [("encode", "a request"), ("decode", "an answer")] {
+    for (of, side) in [("encode", "a request"), ("decode", "a response")] {
         for name in split(resource, of) {
             types.push("Json");
-            let when = format!("`{name}` as {side} has it.");
+            let when = format!("Converts `{name}` in {side}.");
             let place = format!("{of}_{name}");
             functions.push(function(&when, &place, &[("value", "&mut Json")]));
         }

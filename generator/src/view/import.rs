@@ -1,7 +1,8 @@
 //! The three ways to import a resource: by command, by block, and by identity.
 
-use super::prose::{hcl, plain};
-use super::{IdentityView, ImportView, example, schema};
+use super::hcl::{self, quoted};
+use super::prose::plain;
+use super::{IdentityView, ImportView, schema};
 use crate::model::{Attribute, Kind, Resource, import_names};
 
 /// An attribute of the identity.
@@ -18,7 +19,7 @@ pub fn import(type_name: &str, resource: &Resource) -> Option<ImportView> {
         .map(|id| plain(&id.replace('{', "<").replace('}', ">")))
         .collect();
     Some(ImportView {
-        by_id: block(type_name, &format!("id = {}", hcl(ids.first()?))),
+        by_id: block(type_name, ("id", quoted(ids.first()?))),
         identities: Vec::from_iter(parts(resource).map(|parts| identity(type_name, &parts))),
         commands: ids
             .iter()
@@ -27,8 +28,11 @@ pub fn import(type_name: &str, resource: &Resource) -> Option<ImportView> {
     })
 }
 
-fn block(type_name: &str, argument: &str) -> String {
-    format!("import {{\n  to = {type_name}.example\n  {argument}\n}}")
+fn block(type_name: &str, argument: (&str, String)) -> String {
+    hcl::block(
+        "import",
+        &hcl::assignments([("to", format!("{type_name}.example")), argument]),
+    )
 }
 
 fn identity(type_name: &str, parts: &[Part]) -> IdentityView {
@@ -36,11 +40,10 @@ fn identity(type_name: &str, parts: &[Part]) -> IdentityView {
         let value = match part.attribute.kind {
             Kind::Integer | Kind::Number => "123".to_owned(),
             Kind::Boolean => "true".to_owned(),
-            _ => hcl(&format!("<{}>", part.name)),
+            _ => quoted(&format!("<{}>", part.name)),
         };
-        (part.name.clone(), Some(vec![value]))
+        (&part.name, value)
     });
-    let values = example::align(&Vec::from_iter(values), 2).join("\n");
     let groups = [("Required", true), ("Optional", false)]
         .into_iter()
         .filter_map(|(title, required)| {
@@ -51,7 +54,7 @@ fn identity(type_name: &str, parts: &[Part]) -> IdentityView {
             (!items.is_empty()).then(|| format!("#### {title}\n\n{}", items.join("\n")))
         });
     IdentityView {
-        example: block(type_name, &format!("identity = {{\n{values}\n  }}")),
+        example: block(type_name, ("identity", hcl::object(values))),
         schema: Vec::from_iter(groups).join("\n\n"),
     }
 }

@@ -29,7 +29,9 @@ pub fn listed(
     });
     let arguments: AttributeMap = all.collect();
     let text = schema::text(&schema::shelf(&arguments, Shown::Configured));
-    let about = &resource.description;
+    let about = &format!(
+        "Lists existing `{type_name}` objects for `terraform query` (Terraform 1.14 and later)."
+    );
     Some(PageView {
         example: example::list(&provider.name, type_name, &arguments),
         schema: match text.is_empty() {
@@ -46,6 +48,7 @@ fn argument(attribute: &Attribute, presence: Presence) -> Attribute {
         presence,
         plan: PlanRule::AsConfigured,
         replaces: false,
+        replaces_when: Vec::new(),
         default: None,
         validators: Vec::new(),
         deprecated: String::new(),

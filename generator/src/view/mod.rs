@@ -1,6 +1,7 @@
 //! model → view: finished strings in Rust's, Cargo's and the registry's words. Templates print them.
 
 mod action;
+pub mod addition;
 mod attribute;
 mod authentication;
 mod cases;
@@ -11,9 +12,11 @@ mod destroy;
 mod documentation;
 mod ephemeral;
 mod example;
+mod example_files;
 mod expression;
 mod fence;
 mod guide;
+pub mod hcl;
 mod hooks;
 mod identity;
 mod import;
@@ -37,12 +40,14 @@ mod state;
 #[cfg(test)]
 mod tests;
 mod usage;
+mod wait_note;
 mod waiting;
 
 use serde::Serialize;
 
 pub use cases::{cases, lifecycle};
 pub use custom::custom_pages;
+pub use example::required_provider;
 pub use guide::authentication_guide;
 pub use manifest::{Inherited, Sdk};
 pub use name::package;
@@ -244,8 +249,6 @@ pub struct PageView {
     pub example: String,
     /// The attributes, and those of nested objects after them.
     pub schema: String,
-    /// Of length 1 when time limits can be set: an argument with their defaults.
-    pub timeouts: Vec<String>,
     /// Of length 1 when the resource can be imported.
     pub imports: Vec<ImportView>,
 }
@@ -271,5 +274,7 @@ pub struct IdentityView {
 #[derive(Clone, Debug, Serialize)]
 pub struct ExampleView {
     pub path: String,
+    /// The path of the page that shows it.
+    pub page: String,
     pub text: String,
 }

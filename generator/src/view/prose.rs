@@ -1,4 +1,4 @@
-//! Text of the document in places where people read it: terminal, Markdown, TOML, YAML, HCL.
+//! Text of the document in places where people read it: terminal, Markdown, TOML, YAML.
 
 use super::fence::Fence;
 use super::literal::is_invisible;
@@ -216,26 +216,6 @@ pub(super) fn quoted(text: &str) -> String {
             quoted.push('\\');
         }
         quoted.push(letter);
-    }
-    quoted + "\""
-}
-
-/// A string of Terraform's language.
-pub(super) fn hcl(text: &str) -> String {
-    let mut quoted = String::from("\"");
-    let mut letters = text.chars().peekable();
-    while let Some(letter) = letters.next() {
-        match letter {
-            '"' | '\\' => quoted.extend(['\\', letter]),
-            '\n' => quoted.push_str("\\n"),
-            '\r' => quoted.push_str("\\r"),
-            '\t' => quoted.push_str("\\t"),
-            '$' | '%' if letters.peek() == Some(&'{') => quoted.extend([letter, letter]),
-            letter if is_invisible(letter) => {
-                quoted.push_str(&format!("\\U{:08x}", u32::from(letter)));
-            }
-            letter => quoted.push(letter),
-        }
     }
     quoted + "\""
 }

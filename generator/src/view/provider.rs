@@ -228,7 +228,7 @@ impl<'a> Crate<'a> {
     }
 
     pub fn examples(&self) -> impl Iterator<Item = ExampleView> {
-        self.usage.files().into_iter()
+        super::example_files::files(self.model, &self.usage).into_iter()
     }
 
     fn object_lists(&self) -> Vec<ObjectsView> {

@@ -128,10 +128,10 @@ fn item(text: &mut String, path: &str, name: &str, attribute: &Attribute, shown:
     if configured {
         let form = attribute.is_form();
         if form && attribute.presence != Presence::Computed {
-            sentence("Exactly one of these variants must be set.");
+            sentence("This is a variant: set exactly one variant of this object.");
         }
         for validator in &attribute.validators {
-            if let Some(words) = told(validator) {
+            if let Some(words) = told(name, validator) {
                 sentence(&words);
             }
         }
@@ -146,6 +146,9 @@ fn item(text: &mut String, path: &str, name: &str, attribute: &Attribute, shown:
         }
         match &attribute.default {
             Some(_) if attribute.sensitive => sentence("It has a default, which is not shown."),
+            Some(Literal::String(value)) if value.is_empty() => {
+                sentence("Defaults to an empty string.")
+            }
             Some(Literal::String(value) | Literal::Number(value) | Literal::Json(value)) => {
                 sentence(&format!("Defaults to {}.", code(value)));
             }
@@ -154,7 +157,7 @@ fn item(text: &mut String, path: &str, name: &str, attribute: &Attribute, shown:
         }
         let kept = shown == Shown::Configured && attribute.default.is_none();
         if kept && attribute.presence == Presence::OptionalComputed {
-            sentence("If omitted, the current value is kept.");
+            sentence("If omitted, it is computed on create and left unchanged afterwards.");
         }
         for change in &attribute.replaces_when {
             sentence(&format!(
@@ -196,8 +199,8 @@ fn changing(change: &Change, kind: &Kind) -> String {
         Change::Grows if is_number => "An increase",
         Change::Shrinks => "Removing an element",
         Change::Grows => "Adding an element",
-        Change::Set => "Setting it where it had no value",
-        Change::Unset => "Removing it",
+        Change::Set => "Adding this argument",
+        Change::Unset => "Removing this argument",
         Change::Between { from, to } => {
             &format!("A change from {} to {}", values(from), values(to))
         }
@@ -206,26 +209,43 @@ fn changing(change: &Change, kind: &Kind) -> String {
 }
 
 /// What a practitioner has to know of a check before writing a value.
-fn told(validator: &Validator) -> Option<String> {
-    let list = |names: &[String]| {
+fn told(name: &str, validator: &Validator) -> Option<String> {
+    let joined = |names: &[String], separator| {
         let names: Vec<_> = names.iter().map(|name| code(name)).collect();
-        names.join(", ")
+        names.join(separator)
     };
+    let list = |names| joined(names, ", ");
     Some(match validator {
         Validator::OneOf(values) => format!("Allowed values: {}.", list(values)),
         Validator::OnlyWith { attribute, values } => {
-            format!("Only allowed when {} is {}.", code(attribute), list(values))
+            format!(
+                "Only allowed when {} is {}.",
+                code(attribute),
+                joined(values, " or ")
+            )
         }
         Validator::NeededWith { attribute, values } => {
-            format!("Required when {} is {}.", code(attribute), list(values))
+            format!(
+                "Required when {} is {}.",
+                code(attribute),
+                joined(values, " or ")
+            )
         }
         Validator::Requires(others) => format!("Requires {}.", list(others)),
         Validator::ConflictsWith(others) => format!("Conflicts with {}.", list(others)),
         Validator::AtLeastOneOf(others) => {
-            format!("At least one of this and {} must be set.", list(others))
+            format!(
+                "At least one of {}, {} must be set.",
+                code(name),
+                list(others)
+            )
         }
         Validator::ExactlyOneOf(others) => {
-            format!("Exactly one of this and {} must be set.", list(others))
+            format!(
+                "Exactly one of {}, {} must be set.",
+                code(name),
+                list(others)
+            )
         }
         _ => return None,
     })

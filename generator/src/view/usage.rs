@@ -1,9 +1,8 @@
-//! The example of each object, with the resources that it depends on, and the files of `examples/`.
+//! The example of each object, with the resources that it depends on.
 
-use super::example::{self, Argument};
+use super::example::{self, Arguments, named};
+use super::hcl;
 use super::parents::{Parents, Subject};
-use super::prose::hcl;
-use super::{ExampleView, import, listed, name};
 use crate::model::{self, AttributeMap, Presence, Validator};
 use std::collections::BTreeMap;
 
@@ -45,11 +44,7 @@ impl<'a> Usage<'a> {
         self.handwritten(type_name).unwrap_or_else(|| {
             let mut configuration = Configuration::default();
             let optional = illustrated(&self.provider.resources[type_name]);
-            self.declare(
-                type_name,
-                example::arguments(&optional, 1),
-                &mut configuration,
-            );
+            self.declare(type_name, example::arguments(&optional), &mut configuration);
             configuration.blocks.join("\n\n")
         })
     }
@@ -61,8 +56,11 @@ impl<'a> Usage<'a> {
             return text;
         }
         let source = &self.provider.data_sources[type_name];
+        let mut configuration = Configuration::default();
+        let created = self.declare_sought(type_name, &mut configuration);
         let mut arguments = source.arguments.clone();
-        let by = source.search.as_ref().and_then(|search| search.by.first());
+        let mut by = source.search.iter().flat_map(|search| &search.by);
+        let by = by.find(|name| created.is_empty() || created.contains_key(*name));
         if let Some(argument) = by.and_then(|name| arguments.get_mut(name)) {
             argument.presence = Presence::Required;
         }
@@ -73,7 +71,40 @@ impl<'a> Usage<'a> {
             from_provider: &source.from_provider,
             owns_path: true,
         };
-        self.flat("data", &subject)
+        let mut values = self.arguments(&subject, &mut configuration);
+        for (name, reference) in created {
+            values.entry(name).and_modify(|value| *value = reference);
+        }
+        let body = example::body(values);
+        configuration.ending_with(named("data", type_name, &body))
+    }
+
+    /// Declares the resource that a data source looks up, and returns references to those of its
+    /// attributes that have a value and are arguments of the data source.
+    fn declare_sought(&self, type_name: &str, to: &mut Configuration) -> Arguments {
+        let source = &self.provider.data_sources[type_name];
+        let (Some(resource), model::Lookup::One) =
+            (self.provider.resources.get(type_name), &source.lookup)
+        else {
+            return Arguments::new();
+        };
+        let mut set = example::arguments(&illustrated(resource));
+        set.extend(example::arguments(&resource.attributes));
+        let shared = source.arguments.iter().filter(|(name, argument)| {
+            resource.attributes.get(name.as_str()).is_some_and(|own| {
+                let has_value = set.contains_key(*name)
+                    || own.presence == Presence::Computed
+                    || resource.import.contains(name);
+                has_value && own.kind == argument.kind && !own.write_only
+            })
+        });
+        let references: Arguments = shared
+            .map(|(name, _)| (name.clone(), Some(format!("{type_name}.example.{name}"))))
+            .collect();
+        if !references.is_empty() {
+            self.declare(type_name, set, to);
+        }
+        references
     }
 
     pub fn ephemeral(&self, type_name: &str) -> String {
@@ -85,7 +116,9 @@ impl<'a> Usage<'a> {
             from_provider: &one.from_provider,
             owns_path: false,
         };
-        self.flat("ephemeral", &subject)
+        let mut configuration = Configuration::default();
+        let body = example::body(self.arguments(&subject, &mut configuration));
+        configuration.ending_with(named("ephemeral", type_name, &body))
     }
 
     pub fn action(&self, type_name: &str) -> String {
@@ -98,11 +131,11 @@ impl<'a> Usage<'a> {
             owns_path: false,
         };
         let mut configuration = Configuration::default();
-        let mut lines = self.body(&subject, Vec::new(), 2, &mut configuration);
-        if !lines.is_empty() {
-            lines = vec![format!("  config {{\n{}\n  }}", lines.join("\n"))];
+        let mut body = example::body(self.arguments(&subject, &mut configuration));
+        if !body.is_empty() {
+            body = hcl::block("config", &body);
         }
-        configuration.ending_with(block("action", type_name, &lines))
+        configuration.ending_with(named("action", type_name, &body))
     }
 
     /// The mapping's `examples`.
@@ -112,14 +145,8 @@ impl<'a> Usage<'a> {
         (!all.is_empty()).then(|| all.join("\n\n").replace("\r\n", "\n"))
     }
 
-    fn flat(&self, keyword: &str, subject: &Subject) -> String {
-        let mut configuration = Configuration::default();
-        let lines = self.body(subject, Vec::new(), 1, &mut configuration);
-        configuration.ending_with(block(keyword, subject.type_name, &lines))
-    }
-
     /// Adds a resource, after its parents.
-    fn declare(&self, type_name: &str, optional: Vec<Argument>, to: &mut Configuration) {
+    fn declare(&self, type_name: &str, mut given: Arguments, to: &mut Configuration) {
         let resource = &self.provider.resources[type_name];
         let subject = Subject {
             type_name,
@@ -129,103 +156,25 @@ impl<'a> Usage<'a> {
             owns_path: resource.element.is_none(),
         };
         to.finished.insert(type_name.to_owned(), false);
-        let lines = self.body(&subject, optional, 1, to);
-        to.blocks.push(block("resource", type_name, &lines));
+        given.extend(self.arguments(&subject, to));
+        let body = example::body(given);
+        to.blocks.push(named("resource", type_name, &body));
         to.finished.insert(type_name.to_owned(), true);
     }
 
-    /// The lines of the subject's arguments. Declares the parents that they refer to.
-    fn body(
-        &self,
-        subject: &Subject,
-        optional: Vec<Argument>,
-        depth: usize,
-        to: &mut Configuration,
-    ) -> Vec<String> {
-        let mut arguments = BTreeMap::from_iter(optional);
-        arguments.extend(example::arguments(subject.attributes, depth));
+    /// The subject's required arguments. Declares the parents that they refer to.
+    fn arguments(&self, subject: &Subject, to: &mut Configuration) -> Arguments {
+        let mut arguments = example::arguments(subject.attributes);
         for (name, (parent, key)) in self.parents.of(subject) {
             if !to.finished.contains_key(parent) && to.finished.len() < MOST_PARENTS {
-                self.declare(parent, Vec::new(), to);
+                self.declare(parent, Arguments::new(), to);
             }
             if to.finished.get(parent) == Some(&true) {
-                arguments.insert(
-                    name.to_owned(),
-                    Some(vec![format!("{parent}.example.{key}")]),
-                );
+                arguments.insert(name.to_owned(), Some(format!("{parent}.example.{key}")));
             }
         }
-        example::align(&Vec::from_iter(arguments), depth)
+        arguments
     }
-
-    /// All of `examples/`, under the names that `tfplugindocs` uses.
-    pub fn files(&self) -> Vec<ExampleView> {
-        let provider = self.provider;
-        let mut files = Vec::new();
-        let mut add = |path: String, text| {
-            files.push(ExampleView {
-                path: format!("examples/{path}"),
-                text,
-            })
-        };
-        add(
-            "provider/provider.tf".to_owned(),
-            example::provider(provider),
-        );
-        for (name, folder) in folders(&provider.resources) {
-            let resource = &provider.resources[name];
-            add(
-                format!("resources/{folder}/resource.tf"),
-                self.resource(name),
-            );
-            if let Some(import) = import::import(name, resource) {
-                add(
-                    format!("resources/{folder}/import.sh"),
-                    import.commands.join("\n"),
-                );
-                add(
-                    format!("resources/{folder}/import-by-string-id.tf"),
-                    import.by_id,
-                );
-                for identity in import.identities {
-                    add(
-                        format!("resources/{folder}/import-by-identity.tf"),
-                        identity.example,
-                    );
-                }
-            }
-            if let Some(page) = listed::listed(provider, name, &folder, resource) {
-                add(
-                    format!("list-resources/{folder}/list-resource.tfquery.hcl"),
-                    page.example,
-                );
-            }
-        }
-        for (name, folder) in folders(&provider.data_sources) {
-            add(
-                format!("data-sources/{folder}/data-source.tf"),
-                self.data_source(name),
-            );
-        }
-        for (name, folder) in folders(&provider.actions) {
-            add(format!("actions/{folder}/action.tf"), self.action(name));
-        }
-        for (name, folder) in folders(&provider.ephemeral) {
-            add(
-                format!("ephemeral-resources/{folder}/ephemeral-resource.tf"),
-                self.ephemeral(name),
-            );
-        }
-        files
-    }
-}
-
-fn folders<T>(objects: &BTreeMap<String, T>) -> BTreeMap<&str, String> {
-    name::files(objects.keys().map(String::as_str))
-}
-
-fn block(keyword: &str, type_name: &str, lines: &[String]) -> String {
-    example::block(&format!("{keyword} {} \"example\"", hcl(type_name)), lines)
 }
 
 /// The optional attributes that the document has examples for, as required ones. There are none if

@@ -3,6 +3,8 @@
 use super::expression::{Expression, atom, call, reference, slice, string, tuple};
 use crate::model::{self, Attribute, Attributes, LifeStep, Sign, Wait, Waiting};
 
+const TIMEOUTS: &str = "Time limits, set as an attribute (`timeouts = { ... }`), not as a block.";
+
 /// Adds them.
 pub fn words(mut words: Expression, waiting: &Waiting) -> Expression {
     if !waiting.waits.is_empty() {
@@ -105,17 +107,18 @@ pub fn shown(resource: &model::Resource) -> Attributes {
     let members = limits.iter().map(|(step, seconds)| {
         let name = step_name(step);
         let default = spelled(*seconds);
-        let text =
-            format!("How long it may take to {name}, such as `1h30m`. Defaults to `{default}`.");
+        let text = format!(
+            "Time limit for the {name} operation, such as `1h30m`. Defaults to `{default}`."
+        );
         (name.to_owned(), optional(model::Kind::String, text))
     });
     let members = model::Kind::Object(members.collect());
-    let text = "How long operations may take.".to_owned();
+    let text = TIMEOUTS.to_owned();
     all.insert("timeouts".to_owned(), optional(members, text));
     all
 }
 
-fn step_name(step: &LifeStep) -> &'static str {
+pub fn step_name(step: &LifeStep) -> &'static str {
     match step {
         LifeStep::Create => "create",
         LifeStep::Read => "read",
@@ -124,29 +127,17 @@ fn step_name(step: &LifeStep) -> &'static str {
     }
 }
 
-/// The argument `timeouts` with its defaults, if the resource has it.
-pub fn example(resource: &model::Resource) -> Option<String> {
-    let limits = resource.waiting.timeouts.iter().map(|(step, seconds)| {
-        (
-            step_name(step).to_owned(),
-            Some(vec![format!("\"{}\"", spelled(*seconds))]),
-        )
-    });
-    let lines = super::example::align(&Vec::from_iter(limits), 1);
-    (!lines.is_empty()).then(|| super::example::block("timeouts =", &lines))
-}
-
 /// The arguments as the page of an action shows them.
 pub fn shown_in_action(action: &model::Action) -> Attributes {
     let mut all = action.arguments.clone();
     if let Some(seconds) = action.limit {
         let text = format!(
-            "How long it may take, such as `1h30m`. Defaults to `{}`.",
+            "Time limit for the action, such as `1h30m`. Defaults to `{}`.",
             spelled(seconds)
         );
         let limit = ("invoke".to_owned(), optional(model::Kind::String, text));
         let members = model::Kind::Object([limit].into_iter().collect());
-        let text = "How long operations may take.".to_owned();
+        let text = TIMEOUTS.to_owned();
         all.insert("timeouts".to_owned(), optional(members, text));
     }
     all

@@ -139,34 +139,31 @@ pub(crate) fn attributes(declared: &Connection) -> Vec<(&'static str, Attribute)
         declared.authority,
         Type::String,
         false,
-        "Certificates of authorities that the API's certificate may come from, beside those of this \
-         machine: PEM, or the path of a file.",
+        "CA certificates to trust in addition to the system's, as PEM or a file path.",
     );
     add(
         declared.certificate.map(|(certificate, _)| certificate),
         Type::String,
         false,
-        "The certificate that proves who calls: PEM, or the path of a file.",
+        "The client certificate for mutual TLS, as PEM or a file path.",
     );
     add(
         declared.certificate.map(|(_, key)| key),
         Type::String,
         true,
-        "The key of that certificate: PEM, or the path of a file.",
+        "The private key of the client certificate, as PEM or a file path.",
     );
     add(
         declared.insecure,
         Type::Bool,
         false,
-        "Whether the API's certificate is not checked, so that anybody in between can read and change \
-         everything.",
+        "Skips TLS certificate verification, which lets others read and alter requests.",
     );
     add(
         declared.extra_headers,
         Type::map(Type::String),
         true,
-        "Headers that are added to each request. In the environment variable: a line for each, \
-         `Name: value`.",
+        "Headers to add to every request. The environment variable takes one `Name: value` per line.",
     );
     attributes
 }

@@ -33,7 +33,7 @@ resources:
         returned: always
         inline: true
         equality: exact
-        description: All that the request has, by its keys.
+        description: The properties of the request body, by name.
         reasons:
         - rule: presence.required
           because: the request that makes the object requires it
@@ -100,7 +100,7 @@ resources:
         returned: always
         inline: true
         equality: exact
-        description: All that the request has, by its keys.
+        description: The properties of the request body, by name.
         reasons:
         - rule: presence.required
           because: the request that makes the object requires it
@@ -180,7 +180,7 @@ resources:
         returned: never
         inline: true
         equality: exact
-        description: All that the request has, by its keys.
+        description: The properties of the request body, by name.
         reasons:
         - rule: presence.request_only
           because: requests may have it and answers never do

@@ -50,7 +50,7 @@ resources:
         sent: never
         returned: never
         equality: exact
-        description: By default the provider's `stand` where it is not set.
+        description: Defaults to the provider's `stand`.
         reasons:
         - rule: attribute.path_parameter
           because: it is part of the path and of no body
@@ -167,7 +167,7 @@ resources:
         sent: never
         returned: never
         equality: exact
-        description: By default the provider's `region` where it is not set.
+        description: Defaults to the provider's `region`.
         reasons:
         - rule: attribute.path_parameter
           because: it is part of the path and of no body
@@ -255,7 +255,7 @@ data_sources:
         sent: never
         returned: never
         equality: exact
-        description: By default the provider's `stand` where it is not set.
+        description: Defaults to the provider's `stand`.
     attributes: kiosk_drink
     read:
       method: GET
@@ -292,7 +292,7 @@ data_sources:
         sent: never
         returned: never
         equality: exact
-        description: By default the provider's `stand` where it is not set.
+        description: Defaults to the provider's `stand`.
         reasons:
         - rule: provider.parameter
           because: '`stand` of the provider block stands in for it'
@@ -353,7 +353,7 @@ data_sources:
         sent: never
         returned: never
         equality: exact
-        description: By default the provider's `region` where it is not set.
+        description: Defaults to the provider's `region`.
     attributes: kiosk_stand
     read:
       method: GET
@@ -386,7 +386,7 @@ actions:
         sent: never
         returned: always
         equality: exact
-        description: By default the provider's `stand` where it is not set.
+        description: Defaults to the provider's `stand`.
         reasons:
         - rule: provider.parameter
           because: '`stand` of the provider block stands in for it'

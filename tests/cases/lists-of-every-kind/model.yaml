@@ -386,7 +386,7 @@ data_sources:
         returned: always
         inline: true
         equality: exact
-        description: All entries of the answer, by their keys.
+        description: The entries of the response, by key.
         reasons:
         - rule: kind.map
           because: the answer names no property, and tells what each entry is like

@@ -33,7 +33,7 @@ resources:
         equality: exact
         default:
           boolean: true
-        description: Whether the object may not be destroyed or replaced. To do so, set it to `false` and apply that first. The API does not know it.
+        description: Prevents Terraform from destroying or replacing the resource. It is not sent to the API.
         reasons:
         - rule: mapping.protect
           because: the mapping says so
@@ -252,7 +252,7 @@ resources:
         equality: exact
         default:
           boolean: true
-        description: Whether the object may not be destroyed or replaced. To do so, set it to `false` and apply that first. The API does not know it.
+        description: Prevents Terraform from destroying or replacing the resource. It is not sent to the API.
         reasons:
         - rule: mapping.protect
           because: the mapping says so

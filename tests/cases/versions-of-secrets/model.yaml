@@ -21,7 +21,7 @@ resources:
               sent: never
               returned: never
               equality: exact
-              description: 'Counts the values of `combination`, which Terraform does not store: it grows by itself when the value changes. Once configured, only another number counts as a change.'
+              description: The version of `combination`, which Terraform does not store. It increases automatically when that value changes. If you set it, change it to send a new value.
               reasons:
               - rule: mapping.version
                 because: the mapping says so
@@ -114,7 +114,7 @@ resources:
         sent: never
         returned: never
         equality: exact
-        description: 'Counts the values of `pin`, which Terraform does not store: it grows by itself when the value changes. Once configured, only another number counts as a change.'
+        description: The version of `pin`, which Terraform does not store. It increases automatically when that value changes. If you set it, change it to send a new value.
         reasons:
         - rule: mapping.version
           because: the mapping says so
@@ -146,7 +146,7 @@ resources:
         sent: never
         returned: never
         equality: exact
-        description: 'Counts the values of `seed`, which Terraform does not store: it grows by itself when the value changes. Once configured, only another number counts as a change.'
+        description: The version of `seed`, which Terraform does not store. It increases automatically when that value changes. If you set it, change it to send a new value.
         reasons:
         - rule: mapping.version
           because: the mapping says so

@@ -1,7 +1,8 @@
 //! `gen import`, against a scripted server.
 
 use super::{Project, assert_has};
-use generator::adopt::{Names, quoted};
+use generator::adopt::Names;
+use generator::view::hcl::quoted;
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::strategy::ValueTree as _;
@@ -258,4 +259,126 @@ async fn a_bad_element_does_not_cost_the_others() {
         assert!(!club.run("import", 1).contains("bug"));
         assert_has(&club.file("club_team.tf"), &["Otters"]);
     }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn secrets_in_free_form_values_become_variables() {
+    let labels = json!({
+        "apiKey": "hunter2",
+        "database": "postgres://ann:hunter2@db.example/a",
+        "hook": "https://a.example/?a=b&token=hunter2",
+        "json": "{ \"a\": [{\"password\": \"hunter2\"}] }",
+        "pem": "-----BEGIN PRIVATE KEY-----\nhunter2",
+        "yaml": "a:\n  client-secret: hunter2",
+        "plain": "ssh://git@a.example:22/?author=ann",
+    });
+    let extra = json!({"env": [{"name": "DB_PASSWORD", "value": "hunter2"}], "max_tokens": 512});
+    for kind in ["json", "dynamic"] {
+        let mut club = Club::start(
+            json!({"/teams/1": {"id": "1", "name": "a", "labels": labels, "extra": extra}}),
+        )
+        .await;
+        let mapping = json!({"resources": {"team": {"attributes": {"extra": {"type": kind}}}}});
+        club.project.write("mapping.yaml", &mapping.to_string());
+        let report = club.run("import --type team", 0);
+        assert_eq!(report.matches("looks like a secret").count(), 7, "{report}");
+        let team = club.file("club_team.tf");
+        assert_has(&team, &["author=ann", "DB_PASSWORD", "= 512"]);
+        assert!(!(team + &club.file("variables.tf") + &report).contains("hunter2"));
+        for (key, value) in labels.as_object().expect("labels") {
+            let name = format!("TF_VAR_club_team_a_labels_{}", key.to_lowercase());
+            club.workspace.env(&name, value.as_str().expect("text"));
+        }
+        club.workspace
+            .env("TF_VAR_club_team_a_extra_env_0_value", "hunter2");
+        if terraform_available("commands::import") {
+            let preview = Preview::start(
+                club.project
+                    .command("preview")
+                    .env("CLUB_ENDPOINT", &club.api.url),
+            );
+            preview.attach(&mut club.workspace);
+            club.workspace.run(&["fmt", "-check", "-diff"]).success();
+            let applied = club
+                .workspace
+                .run(&["apply", "-auto-approve", "-no-color"])
+                .success()
+                .text();
+            assert!(
+                applied.contains("1 imported") && !applied.contains("hunter2"),
+                "{applied}"
+            );
+            assert!(
+                club.api
+                    .take()
+                    .iter()
+                    .all(|(line, _)| line.starts_with("GET "))
+            );
+        }
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_list_that_never_ends_is_given_up() {
+    for (length, pages, message) in [(1, 6, "more than 5 objects"), (0, 1000, "1000 empty pages")] {
+        let mut club = Club::start(json!({})).await;
+        let mut page = 0;
+        club.api = Scripted::start(move |_, _| {
+            page += 1;
+            let items = vec![json!({"id": page.to_string(), "name": "a"}); length];
+            let status = if page > pages { 400 } else { 200 };
+            (
+                status,
+                json!({"items": items, "next": format!("/teams?after={page}")}),
+            )
+        })
+        .await;
+        let list = r##"{type: array, items: {$ref: "#/components/schemas/Team"}}"##;
+        let paged =
+            format!("{{type: object, properties: {{items: {list}, next: {{type: string}}}}}}");
+        club.project.write(
+            "openapi.yaml",
+            &include_str!("club.yaml").replace(list, &paged),
+        );
+        assert_has(
+            &club.run("import --limit 5", 1),
+            &[message, "no file written"],
+        );
+    }
+    Club::start(otters()).await.run("import --limit 1", 0);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn only_values_that_cannot_be_found_are_asked_for() {
+    let club = Club::start(json!({})).await;
+    let run = |from, to| {
+        club.project.write("mapping.yaml", "version: 1");
+        club.project.write(
+            "openapi.yaml",
+            &include_str!("club.yaml").replace::<&str>(from, to),
+        );
+        club.run("import", 0)
+    };
+    // The list of teams will supply `team_id`.
+    let report = run("  /teams", "  /leagues/{league}/teams");
+    assert_has(&report, &["member: it needs `--set league=VALUE`"]);
+    // Without teams there is nowhere to look.
+    let report = run("/members", "/years/{year}/members");
+    assert!(!report.contains("--set year"), "{report}");
+    for known in ["default: south", "validate: {one_of: [north, south]}"] {
+        let club = Club::start(json!({"/regions/south/halls/1": {"id": "1", "name": "a"}})).await;
+        let mapping = format!("resources:\n hall:\n  attributes:\n   region: {{{known}}}");
+        club.project.write("mapping.yaml", &mapping);
+        assert_has(&club.run("import", 0), &["1 club_hall"]);
+    }
+}
+
+#[test]
+fn a_short_credential_is_masked_without_garbling_other_words() {
+    let logger = tfplugin6::log::Logger::new(std::io::sink(), None);
+    logger.add_secret("e");
+    assert_eq!(
+        logger.masked(r"e refused the key 'e': Bearer%20e, key=e&a\ne\u0020e, key_e"),
+        r"*** refused the key '***': Bearer%20***, key=***&a\n***\u0020***, key_***"
+    );
 }

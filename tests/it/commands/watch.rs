@@ -40,4 +40,9 @@ async fn it_follows_a_new_mapping_survives_an_error_and_locks_no_trial() {
     assert_has(&project.read("out/src/resources/bed.rs"), &["\"label\""]);
     project.write("mapping.yaml", "version: 1\n");
     until(&|_| project.read("out/model.yaml") == original).await;
+    std::fs::create_dir_all(project.0.path().join("out/handwritten/docs")).expect("a folder");
+    for text in ["A new file.", "An edited file."] {
+        project.write("out/handwritten/docs/index.md", text);
+        until(&|_| project.read("out/docs/index.md").contains(text)).await;
+    }
 }

@@ -53,7 +53,7 @@ fn type_check(repository: &Repository, code: i32) -> String {
     repository.shell(
         &format!(
             "CARGO_PKG_VERSION=0.1.0 rustc src/main.rs --edition 2024 --emit metadata \
-        --error-format short -L dependency={libraries:?} --extern tfsdk_rest={sdk:?}"
+        -L dependency={libraries:?} --extern tfsdk_rest={sdk:?}"
         ),
         code,
     )
@@ -82,10 +82,29 @@ fn compile_errors_name_the_hook_to_change() {
         ),
         (
             "hooks: [plan, before_read]",
-            ["`before_read`", "in module `crate::hooks::variable`"],
+            ["`before_read`", "Define it in src/hooks/variable.rs"],
         ),
     ] {
         repository.regenerate(&mapping(change));
         assert_has(&type_check(&repository, 1), &expected);
     }
+}
+
+#[test]
+fn a_hook_that_is_listed_later_is_printed_ready_to_paste() {
+    let repository = Repository::new(&mapping("hooks: [plan]"));
+    repository.write(
+        "src/hooks/variable.rs",
+        &format!("{HOOK}// pub fn before_read\n"),
+    );
+    repository.write(
+        "mapping.yaml",
+        &mapping("hooks: [plan, before_read, encode.name]"),
+    );
+    let warning = repository.shell(&format!("{GENERATE} >/dev/null"), 0);
+    assert_has(&warning, &["src/hooks/variable.rs` lacks a hook"]);
+    let (_, code) = warning.split_once("add this to the file:").expect("code");
+    repository.write("src/hooks/variable.rs", &format!("{HOOK}{code}"));
+    type_check(&repository, 0);
+    assert!(!repository.shell(GENERATE, 0).contains("lacks a hook"));
 }

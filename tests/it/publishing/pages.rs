@@ -185,6 +185,17 @@ resource "club_team_member" "example" {
         example("club_team"),
         &["team_member_id = club_team_member.example.id"],
     );
+    let lookup = files
+        .get("docs/data-sources/team_member.md")
+        .expect("a page");
+    assert_has(
+        lookup,
+        &[
+            expected,
+            "= club_team_member.example.id",
+            "= club_team_member.example.team_id",
+        ],
+    );
 }
 
 #[test]
@@ -203,4 +214,24 @@ fn examples_of_the_mapping_reach_the_page_and_the_folder() {
         &repository.read("examples/resources/prefect_variable/resource.tf"),
         &[own],
     );
+}
+
+#[test]
+fn a_page_says_what_is_waited_for_and_gives_each_timeout_once() {
+    let mapping = "resources: {team_member: {timeouts: {create: 7m}, wait: {field: nickname, done: [up, idle], fail: [lost]}}}";
+    let model = crate::golden::model_of(
+        include_str!("teams.yaml").to_owned(),
+        Some(mapping.to_owned()),
+        "club",
+    );
+    let files = generate(&model, &sdk()).expect("files");
+    let page = |name| files.get(&format!("docs/{name}.md")).expect("a page");
+    let member = page("resources/team_member");
+    assert_has(
+        member,
+        &["waits until `nickname` is `up` or `idle` (`lost` is an error)"],
+    );
+    assert_eq!(member.matches("7m").count(), 1);
+    assert!(!page("resources/team").contains("waits"));
+    assert_has(page("index"), &["](guides/authentication.md)"]);
 }

@@ -26,10 +26,7 @@ static ARGUMENTS: &[Attribute] = &[
         .optional()
         .wire("standCode")
         .not_sent()
-        .doc(
-            "The stand's short name. By default the provider's `stand_code` where \
-             it is not set.",
-        ),
+        .doc("The stand's short name. Defaults to the provider's `stand_code`."),
     integer("times").optional().doc("How often."),
 ];
 

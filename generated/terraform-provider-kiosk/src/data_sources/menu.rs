@@ -20,7 +20,4 @@ static ARGUMENTS: &[Attribute] = &[string("stand_code")
     .wire("standCode")
     .not_sent()
     .not_returned()
-    .doc(
-        "The stand's short name. By default the provider's `stand_code` where \
-         it is not set.",
-    )];
+    .doc("The stand's short name. Defaults to the provider's `stand_code`.")];

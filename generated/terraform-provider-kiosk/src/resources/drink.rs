@@ -75,9 +75,9 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .not_sent()
         .not_returned()
         .doc(
-            "Counts the values of `pin`, which Terraform does not store: it grows \
-             by itself when the value changes. Once configured, only another \
-             number counts as a change.",
+            "The version of `pin`, which Terraform does not store. It increases \
+             automatically when that value changes. If you set it, change it to \
+             send a new value.",
         ),
     number("price")
         .optional()
@@ -117,10 +117,7 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .wire("standCode")
         .not_sent()
         .not_returned()
-        .doc(
-            "The stand's short name. By default the provider's `stand_code` where \
-             it is not set.",
-        ),
+        .doc("The stand's short name. Defaults to the provider's `stand_code`."),
 ];
 
 static METADATA: &[Attribute] = &[

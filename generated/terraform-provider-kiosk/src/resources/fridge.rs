@@ -174,4 +174,6 @@ static BINDING: Binding = Binding::new()
     .owns_listed(&["labels"]);
 
 /// Where code of the provider's author steps in.
-pub static HOOKS: Hooks = hooks().before_list(crate::hooks::fridge::before_list);
+#[rustfmt::skip]
+pub static HOOKS: Hooks = hooks()
+    .before_list(crate::hooks::fridge::before_list); // Define it in src/hooks/fridge.rs.

@@ -16,8 +16,8 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .not_returned()
         .default(&boolean_value(true))
         .doc(
-            "Whether the object may not be destroyed or replaced. To do so, set it \
-             to `false` and apply that first. The API does not know it.",
+            "Prevents Terraform from destroying or replacing the resource. It is \
+             not sent to the API.",
         ),
     string("id").computed().keeps_prior_value(),
     number("litres").optional().doc("How much it holds."),

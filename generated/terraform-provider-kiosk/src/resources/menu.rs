@@ -23,10 +23,7 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .wire("standCode")
         .not_sent()
         .not_returned()
-        .doc(
-            "The stand's short name. By default the provider's `stand_code` where \
-             it is not set.",
-        ),
+        .doc("The stand's short name. Defaults to the provider's `stand_code`."),
     string("title").required().doc("The first line."),
 ];
 

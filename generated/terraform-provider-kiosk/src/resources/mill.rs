@@ -39,14 +39,19 @@ static BINDING: Binding = Binding::new()
     .import_id("{id}");
 
 /// Where code of the provider's author steps in.
+#[rustfmt::skip]
 pub static HOOKS: Hooks = hooks()
-    .after_delete(crate::hooks::mill::after_delete)
-    .after_read(crate::hooks::mill::after_read)
-    .before_create(crate::hooks::mill::before_create)
-    .before_delete(crate::hooks::mill::before_delete)
-    .before_read(crate::hooks::mill::before_read)
-    .before_then(crate::hooks::mill::before_then)
-    .before_update(crate::hooks::mill::before_update)
-    .plan(crate::hooks::mill::plan)
-    .encode(&[("beans", crate::hooks::mill::encode_beans)])
-    .decode(&[("beans", crate::hooks::mill::decode_beans)]);
+    .after_delete(crate::hooks::mill::after_delete) // Define it in src/hooks/mill.rs.
+    .after_read(crate::hooks::mill::after_read) // Define it in src/hooks/mill.rs.
+    .before_create(crate::hooks::mill::before_create) // Define it in src/hooks/mill.rs.
+    .before_delete(crate::hooks::mill::before_delete) // Define it in src/hooks/mill.rs.
+    .before_read(crate::hooks::mill::before_read) // Define it in src/hooks/mill.rs.
+    .before_then(crate::hooks::mill::before_then) // Define it in src/hooks/mill.rs.
+    .before_update(crate::hooks::mill::before_update) // Define it in src/hooks/mill.rs.
+    .plan(crate::hooks::mill::plan) // Define it in src/hooks/mill.rs.
+    .encode(&[
+        ("beans", crate::hooks::mill::encode_beans), // Define it in src/hooks/mill.rs.
+    ])
+    .decode(&[
+        ("beans", crate::hooks::mill::decode_beans), // Define it in src/hooks/mill.rs.
+    ]);

@@ -12,6 +12,9 @@ use tfsdk::value::json::Json;
 /// More pages are not read: a list that goes on like this does not end.
 const MOST_PAGES: u64 = 100_000;
 
+/// A filter may leave some pages empty, but not so many in a row.
+const MOST_EMPTY_PAGES: u64 = 1_000;
+
 /// Reads a list to its end. Keeps a number for each page, and no page.
 #[derive(Clone, Debug)]
 pub(crate) struct Walk {
@@ -19,6 +22,8 @@ pub(crate) struct Walk {
     /// Digests of all pages and of where they were.
     seen: HashSet<u64>,
     pages: u64,
+    /// Pages since the last one that had an element.
+    empty_pages: u64,
     read: u64,
     /// How many elements the first page had.
     length: u64,
@@ -47,6 +52,7 @@ impl Walk {
             paging,
             seen: HashSet::new(),
             pages: 0,
+            empty_pages: 0,
             read: 0,
             length: 0,
         }
@@ -103,6 +109,7 @@ impl Walk {
             self.length = count;
         }
         self.pages += 1;
+        self.empty_pages = if count == 0 { self.empty_pages + 1 } else { 0 };
         self.read = self.read.saturating_add(count);
         let next = self.next(answer, json, elements);
         // A last page, too: counted twice, its elements would make up the total.
@@ -126,6 +133,11 @@ impl Walk {
             return Err(Stuck(
                 "has the same objects again, although the list should go on".to_owned(),
             ));
+        }
+        if self.empty_pages >= MOST_EMPTY_PAGES {
+            return Err(Stuck(format!(
+                "says that the list goes on, after {MOST_EMPTY_PAGES} empty pages in a row"
+            )));
         }
         if self.pages >= MOST_PAGES {
             return Err(Stuck(format!(

@@ -4,7 +4,21 @@ resource "kiosk_stand" "example" {
   code = "example"
 }
 
-data "kiosk_drink" "example" {
+resource "kiosk_drink" "example" {
+  kind       = "tea"
   name       = "example"
   stand_code = kiosk_stand.example.code
+
+  recipe = {
+    steps = [
+      {
+        action = "example"
+      },
+    ]
+  }
+}
+
+data "kiosk_drink" "example" {
+  name       = kiosk_drink.example.name
+  stand_code = kiosk_drink.example.stand_code
 }

@@ -4,6 +4,11 @@ resource "kiosk_stand" "example" {
   code = "example"
 }
 
-data "kiosk_menu" "example" {
+resource "kiosk_menu" "example" {
   stand_code = kiosk_stand.example.code
+  title      = "example"
+}
+
+data "kiosk_menu" "example" {
+  stand_code = kiosk_menu.example.stand_code
 }

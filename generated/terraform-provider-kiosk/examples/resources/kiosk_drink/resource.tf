@@ -5,12 +5,15 @@ resource "kiosk_stand" "example" {
 }
 
 resource "kiosk_drink" "example" {
-  kind = "tea"
-  name = "example"
-  recipe = {
-    steps = [{
-      action = "example"
-    }]
-  }
+  kind       = "tea"
+  name       = "example"
   stand_code = kiosk_stand.example.code
+
+  recipe = {
+    steps = [
+      {
+        action = "example"
+      },
+    ]
+  }
 }

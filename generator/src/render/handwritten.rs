@@ -1,0 +1,130 @@
+//! Includes hand-written files in the output, and reports those that no longer fit.
+
+use crate::diagnostic::nearest;
+use crate::files::{HANDWRITTEN, Handwritten, Problem, has_marker};
+use crate::view::{ExampleView, HookView, addition};
+use std::collections::BTreeSet;
+
+pub struct Inclusion<'a> {
+    files: &'a Handwritten,
+    /// Every path at which a hand-written file is used, whether or not there is one.
+    expected: BTreeSet<String>,
+    /// Generated examples, each with the text that replaces it.
+    replaced: Vec<(ExampleView, &'a str)>,
+    warnings: Vec<Problem>,
+}
+
+impl<'a> Inclusion<'a> {
+    pub fn new(files: &'a Handwritten) -> Self {
+        Self {
+            files,
+            expected: BTreeSet::new(),
+            replaced: Vec::new(),
+            warnings: Vec::new(),
+        }
+    }
+
+    fn shown(&self, path: &str) -> String {
+        self.files.folder.join(path).display().to_string()
+    }
+
+    fn documentation(&mut self, path: &str) -> Option<&'a str> {
+        self.expected.insert(path.to_owned());
+        self.files.documentation.get(path).map(String::as_str)
+    }
+
+    /// The module that the crate has at `path`, unless its stub is yet to be written.
+    pub fn module(&mut self, path: &str) -> Option<&'a str> {
+        self.expected.insert(path.to_owned());
+        self.files.code.get(path).map(String::as_str)
+    }
+
+    /// Replaces the example if there is a hand-written one. Its page has to come later.
+    pub fn example(&mut self, example: &mut ExampleView) {
+        let Some(text) = self.documentation(&format!("{HANDWRITTEN}/{}", example.path)) else {
+            return;
+        };
+        let text = match text.split_once('\n') {
+            // It began as a copy of the generated file.
+            Some((first, rest)) if has_marker(first) => rest.trim_end(),
+            _ => text.trim_end(),
+        };
+        self.replaced.push((example.clone(), text));
+        text.clone_into(&mut example.text);
+    }
+
+    pub fn page(&mut self, path: &str, mut page: String) -> Result<String, Problem> {
+        for (example, own) in self.replaced.iter().filter(|(one, _)| one.page == path) {
+            page = addition::replace_example(&page, &example.text, own)
+                .ok_or_else(|| Problem::bug(&format!("`{path}` lacks `{}`", example.path)))?;
+        }
+        let path = format!("{HANDWRITTEN}/{path}");
+        let Some(text) = self.documentation(&path) else {
+            return Ok(page);
+        };
+        let shown = self.shown(&path);
+        if text.starts_with("---\n") {
+            return Err(Problem {
+                sentence: format!("`{shown}` has front matter, like a whole page"),
+                help: "keep only the text to add to the generated page".to_owned(),
+            });
+        }
+        if let Some(line) = addition::unclosed_fence(text) {
+            return Err(Problem {
+                sentence: format!("the code block at `{shown}:{line}` is not closed"),
+                help: "add the closing fence".to_owned(),
+            });
+        }
+        Ok(addition::merge(&page, text))
+    }
+
+    /// Warns of hooks that were listed after the stub was written.
+    pub fn hooks(&mut self, path: &str, stub: &HookView) {
+        if let Some(missing) = self.module(path).and_then(|code| stub.missing_from(code)) {
+            self.warnings.push(Problem {
+                sentence: format!(
+                    "`{}` lacks a hook that the mapping lists for `{}`",
+                    self.shown(path),
+                    stub.type_name
+                ),
+                help: format!("add this to the file:\n\n{missing}\n"),
+            });
+        }
+    }
+
+    /// All warnings, with one for each file that nothing has used.
+    pub fn finish(mut self) -> Vec<Problem> {
+        let Handwritten {
+            documentation,
+            code,
+            ..
+        } = self.files;
+        for (files, prefix, what) in [
+            (
+                documentation,
+                HANDWRITTEN,
+                "matches no generated page or example",
+            ),
+            (
+                code,
+                "src",
+                "is not compiled, because the mapping does not list it",
+            ),
+        ] {
+            for path in files.keys().filter(|path| !self.expected.contains(*path)) {
+                let free = self
+                    .expected
+                    .iter()
+                    .filter(|one| one.starts_with(prefix) && !files.contains_key(*one));
+                self.warnings.push(Problem {
+                    sentence: format!("`{}` {what}", self.shown(path)),
+                    help: match nearest(free, path) {
+                        Some(near) => format!("move or delete it; the closest match is `{near}`"),
+                        None => "move or delete it, or change the mapping".to_owned(),
+                    },
+                });
+            }
+        }
+        self.warnings
+    }
+}

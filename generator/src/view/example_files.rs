@@ -1,0 +1,70 @@
+//! The files of `examples/`, under the names that `tfplugindocs` uses.
+
+use super::usage::Usage;
+use super::{ExampleView, example, import, listed, name};
+use crate::model::Provider;
+use std::collections::BTreeMap;
+
+/// A type, with the names of its folder of examples and of its page.
+struct Owner<'a> {
+    type_name: &'a str,
+    folder: String,
+    page: String,
+}
+
+impl Owner<'_> {
+    fn file(&self, kind: &str, name: &str, text: String) -> ExampleView {
+        ExampleView {
+            path: format!("examples/{kind}/{}/{name}", self.folder),
+            page: format!("docs/{kind}/{}.md", self.page),
+            text,
+        }
+    }
+}
+
+fn owners<'a, T>(provider: &Provider, types: &'a BTreeMap<String, T>) -> Vec<Owner<'a>> {
+    let short = |type_name| name::without_prefix(&provider.name, type_name);
+    let names = types.keys().map(String::as_str);
+    let pages = name::files(names.clone().map(short));
+    let owner = |(type_name, folder)| Owner {
+        type_name,
+        folder,
+        page: pages[short(type_name)].clone(),
+    };
+    name::files(names).into_iter().map(owner).collect()
+}
+
+pub fn files(provider: &Provider, usage: &Usage) -> Vec<ExampleView> {
+    let mut files = vec![ExampleView {
+        path: "examples/provider/provider.tf".to_owned(),
+        page: "docs/index.md".to_owned(),
+        text: example::provider(provider),
+    }];
+    for owner in owners(provider, &provider.resources) {
+        let resource = &provider.resources[owner.type_name];
+        let mut add = |name, text| files.push(owner.file("resources", name, text));
+        add("resource.tf", usage.resource(owner.type_name));
+        if let Some(import) = import::import(owner.type_name, resource) {
+            add("import.sh", import.commands.join("\n"));
+            add("import-by-string-id.tf", import.by_id);
+            for identity in import.identities {
+                add("import-by-identity.tf", identity.example);
+            }
+        }
+        if let Some(page) = listed::listed(provider, owner.type_name, &owner.page, resource) {
+            files.push(owner.file("list-resources", "list-resource.tfquery.hcl", page.example));
+        }
+    }
+    for owner in owners(provider, &provider.data_sources) {
+        let text = usage.data_source(owner.type_name);
+        files.push(owner.file("data-sources", "data-source.tf", text));
+    }
+    for owner in owners(provider, &provider.actions) {
+        files.push(owner.file("actions", "action.tf", usage.action(owner.type_name)));
+    }
+    for owner in owners(provider, &provider.ephemeral) {
+        let text = usage.ephemeral(owner.type_name);
+        files.push(owner.file("ephemeral-resources", "ephemeral-resource.tf", text));
+    }
+    files
+}
