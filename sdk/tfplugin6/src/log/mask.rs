@@ -9,6 +9,10 @@ use serde_json::{Map, Value};
 
 pub(super) const MASK: &str = "***";
 
+/// A shorter secret is not masked inside a longer word: that would garble the text, and the gaps in
+/// known words would spell the secret.
+const SHORT: usize = 4;
+
 /// All that is masked, and the entries that are left out.
 #[derive(Default)]
 pub(super) struct Masks(RwLock<Rules>);
@@ -90,7 +94,7 @@ impl Rules {
         let mut text = text.to_owned();
         for (_, secret) in &self.secrets {
             if text.contains(secret.as_str()) {
-                text = text.replace(secret.as_str(), MASK);
+                text = without_secret(secret, &text);
             }
         }
         for pattern in &self.patterns {
@@ -127,6 +131,35 @@ impl Rules {
         });
         masked.collect()
     }
+}
+
+fn without_secret(secret: &str, text: &str) -> String {
+    let is_word = |letter: char| letter.is_ascii_alphanumeric();
+    if secret.len() >= SHORT || !secret.chars().all(is_word) {
+        return text.replace(secret, MASK);
+    }
+    let mut masked = String::with_capacity(text.len());
+    let mut copied = 0;
+    for (start, _) in text.char_indices() {
+        let (before, rest) = text.split_at(start);
+        let ends_word = rest
+            .strip_prefix(secret)
+            .is_some_and(|after| !after.starts_with(is_word));
+        if ends_word && (!before.ends_with(is_word) || ends_with_escape(before)) {
+            masked.push_str(&text[copied..start]);
+            masked.push_str(MASK);
+            copied = start + secret.len();
+        }
+    }
+    masked + &text[copied..]
+}
+
+/// `\n`, `%20` and `\u0020` end in a letter or digit, but separate words.
+fn ends_with_escape(text: &str) -> bool {
+    matches!(
+        text.as_bytes(),
+        [.., b'\\', _] | [.., b'%', _, _] | [.., b'\\', b'u', _, _, _, _]
+    )
 }
 
 fn without(pattern: &Regex, text: String) -> String {

@@ -140,7 +140,8 @@ impl Logger {
         logger
     }
 
-    /// From now on the text shows as `***` in all messages and fields, of all clones.
+    /// From now on the text shows as `***` in all messages and fields, of all clones. One of up to
+    /// three letters or digits is masked only as a whole word.
     pub fn add_secret(&self, secret: &str) {
         self.masks.add_secret(secret);
     }
