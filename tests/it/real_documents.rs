@@ -1,4 +1,4 @@
-//! What the generator makes of real documents is in rustfmt's form, and compiles: one of them here, all
+//! What the generator makes of real documents is in rustfmt's form, and compiles: two of them here, all
 //! of them in `scripts/corpus`. They are read from beside the project; without them there is one line
 //! that says so.
 
@@ -64,16 +64,25 @@ fn real_documents_make_formatted_crates() {
 
 #[test]
 fn a_real_document_makes_a_crate_that_compiles() {
-    let specs = tests::build::root().join("../shared/specs/hcloud");
+    compiles("hcloud", "hcloud/hcloud.json");
+}
+
+#[test]
+fn the_largest_document_makes_a_crate_that_compiles() {
+    compiles("github", "github/api.github.com.json");
+}
+
+fn compiles(name: &str, file: &str) {
+    let specs = tests::build::root().join("../shared/specs");
     let sources = Sources::default();
-    let Ok(document) = sources.read(&specs.join("hcloud.json")) else {
+    let Ok(document) = sources.read(&specs.join(file)) else {
+        assert!(!specs.exists(), "`{file}` cannot be read");
         println!("skipped: no real documents beside the project");
         return;
     };
     let inputs = Inputs {
         document,
-        fallback_name: "real".to_owned(),
-        name: Some("real".to_owned()),
+        name: Some(name.to_owned()),
         ..Inputs::default()
     };
     let mut sink = Sink::default();
@@ -84,5 +93,5 @@ fn a_real_document_makes_a_crate_that_compiles() {
     let files = generate(&model, &Sdk::Path(sdk.display().to_string())).expect("no bug");
     let folder = tempfile::tempdir().expect("a folder");
     tests::crate_files::write(folder.path(), &files);
-    tests::build::standalone(folder.path(), "terraform-provider-real");
+    tests::build::standalone(folder.path(), &format!("terraform-provider-{name}"));
 }
