@@ -140,3 +140,18 @@ fn a_crate_keeps_the_checkout_that_it_was_given() {
     project.text("provider --out out --sdk tfsdk-rest");
     assert_has(&project.text("provider --out out --check"), &["up to date"]);
 }
+
+#[test]
+fn relations_that_contradict_each_other_are_an_error() {
+    let project = Project::new(GARDEN);
+    project.write(
+        "mapping.yaml",
+        "resources: {bed: {relations: [{requires: {a: [b], b: [c]}}, {conflicts: [a, c]}]}}",
+    );
+    let error = project.error("model");
+    assert_has(
+        &error,
+        &["no configuration can set `a`", "both `a` and `c`"],
+    );
+    assert!(!error.contains("can set `b`"), "{error}");
+}

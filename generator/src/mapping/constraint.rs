@@ -2,8 +2,10 @@
 
 use super::read::Reader;
 use super::{Placed, keys};
+use crate::diagnostic::{Code, Diagnostic};
 use crate::model::Validator;
 use crate::source::{Position, Tree};
+use std::collections::BTreeSet;
 
 /// One constraint of `relations`.
 #[derive(Clone, Debug)]
@@ -100,6 +102,11 @@ impl Reader<'_> {
                 }
             }
         }
+        for rule in all.iter().filter(|one| one.kind == Related::Requires) {
+            if let Some(error) = unsatisfiable(&rule.names[0], &all) {
+                self.sink.push(error);
+            }
+        }
         all
     }
 
@@ -138,4 +145,34 @@ impl Reader<'_> {
         }
         Some(RelationMapping { kind, names })
     }
+}
+
+/// The error for an attribute that needs, directly or not, two attributes that exclude each other.
+fn unsatisfiable(name: &Placed<String>, all: &[RelationMapping]) -> Option<Diagnostic> {
+    let (mut needed, mut pending) = (BTreeSet::new(), vec![&name.value]);
+    while let Some(next) = pending.pop() {
+        if needed.insert(next) {
+            let rules = all
+                .iter()
+                .filter(|one| one.kind == Related::Requires && one.names[0].value == *next);
+            pending.extend(rules.flat_map(|one| &one.names).map(|one| &one.value));
+        }
+    }
+    let mut exclusions = all
+        .iter()
+        .filter(|one| matches!(one.kind, Related::Conflicts | Related::ExactlyOne));
+    exclusions.find_map(|rule| {
+        let mut both = rule.names.iter().filter(|one| needed.contains(&one.value));
+        let (first, second) = both.next().zip(both.next())?;
+        let message = format!("no configuration can set `{}`", name.value);
+        Some(
+            Diagnostic::error(Code::MappingContradiction, message)
+                .at(
+                    &name.position,
+                    format!("this needs both `{}` and `{}`", first.value, second.value),
+                )
+                .at_value(&second.position, "but they exclude each other")
+                .help("remove one of these relations"),
+        )
+    })
 }
