@@ -5,6 +5,7 @@ mod coverage;
 mod explain;
 mod import;
 mod init;
+mod mismatches;
 mod preview;
 mod test;
 mod watch;

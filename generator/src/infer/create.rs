@@ -177,7 +177,7 @@ fn only_updates(operation: &Operation) -> bool {
 }
 
 /// What speaks against the first of `ranked`.
-pub fn doubt(api: &Api, proposal: &Proposal, ranked: &[Scored]) -> Option<Doubt> {
+pub fn doubt(api: &Api, proposal: &Proposal, ranked: &[Scored], around: Around) -> Option<Doubt> {
     let best = ranked.first()?;
     let create = &api.operations[best.index];
     let call = create.call();
@@ -187,11 +187,12 @@ pub fn doubt(api: &Api, proposal: &Proposal, ranked: &[Scored]) -> Option<Doubt>
     };
     let noun = last(fixed_segments(&create.path).pop().unwrap_or_default());
     let by_id = matches!(last(&create.path).as_str(), "id" | "uuid" | "pk");
+    let has_unusable_create = around.post.is_some_and(|post| !takes_object(api, post));
     let is_final = proposal.update.is_none() && proposal.delete.is_none();
     let is_tied = ranked.get(1).is_some_and(|next| next.points == best.points);
     let (rule, confidence, because) = if best.rule.ends_with("_item") && only_updates(create) {
         // Users choose names, but an id comes from an object that exists already.
-        let confidence = if by_id {
+        let confidence = if by_id || has_unusable_create {
             Confidence::Low
         } else {
             Confidence::Medium

@@ -162,8 +162,31 @@ fn envelope(
         return Some((payload.name.clone(), payload.schema.clone()));
     }
     let reports = |name: &str| beside == Beside::Reports && REPORTED.contains(&name);
+    let is_the_object = |one: &Property| {
+        fold(&one.name) == fold(noun) && object.kinds.contains(&api.schema(&one.schema).position)
+    };
     let mut main = properties.iter().filter(|property| {
         let name = property.name.as_str();
+        match beside {
+            // Wrapping would leave it out of the request.
+            Beside::Nothing
+                if property.required
+                    && !is_mask(name)
+                    && !api.schema(&property.schema).read_only =>
+            {
+                return true;
+            }
+            // The version of the response's format.
+            Beside::Reports
+                if name == "version"
+                    && name != noun
+                    && !object.kinds.contains(&outer.position)
+                    && properties.iter().any(is_the_object) =>
+            {
+                return false;
+            }
+            _ => {}
+        }
         !BESIDE.contains(&name) && !is_mask(name) && (!reports(name) || fold(name) == fold(noun))
     });
     let (only, None) = (main.next()?, main.next()) else {

@@ -84,7 +84,7 @@ pub fn item(api: &Api, item: &Group, around: Around) -> Option<Proposal> {
         reasons,
         ..Proposal::default()
     };
-    proposal.doubts = Vec::from_iter(create::doubt(api, &proposal, &creates));
+    proposal.doubts = Vec::from_iter(create::doubt(api, &proposal, &creates, around));
     Some(proposal)
 }
 

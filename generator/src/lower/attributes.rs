@@ -201,6 +201,16 @@ pub fn property(
     let sent = |side| of(side).filter(|(_, schema)| !schema.read_only || both(schema));
     let create = sent(&sides.create);
     let update = sent(&sides.update);
+    let changed = create
+        .as_ref()
+        .and(update.as_ref())
+        .map(|(_, schema)| Rc::clone(schema));
+    let update = update.filter(|(required, update)| {
+        *required
+            || create
+                .as_ref()
+                .is_none_or(|(_, create)| !requests::are_incompatible(create, update))
+    });
     let answered = of(&sides.read).filter(|(_, schema)| !schema.write_only || both(schema));
     let request = create.as_ref().or(update.as_ref());
     // Answers of another type cannot be read into what requests take: what was configured is kept.
@@ -275,7 +285,7 @@ pub fn property(
         inner: &inner,
         name,
         schema: &schema,
-        changed: own.create.as_ref().and(own.update.as_deref()),
+        changed: changed.as_deref(),
         kind: &kind,
         why_json,
         default_fault: fault.as_deref(),
@@ -306,7 +316,10 @@ pub fn property(
             Vec::new()
         },
         example: match configured && !decided.sensitive {
-            true => examples::choose(api, sides, &own, wire, &kind),
+            true if required => examples::choose(api, sides, &own, wire, &kind)
+                .or_else(|| super::smallest::example(api, &schema, &kind)),
+            true => examples::before_switching(&own)
+                .or_else(|| examples::choose(api, sides, &own, wire, &kind)),
             false => None,
         },
         description: description::clean(described.unwrap_or_default()),

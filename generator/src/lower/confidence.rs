@@ -1,12 +1,12 @@
 //! The guesses behind a resource that the mapping has not settled, and the threshold below which it is
 //! only a candidate.
 
-use super::{Context, decisions, resource, sendable};
+use super::{Context, decisions, resource, sendable, untold};
 use crate::diagnostic::Sink;
 use crate::infer::{self, Form, Proposal, line};
 use crate::mapping::{ResourceMapping, Step};
 use crate::model::{
-    Attribute, Candidate, Confidence, Doubt, Kind, Provider, Resource, Returned, Sent,
+    Attribute, Candidate, Confidence, Doubt, Kind, Presence, Provider, Resource, Returned, Sent,
 };
 use crate::naming::fold;
 use crate::openapi::{Location, Method};
@@ -20,8 +20,11 @@ pub fn lower(
     sink: &mut Sink,
 ) -> Result<Resource, String> {
     let threshold = context.mapping.generate.confidence;
-    // Lowering adds no doubt below medium.
-    let worst = Confidence::despite(&proposal.doubts).min(Confidence::Medium);
+    // Only for a free-form object can lowering add a doubt below medium.
+    let worst = match is_free_form(context, proposal) {
+        true => Confidence::Low,
+        false => Confidence::despite(&proposal.doubts).min(Confidence::Medium),
+    };
     if own.is_none()
         && worst < threshold
 // What is released stays, whatever doubts the document raises later.
@@ -60,6 +63,7 @@ pub fn doubts(
     doubts.extend(of_parameters(context, proposal, resource));
     doubts.extend(of_update(context, proposal));
     doubts.extend(of_identity(context, proposal, resource));
+    doubts.extend(of_unknown_id(context, proposal, resource));
     for reason in &resource.reasons {
         let (rule, because, line) = match reason.rule.as_str() {
             "destroy.forget" => (
@@ -208,4 +212,37 @@ fn of_identity(context: Context<'_>, proposal: &Proposal, resource: &Resource) -
         .map(|name| line("id", name));
     let because = format!("no property is named like `{{{parameter}}}`, so `{name}` fills it");
     Some(medium("identity.guess", because, lines.collect()))
+}
+
+/// Whether the create's body is an object without named properties.
+fn is_free_form(Context { api, .. }: Context<'_>, proposal: &Proposal) -> bool {
+    let body = proposal
+        .create
+        .and_then(|create| api.operations[create].body()?.schema.as_ref());
+    body.is_some_and(|body| api.takes_any_object(&api.schema(body)))
+}
+
+/// A free-form object whose id is in no documented place: each create would leave an unmanaged object behind.
+fn of_unknown_id(context: Context<'_>, proposal: &Proposal, resource: &Resource) -> Option<Doubt> {
+    let create = &context.api.operations[proposal.create?];
+    let (parameter, name) = decisions::bindings(context.api, proposal, resource).pop()?;
+    let id = resource.attributes.get(&name)?;
+    let is_unknown = id.presence == Presence::Computed
+        && id.wire == format!("{{{parameter}}}")
+        && resource.operations.create.told.is_none()
+        && resource.find.is_none()
+        && !untold::has_location(create)
+        && is_free_form(context, proposal);
+    is_unknown.then(|| Doubt {
+        rule: "identity.unknown".to_owned(),
+        because: format!(
+            "the document does not say where the response to `{}` has `{{{parameter}}}`",
+            create.call()
+        ),
+        confidence: Confidence::Low,
+        alternatives: vec![
+            line("id", &format!("/{parameter}")),
+            line("id", &format!("/metadata/{parameter}")),
+        ],
+    })
 }

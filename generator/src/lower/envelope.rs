@@ -99,6 +99,13 @@ pub fn of_write(
     if !found.is_empty() {
         return found;
     }
+    if let Some((list, element)) = infer::elements(api, response)
+        && api.schema(&element).position == read.position
+        && inside(api, &element, &list).is_none()
+        && api.schema(response).property("id").is_none()
+    {
+        return format!("{list}/0");
+    }
     let of_forms = super::form::choice(read)
         .into_iter()
         .flat_map(|choice| &choice.properties);

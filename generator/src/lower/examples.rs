@@ -4,7 +4,7 @@ use super::attributes::Sides;
 use super::validators::scalar;
 use super::{fits, formats};
 use crate::model::{Kind, Literal};
-use crate::openapi::{Api, MediaType, Schema};
+use crate::openapi::{Api, MediaType, Schema, Shape};
 use crate::source::Tree;
 use std::rc::Rc;
 
@@ -30,6 +30,19 @@ pub fn choose(api: &Api, around: &Sides, own: &Sides, wire: &str, kind: &Kind) -
             }
             Literal::Boolean(_) => true,
         })
+}
+
+/// The value to start from, for a flag that an update can switch in one direction only.
+pub fn before_switching(own: &Sides) -> Option<Literal> {
+    let create = own.create.as_ref()?;
+    match (
+        &create.shape,
+        &create.values[..],
+        &own.update.as_ref()?.values[..],
+    ) {
+        (Shape::Boolean, [], [Tree::Boolean(only)]) => Some(Literal::Boolean(!only)),
+        _ => None,
+    }
 }
 
 /// A side with the example that stands beside its schema, where the schema itself has none. `pointer`

@@ -237,7 +237,11 @@ pub fn lower(
         .any(|side| matches!(side.shape, Shape::Union(_)));
     if has_union && is_choice(&schema) && around.forms < variants::DEEPEST {
         let configured = sides.create.is_some() || sides.update.is_some();
-        let objects = sides.map(|side| variants::as_object(side, configured));
+        let mut objects = sides.map(|side| variants::as_object(side, configured));
+        // An attribute can keep its configured value unread, but the elements of a collection cannot.
+        if let ("", None, Some(read)) = (name, &objects.read, &sides.read) {
+            objects.read = variants::as_only_form(api, schema, read);
+        }
         if objects
             .first()
             .is_some_and(|first| first.position == schema.position)

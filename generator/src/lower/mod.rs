@@ -82,6 +82,7 @@ mod sendable;
 mod server;
 mod sessions;
 mod shared_envelope;
+mod smallest;
 mod split;
 mod stated;
 mod then;

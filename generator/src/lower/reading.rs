@@ -135,8 +135,19 @@ pub fn among(
     let of_attribute =
         wire.filter(|wire| wire.starts_with('/') || element.property(wire).is_some());
     let property = of_attribute.or_else(|| property(element, last));
+    // The first part of a key such as `/tags/{type}/{value}`, which the list's path does not select.
+    let unlisted = parameters
+        .iter()
+        .skip(infer::parameters(&reading.call.path).len());
+    let others = unlisted
+        .filter(|parameter| *parameter != last)
+        .filter_map(|parameter| {
+            let name = bound.get(parameter)?;
+            let property = element.property(&attributes.get(name)?.wire)?;
+            Some((property.name.clone(), name.clone()))
+        });
     match property {
-        Some(property) => Ok(BTreeMap::from([(property, name)])),
+        Some(property) => Ok(others.chain([(property, name)]).collect()),
         None => Err(format!(
             "no operation reads one, and the elements of `{}` do not have its `{{{last}}}`",
             reading.call.call()

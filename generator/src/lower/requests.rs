@@ -3,7 +3,7 @@
 
 use super::attributes::Sides;
 use super::form::choice;
-use crate::openapi::{Additional, Api, Schema, Shape};
+use crate::openapi::{Additional, Api, Scalars, Schema, Shape};
 use std::collections::HashSet;
 use std::rc::Rc;
 
@@ -35,6 +35,10 @@ pub fn widened(sides: &Sides) -> Option<Rc<Schema>> {
         let known: HashSet<_> = create.values.iter().collect();
         let new = update.values.iter().filter(|value| !known.contains(value));
         wide.values.extend(new.cloned());
+        // Examples and tests use the first values, so those should suit both requests.
+        let updatable: HashSet<_> = update.values.iter().collect();
+        wide.values
+            .sort_by_key(|value| !(known.contains(value) && updatable.contains(value)));
     }
     let number = |digits: &String| digits.parse::<f64>().ok();
     widen(&mut wide.minimum, &update.minimum, |a, b| {
@@ -66,4 +70,38 @@ pub fn are_other_constants(create: &Schema, update: &Schema) -> bool {
 /// Whether a request forbids properties that it does not name.
 pub fn is_closed(request: &Schema) -> bool {
     matches!(&request.shape, Shape::Object(object) if object.additional == Additional::Forbidden)
+}
+
+/// Whether one takes a single value and the other an object or a list, which no server converts.
+pub fn are_incompatible(create: &Schema, update: &Schema) -> bool {
+    [(create, update), (update, create)]
+        .into_iter()
+        .any(|(one, other)| {
+            let is_structure =
+                matches!(other.shape, Shape::Array(_)) || !other.properties().is_empty();
+            Scalars::of(&one.shape).is_some() && is_structure
+        })
+}
+
+/// Gives the string fields of a form the type on which the update and the read agree. In a form, all is text anyway.
+pub fn type_form_fields(api: &Api, sides: &mut Sides) {
+    let (Some(create), Some(update), Some(read)) = (&mut sides.create, &sides.update, &sides.read)
+    else {
+        return;
+    };
+    let Shape::Object(form) = &mut Rc::make_mut(create).shape else {
+        return;
+    };
+    for field in &mut form.properties {
+        if let (Some(updated), Some(returned)) =
+            (update.property(&field.name), read.property(&field.name))
+            && let typed = api.schema(&returned.schema)
+            && matches!(typed.shape, Shape::Boolean | Shape::Integer | Shape::Number)
+            && !typed.read_only
+            && api.schema(&updated.schema).shape == typed.shape
+            && api.schema(&field.schema).shape == Shape::String
+        {
+            field.schema = returned.schema.clone();
+        }
+    }
 }

@@ -139,7 +139,7 @@ fn build(
     let flat = |schema: Option<Position>| schema.map(|schema| infer::flat(api, &schema));
     let example = |side, media, pointer: &str| examples::of_body(api, side, media, pointer);
     let sent = update.and_then(Operation::body);
-    let sides = Sides {
+    let mut sides = Sides {
         create: example(
             flat(create_schema),
             create.body(),
@@ -149,6 +149,12 @@ fn build(
         created: created(api, create, &object, own_create, (&beside, &answer)),
         read: example(flat(Some(answer.clone())), read.answer(), &read_pointer),
     };
+    if create
+        .body()
+        .is_some_and(|body| body.is_form() || body.name.starts_with("multipart/"))
+    {
+        super::requests::type_form_fields(api, &mut sides);
+    }
     if read_pointer.is_empty() && own_read.is_none_or(|own| own.unwrap.is_none()) {
         let told = (proposal.name.as_str(), &sides);
         envelope::doubt(api, (read, &answer), noun, told, sink);
@@ -340,6 +346,7 @@ fn build(
     };
     followed.lower(&mut operations, &mut attributes, sink);
     operation::describe_bytes(&operations, &mut attributes);
+    super::unsent::add_undescribed(sides.create.as_deref(), noun, &mut attributes);
     super::needed::note(api, &sides, &mut attributes);
     path::unbound(&operations)?;
     let soft_delete = destroy::soft_delete(&attributes, own, (api, &sides), sink);
@@ -367,6 +374,8 @@ fn build(
     );
     if let Some(call) = &mut operations.update {
         call.always = updates::demanded(call, sides.update.as_deref(), &attributes);
+        let repeated = updates::repeated_from_path(call, sides.update.as_deref(), &attributes);
+        call.always.extend(repeated);
     }
     identity::tell_again(&mut operations, &attributes);
     destroy::settle((api, mapping), delete, &mut operations, &attributes, own);

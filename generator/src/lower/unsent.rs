@@ -2,6 +2,8 @@
 
 use super::form::choice;
 use crate::diagnostic::{Code, Diagnostic};
+use crate::infer::reason;
+use crate::model::{Attribute, AttributeMap, Equality, Kind, NEEDED, Returned, Sent};
 use crate::naming;
 use crate::openapi::{Additional, Api, Location, Parameter, Schema, Shape};
 
@@ -21,7 +23,7 @@ pub fn properties(api: &Api, schema: &Schema, is_named: impl Fn(&str) -> bool) -
     let warn = |wire: &String| {
         match schema.property(wire) {
         None if closed => Some(
-            Diagnostic::warning(Code::Malformed, format!("`{wire}` is required and is none of the properties, so it is never sent"))
+            Diagnostic::warning(Code::Malformed, format!("`{wire}` is required and is none of the properties, so requests may lack it"))
                 .at(&schema.position, "this schema")
                 .help("describe it under `properties`, with an overlay if the document is not yours"),
         ),
@@ -34,6 +36,52 @@ pub fn properties(api: &Api, schema: &Schema, is_named: impl Fn(&str) -> bool) -
     }
     };
     object.required.iter().filter_map(warn).collect()
+}
+
+/// The names that a body requires and allows, but does not describe.
+pub fn undescribed(schema: &Schema) -> Vec<String> {
+    match &schema.shape {
+        Shape::Object(object)
+            if object.additional == Additional::Unstated
+                && object.choice.is_none()
+                && !object.properties.is_empty() =>
+        {
+            let names = object.required.iter();
+            names
+                .filter(|name| schema.property(name).is_none())
+                .cloned()
+                .collect()
+        }
+        _ => Vec::new(),
+    }
+}
+
+/// Adds an attribute for each of those in the create. It is optional, because the name may be a mere leftover.
+pub fn add_undescribed(create: Option<&Schema>, noun: &str, attributes: &mut AttributeMap) {
+    for wire in create.map(undescribed).unwrap_or_default() {
+        if let Ok(root) = naming::root_attribute(&wire, noun)
+            && !attributes.contains_key(&root.name)
+            && attributes.values().all(|one| one.wire != wire)
+        {
+            let attribute = Attribute {
+                wire,
+                kind: Kind::Json,
+                equality: Equality::Json,
+                replaces: true,
+                sent: Sent::OnCreate,
+                returned: Returned::Never,
+                description: "The API's document requires this property but does not describe it."
+                    .to_owned(),
+                reasons: vec![reason(
+                    NEEDED,
+                    "the create's body requires it without describing it",
+                )]
+                .into(),
+                ..super::variants::plain()
+            };
+            attributes.insert(root.name, attribute);
+        }
+    }
 }
 
 /// The warning about a parameter of which no name can be made, if it is required.

@@ -98,7 +98,7 @@ fn looks_it_up(own: &ResourceMapping) -> bool {
 }
 
 /// Runs read the header unasked, so a document that names it tells the id.
-fn has_location(create: &Operation) -> bool {
+pub fn has_location(create: &Operation) -> bool {
     let made = create
         .responses
         .iter()

@@ -93,6 +93,25 @@ travels && configured && (alone && required || holds_required)
     demanded.map(|(name, _)| name.clone()).collect()
 }
 
+/// The attributes of path parameters that the body requires too, without describing them.
+pub fn repeated_from_path(
+    call: &model::Operation,
+    schema: Option<&Schema>,
+    attributes: &AttributeMap,
+) -> Vec<String> {
+    let undescribed = schema.map(super::unsent::undescribed).unwrap_or_default();
+    let is_required = |name: &&String| {
+        attributes
+            .get(*name)
+            .is_some_and(|one| undescribed.contains(&one.wire))
+    };
+    call.path_parameters
+        .values()
+        .filter(is_required)
+        .cloned()
+        .collect()
+}
+
 /// The mask that the mapping names, or that the document declares under its usual name.
 fn mask(
     parameters: &Parameters<'_>,

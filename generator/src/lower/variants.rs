@@ -60,6 +60,29 @@ pub fn as_object(schema: &Rc<Schema>, configured: bool) -> Option<Rc<Schema>> {
     }
 }
 
+/// The union of a request, reduced to the form whose type the response has.
+pub fn as_only_form(api: &Api, request: &Schema, response: &Schema) -> Option<Rc<Schema>> {
+    let Shape::Union(choice) = &request.shape else {
+        return None;
+    };
+    let only = choice
+        .wholes
+        .iter()
+        .find(|whole| api.schema(&whole.position).shape == response.shape)?;
+    let choice = Choice {
+        wholes: vec![only.clone()],
+        can_be_told: true,
+        ..Choice::default()
+    };
+    as_object(
+        &Rc::new(Schema {
+            shape: Shape::Union(Box::new(choice)),
+            ..response.clone()
+        }),
+        true,
+    )
+}
+
 /// The forms of the object that the sides describe, when all of them let it have forms; and the
 /// sides without what tells the forms apart. Where one side does not, the others are plain objects
 /// that may have all that any form has.

@@ -183,9 +183,13 @@ impl Bundler<'_> {
         if let Some(Ok(target)) = reference::step(self.api, position, node) {
             result.insert("$ref".into(), self.reference(target));
         }
+        let referenced = super::properties::referenced(self.api, position, node);
         for (key, value) in node.members() {
             let copy = || serde_json::from_str(&value.to_json()).unwrap_or(Value::Null);
-            let here = position.child(key);
+            let (here, value) = match &referenced {
+                Some((place, target)) if &**key == "properties" => (place.clone(), target),
+                _ => (position.child(key), value),
+            };
             let converted = match &**key {
                 "properties" | "patternProperties" | "dependentSchemas" => value
                     .members()

@@ -27,6 +27,7 @@ mod never;
 mod newer;
 mod operation;
 mod overlay;
+mod properties;
 mod reach;
 mod recent;
 mod reference;

@@ -6,11 +6,10 @@ use super::value::{bound, format, number};
 use super::{Api, Choice, Contradiction, Extensions, Relation, Scalars};
 use super::{
     beside, conditional, doubtful, extension, form, heirs, listed, members, merge, never,
-    reference, relation, unchecked,
+    properties, reference, relation, unchecked,
 };
 use crate::diagnostic::{Code, Diagnostic};
 use crate::source::{Position, Tree};
-use std::collections::HashSet;
 
 /// Levels of combined schemas. Real documents have fewer than ten.
 const DEEPEST: usize = 64;
@@ -231,6 +230,7 @@ fn convert(api: &Api, position: &Position, open: &mut Vec<Position>) -> Schema {
     }
     open.push(position.clone());
     let mut schema = own(position, node);
+    properties::follow(api, &mut schema, node);
     never::read(&mut schema, node);
     unchecked::read(api, position, node);
     members::read(api, &mut schema, node);
@@ -451,25 +451,17 @@ fn unevaluated(position: &Position, node: &Tree) -> Additional {
 fn object(position: &Position, node: &Tree) -> Object {
     let required = node.get("required").map(Tree::elements);
     let required = required.unwrap_or_default().iter();
-    let required: Vec<&str> = required.filter_map(Tree::as_str).collect();
-    let wanted: HashSet<&str> = required.iter().copied().collect();
-    let place = position.child("properties");
-    let mut properties: Vec<Property> = node
-        .get("properties")
-        .map(Tree::members)
-        .unwrap_or_default()
-        .iter()
-        .map(|(name, _)| Property {
-            name: name.to_string(),
-            required: wanted.contains(name.as_ref()),
-            schema: place.child(name),
-        })
+    let required: Vec<String> = required
+        .filter_map(Tree::as_str)
+        .map(str::to_owned)
         .collect();
-    properties.sort_by(|a, b| a.name.cmp(&b.name));
-    properties.dedup_by(|a, b| a.name == b.name);
     Object {
-        properties,
-        required: required.iter().map(ToString::to_string).collect(),
+        properties: properties::read(
+            &position.child("properties"),
+            node.get("properties"),
+            &required,
+        ),
+        required,
         additional: match node.get("additionalProperties") {
             None => Additional::Unstated,
             Some(Tree::Boolean(false)) => Additional::Forbidden,

@@ -261,6 +261,7 @@ fn shown(example: &Literal, kind: &Kind) -> Option<Sample> {
 fn single(value: &Json, kind: &Kind) -> Option<Sample> {
     match (kind, value) {
         (Kind::String | Kind::Scalar(_), Json::String(text)) => Some(Sample::Text(text.clone())),
+        (Kind::Json, Json::Object(_)) => Some(Sample::Text(value.to_string())),
         (Kind::Integer, Json::Number(number)) => {
             let number = number.as_i64()?;
             Some(Sample::Number(number.to_string()))

@@ -129,3 +129,19 @@ pub(crate) fn typed(schema: &Schema, value: Value) -> Value {
         other => other,
     }
 }
+
+/// The length of a duration in whole hours, minutes and seconds: `PT1H30M` or `1h30m`.
+pub fn seconds(text: &str) -> Option<u64> {
+    let text = text.strip_prefix("PT").unwrap_or(text).to_lowercase();
+    let parts = text.split_inclusive(char::is_alphabetic).map(|part| {
+        [('h', 3600), ('m', 60), ('s', 1)]
+            .into_iter()
+            .find_map(|(unit, length)| {
+                part.strip_suffix(unit)?
+                    .parse::<u64>()
+                    .ok()?
+                    .checked_mul(length)
+            })
+    });
+    parts.reduce(|sum, part| sum?.checked_add(part?))?
+}

@@ -66,7 +66,10 @@ impl Index {
     /// The schema of a route's response, without the envelope.
     pub fn payload<'a>(&'a self, route: &'a Route) -> Schema<'a> {
         let schema = self.body(route.success(false).1);
-        schema.at(&envelope::object(&schema))
+        match envelope::versioned(&schema, route.noun()) {
+            Some(name) => schema.property(name),
+            None => schema.at(&envelope::object(&schema)),
+        }
     }
 
     /// The schema of the elements, if reading `shape` returns a list.

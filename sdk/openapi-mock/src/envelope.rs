@@ -88,3 +88,19 @@ pub fn batch<'a>(schema: &Schema<'a>, item: &Schema) -> Option<&'a str> {
     let fields = schema.property(name).items().names();
     (!item.has(name) && !fields.is_empty() && fields == item.names()).then_some(name)
 }
+
+/// The property names that lead to the array, if the body is a page of `item`s.
+pub fn page_of<'a>(schema: &Schema<'a>, item: &Schema, noun: &str) -> Option<Vec<&'a str>> {
+    let path = list(schema, noun)?;
+    let fields = schema.at(&path).items().names();
+    (!item.has(path.last()?) && !fields.is_empty() && fields == item.names()).then_some(path)
+}
+
+/// The name of the object in `{version: 1, pet: {…}}`.
+pub fn versioned<'a>(schema: &Schema<'a>, noun: &str) -> Option<&'a str> {
+    let (["version", name] | [name, "version"]) = schema.names()[..] else {
+        return None;
+    };
+    (words::stem(name) == words::stem(noun) && !schema.property(name).names().is_empty())
+        .then_some(name)
+}

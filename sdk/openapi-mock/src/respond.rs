@@ -82,6 +82,7 @@ pub fn object(request: &Request, entry: &Entry, object: &Schema, created: bool) 
                 envelope::list(&schema, request.route.noun()).filter(|_| entry.value.is_array());
             let path = list
                 .or_else(|| Some(vec![envelope::batch(&schema, object)?]))
+                .or_else(|| envelope::page_of(&schema, object, request.route.noun()))
                 .unwrap_or_else(|| envelope::around(&schema, object));
             let payload = view(&schema.at(&path), entry, &request.faults);
             success(request, status, wrap(&schema, &path, payload))
@@ -129,7 +130,7 @@ pub fn view(schema: &Schema, entry: &Entry, faults: &Faults) -> Value {
 /// Keeps what the schema describes and is not write-only.
 fn project(schema: &Schema, value: &Value, faults: &Faults) -> Option<Value> {
     let schema = schema.narrow(value);
-    if !schema.admits(value) {
+    if !schema.admits(value) || value.is_object() && schema.is_always_string() {
         return convert(&schema, value, faults);
     }
     Some(match value {
@@ -182,6 +183,9 @@ fn convert(schema: &Schema, value: &Value, faults: &Faults) -> Option<Value> {
             identifiers().find_map(|name| object.get(name))?,
             faults,
         ),
+        ("integer" | "number", Value::String(text)) if let Some(seconds) = codec::seconds(text) => {
+            Some(json!(seconds))
+        }
         ("object", _) => {
             let name = identifiers()
                 .find(|name| schema.has(name) && schema.property(name).admits(value))?;

@@ -65,17 +65,17 @@ impl Sampler {
                 continue;
             }
             let property = schema.property(name);
-            let generated = property.flag("readOnly")
+            let generated = property.is_read_only()
                 || self.depth > 0 && (name == "id" || words::is_status(name));
             let wanted = schema.requires(name)
-                || !property.get("default").is_null()
+                || !property.default_value().is_null()
                 || generated && !is_bad_news(name);
             if wanted && !property.flag("writeOnly") {
                 // Required and nullable is how documents describe a field that nobody has set.
                 let is_unset = !generated
                     && !words::is_status(name)
                     && !among(name, words::IDS)
-                    && property.get("default").is_null()
+                    && property.default_value().is_null()
                     && property.admits(&Value::Null);
                 let value = if is_unset {
                     Value::Null
@@ -89,7 +89,7 @@ impl Sampler {
 
     pub fn value(&mut self, schema: &Schema, name: &str) -> Value {
         self.values += 1;
-        let default = Some(schema.get("default"))
+        let default = Some(schema.default_value())
             .filter(|default| !default.is_null() && schema.admits(default));
         if words::is_status(name)
             && default

@@ -127,6 +127,38 @@ impl<'a> Schema<'a> {
         self.get(keyword) == true
     }
 
+    /// The default, unless the `enum` beside it forbids it.
+    pub fn default_value(&self) -> &'a Value {
+        let (default, values) = (self.get("default"), self.values());
+        match values.is_empty() || values.contains(default) {
+            true => default,
+            false => &Value::Null,
+        }
+    }
+
+    /// Whether no branch is writable.
+    pub fn is_read_only(&self) -> bool {
+        let is_writable = |branch: &'a Value| {
+            branch["type"] != "null" && !Self::new(self.root, vec![branch]).flag("readOnly")
+        };
+        let if_read_only = |node| match branches(node).any(is_writable) {
+            true => Vec::new(),
+            false => branches(node).collect(),
+        };
+        self.flag("readOnly")
+            && flatten(self.root, &self.nodes, if_read_only)
+                .iter()
+                .any(|part| part["readOnly"] == true)
+    }
+
+    /// Whether it must be a string, whatever a union beside that allows.
+    pub fn is_always_string(&self) -> bool {
+        self.kind() == "string"
+            && flatten(self.root, &self.nodes, |_| Vec::new())
+                .iter()
+                .any(|part| part["type"] == "string")
+    }
+
     pub fn values(&self) -> &'a [Value] {
         match self.get("const") {
             Value::Null => elements(self.get("enum")),

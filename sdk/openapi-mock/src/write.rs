@@ -104,7 +104,9 @@ fn adds_to_collection(request: &Request, element: Option<&Schema>) -> bool {
             let is_object = [Verb::Get, Verb::Delete]
                 .iter()
                 .any(|verb| document.route(*verb, &route.shape).is_some());
-            let creates_element = element.is_some() && route.success(true).0 == 201;
+            let is_free_form = document.object(route).names().is_empty();
+            let creates_element =
+                (element.is_some() || is_free_form) && route.success(true).0 == 201;
             (sends_element || creates_element || !is_object) && document.child(route).is_some()
         }
         Verb::Post => {

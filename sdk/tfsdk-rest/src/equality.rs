@@ -3,7 +3,7 @@
 //! Each value has one canonical form per view; values are equal when these are. That makes sets
 //! and unordered lists cheap to compare: canonical forms can be sorted.
 
-use crate::declaration::{Attribute, Equality, Kind, Presence};
+use crate::declaration::{Attribute, Equality, Form, Kind, Presence};
 use crate::form;
 use crate::request::free;
 use std::collections::BTreeMap;
@@ -136,6 +136,10 @@ fn of_text(kind: &Kind, equality: Equality, text: &str) -> Value {
             None => Value::String(text.to_owned()),
         },
         (_, Equality::CaseInsensitive) => Value::String(text.to_lowercase()),
+        // Servers that accept `1h` often return `3600`.
+        (_, Equality::Form(Form::Duration)) if text.parse::<u32>().is_ok() => {
+            of_form(equality, &Value::string(format!("{text}s")))
+        }
         _ => of_form(equality, &Value::string(text)),
     }
 }

@@ -56,6 +56,7 @@ pub(crate) fn reconcile(
     let place = Place {
         path: AttributePath::root(),
         hidden: false,
+        plain: false,
     };
     let value = work.members(attributes, expected, answer, &place);
     Reconciled {
@@ -84,14 +85,20 @@ fn empty(kind: &Kind) -> Value {
 struct Place {
     path: AttributePath,
     hidden: bool,
+    /// Inside a configurable collection of collections, where Terraform has no computed members.
+    plain: bool,
+}
+
+fn element_of(kind: &Kind) -> Option<&Kind> {
+    match kind {
+        Kind::List(element) | Kind::Set(element) | Kind::Map(element) => Some(element),
+        _ => None,
+    }
 }
 
 impl Place {
     fn at(&self, path: AttributePath) -> Self {
-        Self {
-            path,
-            hidden: self.hidden,
-        }
+        Self { path, ..*self }
     }
 }
 
@@ -105,13 +112,33 @@ impl Work {
     ) -> Value {
         let answer = chosen(attributes, expected, answer);
         let shown = attributes.iter().filter(|attribute| attribute.is_shown());
+        // A form that responses cannot show may come back as another one, which is no drift.
+        let has_unreturned_form = attributes.iter().any(|one| {
+            one.is_form()
+                && !one.returned
+                && expected
+                    .attribute(one.name)
+                    .is_some_and(|form| !form.is_null() && !form.is_unknown())
+        });
         Value::object(shown.map(|attribute| {
+            let is_computed = matches!(
+                attribute.presence,
+                Presence::Computed | Presence::OptionalComputed
+            );
+            let stays_null =
+                place.plain && is_computed || has_unreturned_form && attribute.is_form();
+            let is_plain = attribute.presence != Presence::Computed
+                && element_of(&attribute.kind).and_then(element_of).is_some();
             let place = Place {
+                plain: place.plain || is_plain,
                 path: place.path.attribute(attribute.name),
                 hidden: place.hidden || attribute.sensitive,
             };
             let expected = expected.attribute(attribute.name).unwrap_or(&Value::Null);
             let answer = answer.attribute(attribute.name).unwrap_or(&Value::Null);
+            if stays_null && expected.is_null() {
+                return (attribute.name, Value::Null);
+            }
             (
                 attribute.name,
                 self.attribute(attribute, expected, answer, &place),

@@ -10,7 +10,7 @@
 #    |         -------- this one is kept
 #    |
 #    = help: to take the other one, write `sign_text: {from: sign_text}` in the mapping under `resources: bed: attributes:`; to have both, give one a name of its own there, as in `sign_text_2: {from: sign_text}`
-# warning[G105]: `ghost` is required and is none of the properties, so it is never sent
+# warning[G105]: `ghost` is required and is none of the properties, so requests may lack it
 #   --> openapi.yaml:20:5
 #    |
 # 20 |     Bed:
@@ -124,6 +124,19 @@ resources:
         reasons:
         - rule: presence.optional_in_answer
           because: requests may have it, and answers show what the server chose otherwise
+      ghost:
+        wire: ghost
+        kind: json
+        presence: optional
+        plan: as_configured
+        replaces: true
+        sent: on_create
+        returned: never
+        equality: json
+        description: The API's document requires this property but does not describe it.
+        reasons:
+        - rule: request.needs
+          because: the create's body requires it without describing it
       id:
         wire: id
         kind: string

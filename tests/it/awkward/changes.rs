@@ -80,3 +80,50 @@ async fn what_others_have_in_a_nested_map_survives_adoption_and_updates() -> Res
     }
     bench.core.shut_down().await
 }
+
+#[tokio::test]
+async fn removed_keys_are_sent_as_null_only_if_they_survive() -> Result<(), Failure> {
+    let before = json!({"labels": {"a": "1", "b": "2"}, "notes": r#"{"soil":{"wet":true}}"#});
+    let after = json!({"labels": {"a": "3"}, "notes": r#"{"soil":{}}"#});
+    let bodies = [
+        json!({"labels": {"a": "3"}, "notes": {"soil": {}}}),
+        json!({"labels": {"a": "3", "b": null}, "notes": {"soil": {"wet": null}}}),
+    ];
+    let replacing = super::keeping(|bed| {
+        if bed["labels"]["a"] == "3" {
+            bed["labels"] = json!({"a": "3"});
+            bed["notes"] = json!({"soil": {}});
+        }
+    });
+    let rejecting = Behaviour {
+        answered: Some(|call, answer| {
+            if call.body["labels"].get("b") == Some(&json!(null)) {
+                answer.status = 400;
+            }
+        }),
+        ..Behaviour::default()
+    };
+    for (behaviour, count, warns) in [
+        (replacing, 1, false),
+        (Behaviour::default(), 2, false),
+        (rejecting, 2, true),
+    ] {
+        let mut bench = bench("keys-and-nested-collections", behaviour).await?;
+        bench.apply(BED, &before).await?;
+        let warnings = bench.apply(BED, &after).await?;
+        assert_eq!(bench.bodies("PATCH"), bodies[..count]);
+        assert_eq!(format!("{warnings:?}").contains("kept removed keys"), warns);
+        bench.core.shut_down().await?;
+    }
+    Ok(())
+}
+
+#[tokio::test]
+async fn what_the_server_fills_into_a_list_of_lists_is_no_drift() -> Result<(), Failure> {
+    let behaviour = super::keeping(|bed| bed["rows"][0][0]["depth"] = json!(3));
+    let mut bench = bench("keys-and-nested-collections", behaviour).await?;
+    let config = json!({"rows": [[{"plant": "leek", "depth": null}]]});
+    assert!(bench.apply(BED, &config).await?.is_empty());
+    bench.settled(BED, &config).await?;
+    bench.core.shut_down().await
+}

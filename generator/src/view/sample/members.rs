@@ -1,7 +1,7 @@
 //! Which attributes a smallest valid object has: the required ones, and what rules about several want.
 
 use super::{Sample, of};
-use crate::model::{Attribute, AttributeMap, Kind, NEEDED, Presence, Sent, Validator};
+use crate::model::{Attribute, AttributeMap, Kind, NEEDED, Presence, Returned, Sent, Validator};
 use std::collections::BTreeMap;
 
 /// An attribute of an example.
@@ -131,7 +131,13 @@ impl<'a> Chosen<'a> {
             .copied()
             .filter(|name| open.contains(name))
             .collect();
-        open.sort_by_key(|&name| requires_mixed_scalar(&self.attributes[name]));
+        open.sort_by_key(|&name| {
+            let one = &self.attributes[name];
+            (
+                requires_mixed_scalar(one),
+                one.is_form() && one.returned == Returned::Never,
+            )
+        });
         let find = |is_good: fn(&Sample) -> bool| {
             open.iter().find(|&&name| {
                 let sample = of(&self.attributes[name], self.which);

@@ -286,7 +286,7 @@ impl Operation {
         self
     }
 
-    /// A partial body has these attributes, although they do not change.
+    /// The body has these attributes, even if they are unchanged or computed.
     pub const fn always(mut self, attributes: &'static [&'static str]) -> Self {
         self.always = attributes;
         self

@@ -12,7 +12,7 @@
 
 use super::changes::{changed, value_changed};
 use super::wanted::wanted;
-use super::{cleared, echo, encode, form, mask, multipart, stated, version, whole};
+use super::{cleared, echo, encode, form, mask, multipart, removed, stated, version, whole};
 use crate::declaration::{Attribute, Body, Equality, Kind, Method, Operation};
 use crate::failure::Failure;
 use crate::pointer;
@@ -109,6 +109,15 @@ pub(crate) fn is_merge_patch(operation: &Operation) -> bool {
     Form::of(operation.media_type) == Form::MergePatch
 }
 
+/// Whether the media type of a partial body leaves open if nested objects are merged or replaced.
+pub(crate) fn may_be_merged(operation: &Operation) -> bool {
+    kind(operation) == Body::Changed
+        && matches!(
+            Form::of(operation.media_type),
+            Form::Json | Form::UrlEncoded
+        )
+}
+
 /// How a body is written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Form {
@@ -161,6 +170,7 @@ pub(super) fn build(
         Body::Full | Body::Echo => {
             let mut json = encode::object(attributes, &wanted, content.phase)?;
             cleared::complete(&mut json, attributes, step);
+            stated::complete(&mut json, operation.always, attributes, step)?;
             json
         }
         Body::Only(names) => stated::only(names, attributes, step, operation.method)?,
@@ -356,7 +366,7 @@ fn changed_members<'a>(
             let cleared = cleared::full(attribute).unwrap_or(Json::Null);
             members.push((attribute, Some(cleared)));
         } else if depth == Depth::Every {
-            let member = merge(&attribute.kind, part).map_err(|failure| {
+            let member = merge(&attribute.kind, attribute.sameness(), part).map_err(|failure| {
                 Failure::new(format!("The value of `{}`: {failure}", attribute.name))
             })?;
             members.push((attribute, Some(member)));
@@ -382,7 +392,7 @@ fn leave(form: &Attribute, phase: Phase, json: &mut Json) {
 }
 
 /// The merge patch (RFC 7396) that turns the prior value into the wanted one.
-fn merge(kind: &Kind, step: Step<'_>) -> Result<Json, Failure> {
+fn merge(kind: &Kind, equality: Equality, step: Step<'_>) -> Result<Json, Failure> {
     match (kind, step.wanted, step.prior) {
         (Kind::Object(attributes), Value::Object(_), Value::Object(_)) => {
             changes(attributes, step, Depth::Every)
@@ -398,10 +408,16 @@ fn merge(kind: &Kind, step: Step<'_>) -> Result<Json, Failure> {
                         prior: before,
                         ..step
                     };
-                    json.push((key, merge(element, part)?));
+                    json.push((key, merge(element, equality, part)?));
                 }
             }
             Ok(json.into_iter().collect())
+        }
+        (Kind::Json | Kind::Dynamic, wanted, prior) if equality != Equality::Subset => {
+            let mut json = encode::json(kind, wanted, step.phase).map_err(Failure::new)?;
+            let prior = encode::json(kind, prior, step.phase).unwrap_or_default();
+            removed::add_nulls(&mut json, &prior, &prior);
+            Ok(json)
         }
         (kind, value, _) => encode::json(kind, value, step.phase).map_err(Failure::new),
     }

@@ -12,6 +12,7 @@ mod key;
 mod mask;
 mod multipart;
 pub(crate) mod path;
+mod removed;
 mod sent;
 mod stated;
 mod styled;
@@ -21,10 +22,11 @@ pub(crate) mod whole;
 
 pub(crate) use arguments::{argument, declared, look_up, parameter_attribute};
 pub(crate) use body::{
-    Content, Phase, carries, element_body, is_merge_patch, kind, sent_unchanged,
+    Content, Phase, carries, element_body, is_merge_patch, kind, may_be_merged, sent_unchanged,
 };
 pub(crate) use changes::changed;
 pub(crate) use encode::configured;
+pub(crate) use removed::with_nulls;
 pub(crate) use sent::Sending;
 
 use crate::declaration::{Attribute, Gone, Method, Operation, Signing};

@@ -44,6 +44,8 @@ impl RestResource {
         let attributes = self.declaration.attributes;
         let found = reconcile(attributes, &response.state, &decoded.value, Against::State);
         response.state = found.value;
+        // Every attribute may be null, and an import must store something. This key and value are valid.
+        let _ = response.private.set_key("singleton", b"true");
         Ok(())
     }
 

@@ -10,6 +10,7 @@ mod find;
 mod forms;
 mod identity;
 mod import;
+mod leftover;
 pub(crate) mod listing;
 mod location;
 mod made;

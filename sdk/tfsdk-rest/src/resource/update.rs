@@ -139,6 +139,11 @@ impl RestResource {
             response.state = settled(attributes, request.plan, request.prior);
             return Ok(());
         };
+        if let Some(update) = sending.operation {
+            decoded = self
+                .remove_leftovers(&exchange, (update, &arguments), decoded, &request, response)
+                .await?;
+        }
         fitting(&exchange, &decoded)?;
         let identity = self.identity();
         fill(&mut decoded.value, &identity, request.plan);

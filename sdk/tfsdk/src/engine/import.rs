@@ -81,7 +81,8 @@ pub(crate) fn start(
     let state = stored::storable(target.members(), object.state);
     if !diagnostics.has_errors() {
         diagnostics.extend(stored::check_known(target, &state));
-        if state.is_null() || state == tree::empty_object(target.members()) {
+        let is_empty = state == tree::empty_object(target.members()) && object.private.is_empty();
+        if state.is_null() || is_empty {
             diagnostics.error(
                 "The provider imported nothing",
                 format!(

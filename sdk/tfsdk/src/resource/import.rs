@@ -40,7 +40,7 @@ pub struct ImportRequest<'a> {
 pub struct ImportResponse {
     /// All attributes null when the call begins; set those that identify the object.
     pub state: Value,
-    /// Private data to store.
+    /// Private data to store. With it, all attributes may stay null, as those of a singleton can.
     pub private: PrivateState,
     /// The identity. Holds the given one when the call begins. When it is left null, it is taken
     /// from the state's attributes of the same names, or the read that follows supplies it.
