@@ -99,13 +99,6 @@ pub fn of_write(
     if !found.is_empty() {
         return found;
     }
-    if let Some((list, element)) = infer::elements(api, response)
-        && api.schema(&element).position == read.position
-        && inside(api, &element, &list).is_none()
-        && api.schema(response).property("id").is_none()
-    {
-        return format!("{list}/0");
-    }
     let of_forms = super::form::choice(read)
         .into_iter()
         .flat_map(|choice| &choice.properties);
@@ -125,6 +118,15 @@ pub fn of_write(
     infer::possible(api, response, object.noun)
         .filter(|inner| is_text(&inner.name) && shared(&inner.schema) > 2 * shared(response))
         .map_or(found, |inner| pointer(&inner.name))
+}
+
+/// The pointer to an element, where the response to a create is a page of objects. The runtime picks the planned one.
+pub fn page(api: &Api, response: &Position, object: &Schema) -> Option<String> {
+    let (list, element) = infer::elements(api, response)?;
+    let is_page = api.schema(&element).position == object.position
+        && inside(api, &element, &list).is_none()
+        && api.schema(response).property("id").is_none();
+    is_page.then(|| format!("{list}/0"))
 }
 
 /// The pointer to the first element, where `body` has nothing but a list of `object`s: `{items: [{…}]}`.

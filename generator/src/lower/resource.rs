@@ -280,6 +280,11 @@ fn build(
     };
     if let Some(first) = batch_response {
         operations.create.unwraps = envelope::undocumented(api, create, None) + &first;
+    } else if operations.create.unwraps.is_empty()
+        && own_create.is_none_or(|own| own.unwrap.is_none())
+        && let Some(response) = create.success()
+    {
+        operations.create.unwraps = envelope::page(api, response, &read_schema).unwrap_or_default();
     }
     if let Some(call) = &mut operations.read {
         call.unwraps = read_pointer;
@@ -377,6 +382,10 @@ fn build(
         let repeated = updates::repeated_from_path(call, sides.update.as_deref(), &attributes);
         call.always.extend(repeated);
     }
+    // A constant is never a change, so a create by PATCH would lack it.
+    let mut constants = updates::demanded(&operations.create, sides.create.as_deref(), &attributes);
+    constants.retain(|name| attributes[name.as_str()].presence == Presence::Constant);
+    operations.create.always = constants;
     identity::tell_again(&mut operations, &attributes);
     destroy::settle((api, mapping), delete, &mut operations, &attributes, own);
     safety::settle(own, &mut operations, &mut reasons, sink);

@@ -248,3 +248,20 @@ fn a_free_form_object_needs_the_place_of_its_id() {
     project.write("mapping.yaml", "resources: {bed: {id: /id}}");
     assert!(project.json("model")["resources"]["garden_bed"].is_object());
 }
+
+#[test]
+fn a_create_by_patch_sends_constants() {
+    let gate = requiring(&json!({"enum": ["wooden"]}));
+    let mut document = uniform("put", &gate);
+    document["paths"] = json!({"/gate": {"get": read(&gate), "patch": write(&gate, &gate)}});
+    assert_has(&project(&document).text("test"), &["1 passed"]);
+}
+
+#[test]
+fn a_union_beside_a_string_does_not_admit_an_object() {
+    let mut document = uniform("put", &with_name(&of("string")));
+    let results = [json!({"anyOf": [of("object"), of("string")]}), of("string")];
+    let parts = results.map(|result| json!({"properties": {"result": result}}));
+    document["paths"][ITEM]["get"] = read(&json!({"allOf": parts}));
+    assert_has(&project(&document).text("test"), &["1 passed"]);
+}
