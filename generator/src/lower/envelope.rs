@@ -120,6 +120,15 @@ pub fn of_write(
         .map_or(found, |inner| pointer(&inner.name))
 }
 
+/// The pointer to an element, where the response to a create is a page of objects. The runtime picks the planned one.
+pub fn page(api: &Api, response: &Position, object: &Schema) -> Option<String> {
+    let (list, element) = infer::elements(api, response)?;
+    let is_page = api.schema(&element).position == object.position
+        && inside(api, &element, &list).is_none()
+        && api.schema(response).property("id").is_none();
+    is_page.then(|| format!("{list}/0"))
+}
+
 /// The pointer to the first element, where `body` has nothing but a list of `object`s: `{items: [{…}]}`.
 pub fn batch(api: &Api, body: &Position, object: &Position) -> Option<String> {
     let body = api.schema(body);

@@ -139,7 +139,7 @@ fn build(
     let flat = |schema: Option<Position>| schema.map(|schema| infer::flat(api, &schema));
     let example = |side, media, pointer: &str| examples::of_body(api, side, media, pointer);
     let sent = update.and_then(Operation::body);
-    let sides = Sides {
+    let mut sides = Sides {
         create: example(
             flat(create_schema),
             create.body(),
@@ -149,6 +149,12 @@ fn build(
         created: created(api, create, &object, own_create, (&beside, &answer)),
         read: example(flat(Some(answer.clone())), read.answer(), &read_pointer),
     };
+    if create
+        .body()
+        .is_some_and(|body| body.is_form() || body.name.starts_with("multipart/"))
+    {
+        super::requests::type_form_fields(api, &mut sides);
+    }
     if read_pointer.is_empty() && own_read.is_none_or(|own| own.unwrap.is_none()) {
         let told = (proposal.name.as_str(), &sides);
         envelope::doubt(api, (read, &answer), noun, told, sink);
@@ -274,6 +280,11 @@ fn build(
     };
     if let Some(first) = batch_response {
         operations.create.unwraps = envelope::undocumented(api, create, None) + &first;
+    } else if operations.create.unwraps.is_empty()
+        && own_create.is_none_or(|own| own.unwrap.is_none())
+        && let Some(response) = create.success()
+    {
+        operations.create.unwraps = envelope::page(api, response, &read_schema).unwrap_or_default();
     }
     if let Some(call) = &mut operations.read {
         call.unwraps = read_pointer;
@@ -340,6 +351,7 @@ fn build(
     };
     followed.lower(&mut operations, &mut attributes, sink);
     operation::describe_bytes(&operations, &mut attributes);
+    super::unsent::add_undescribed(sides.create.as_deref(), noun, &mut attributes);
     super::needed::note(api, &sides, &mut attributes);
     path::unbound(&operations)?;
     let soft_delete = destroy::soft_delete(&attributes, own, (api, &sides), sink);
@@ -367,7 +379,13 @@ fn build(
     );
     if let Some(call) = &mut operations.update {
         call.always = updates::demanded(call, sides.update.as_deref(), &attributes);
+        let repeated = updates::repeated_from_path(call, sides.update.as_deref(), &attributes);
+        call.always.extend(repeated);
     }
+    // A constant is never a change, so a create by PATCH would lack it.
+    let mut constants = updates::demanded(&operations.create, sides.create.as_deref(), &attributes);
+    constants.retain(|name| attributes[name.as_str()].presence == Presence::Constant);
+    operations.create.always = constants;
     identity::tell_again(&mut operations, &attributes);
     destroy::settle((api, mapping), delete, &mut operations, &attributes, own);
     safety::settle(own, &mut operations, &mut reasons, sink);
