@@ -30,13 +30,17 @@ impl Response {
 
 impl Server {
     fn start(flags: &str) -> Self {
+        Self::of("pets.yaml", flags)
+    }
+
+    fn of(document: &str, flags: &str) -> Self {
         let mut process = Command::new(tests::build::program("gen"))
             .args([
                 "mock",
                 "--format",
                 "json",
                 "--spec",
-                concat!(env!("CARGO_MANIFEST_DIR"), "/it/mock/pets.yaml"),
+                &format!("{}/it/mock/{document}", env!("CARGO_MANIFEST_DIR")),
             ])
             .args(flags.split_whitespace())
             .stdout(Stdio::piped())
@@ -324,4 +328,19 @@ fn headers_and_multipart_bodies_are_validated() {
             .status
     });
     assert_eq!(statuses, [201, 400]);
+}
+
+#[test]
+fn a_relative_server_url_is_an_optional_base_path() {
+    let mut server = Server::of("apiaries.yaml", "");
+    let host = server.address.strip_suffix("/api").expect("the base path");
+    server.address = host.to_owned();
+    for (path, status) in [
+        ("/api/apiaries", 200),
+        ("/apiaries", 200),
+        ("/v2/apiaries", 404),
+    ] {
+        let response = server.raw(&format!("GET {path}"), "accept: */*", "");
+        assert_eq!(response.status, status, "{path}");
+    }
 }

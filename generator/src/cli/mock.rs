@@ -74,10 +74,10 @@ fn share(text: &str) -> Result<f64, &'static str> {
 }
 
 pub fn run(arguments: &Arguments) -> u8 {
-    let Some(document) = load(&arguments.input) else {
+    let Some((document, base_path)) = load(&arguments.input) else {
         return WRONG;
     };
-    match serve(document, arguments) {
+    match serve(document, base_path, arguments) {
         Ok(()) => DONE,
         Err(error) => report::problem(
             &Problem {
@@ -89,21 +89,37 @@ pub fn run(arguments: &Arguments) -> u8 {
     }
 }
 
-fn load(input: &InputArguments) -> Option<Value> {
+fn load(input: &InputArguments) -> Option<(Value, String)> {
     let (sources, inputs) = input::open(input, input::mapping_path(input), &mut Vec::new())?;
     let mut sink = Sink::default();
     let loaded = crate::load(sources.clone(), &inputs, &mut sink);
-    let document = loaded.ok().map(|(api, _)| crate::openapi::bundle(&api));
+    let document = loaded
+        .ok()
+        .map(|(api, _)| (crate::openapi::bundle(&api), base_path(&api)));
     report::hosts(&sources, input);
     report::diagnostics(&sink, &sources, input);
     document.filter(|_| !sink.has_errors())
 }
 
-fn serve(document: Value, arguments: &Arguments) -> Result<(), Box<dyn std::error::Error>> {
+/// A relative server URL, which a provider appends to an endpoint that has no path.
+fn base_path(api: &crate::openapi::Api) -> String {
+    let Some(server) = api.servers.first().filter(|one| one.url.starts_with('/')) else {
+        return String::new();
+    };
+    // The path is printed and must survive URL parsing, so the braces of variables and the like are dropped.
+    let is_plain = |letter: &char| letter.is_ascii_alphanumeric() || "/-._~".contains(*letter);
+    server.url.chars().filter(is_plain).collect()
+}
+
+fn serve(
+    document: Value,
+    base_path: String,
+    arguments: &Arguments,
+) -> Result<(), Box<dyn std::error::Error>> {
     let as_json = arguments.input.format == Format::Json;
     let options = Options {
         port: arguments.port,
-        base_path: "",
+        base_path: base_path.leak(),
         seed: arguments.seed,
         lenient: arguments.lenient,
         log: Some(if as_json { log_json } else { log_text }),

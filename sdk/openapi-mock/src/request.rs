@@ -72,7 +72,7 @@ impl<'a> Request<'a> {
             "http://{}{}{}",
             self.header("host").unwrap_or("localhost"),
             self.base_path,
-            path.strip_prefix(self.base_path).unwrap_or(path)
+            crate::server::without_base(path, self.base_path)
         )
     }
 

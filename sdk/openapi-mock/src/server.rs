@@ -38,9 +38,15 @@ pub struct Options {
 impl Options {
     /// The path of a request as the document spells it.
     pub(crate) fn relative<'a>(&self, head: &'a Parts) -> &'a str {
-        let path = head.uri.path();
-        path.strip_prefix(self.base_path).unwrap_or(path)
+        without_base(head.uri.path(), self.base_path)
     }
+}
+
+/// Only whole segments are removed: `/api` is not the base of `/apiaries`.
+pub(crate) fn without_base<'a>(path: &'a str, base: &str) -> &'a str {
+    path.strip_prefix(base)
+        .filter(|rest| rest.is_empty() || rest.starts_with('/'))
+        .unwrap_or(path)
 }
 
 /// A request that was served. Query, headers and body are left out because they may hold secrets.
