@@ -303,7 +303,7 @@ fn permitted(url: &Url, local: bool) -> Result<(), Problem> {
 }
 
 fn client(direct: bool) -> Result<Client, String> {
-    let provider = Arc::new(rustls::crypto::ring::default_provider());
+    let provider = Arc::new(tfsdk_rest::crypto_provider());
     let mut encryption = rustls::ClientConfig::builder_with_provider(provider)
         .with_safe_default_protocol_versions()
         .and_then(BuilderVerifierExt::with_platform_verifier)

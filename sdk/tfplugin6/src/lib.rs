@@ -7,6 +7,7 @@
 #[cfg(feature = "client")]
 pub mod client;
 mod connection;
+mod crypto;
 mod environment;
 mod error;
 #[cfg(feature = "fuzzing")]
@@ -24,6 +25,7 @@ mod services;
 mod tls;
 
 pub use connection::{MESSAGE_LIMIT, in_process, serve_connection};
+pub use crypto::crypto_provider;
 pub use error::ServeError;
 pub use handshake::MAGIC_COOKIE;
 pub use options::{Mode, ServeOptions};

@@ -3,7 +3,6 @@
 use std::sync::Arc;
 
 use rustls::ServerConfig;
-use rustls::crypto::ring;
 use rustls::pki_types::pem::PemObject as _;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer, PrivatePkcs8KeyDer};
 use rustls::server::NoServerSessionStorage;
@@ -29,7 +28,7 @@ impl Identity {
         let (certificate, key) = server_certificate()
             .map_err(|error| ServeError::ServerCertificate(error.to_string()))?;
         // The provider is given here and never installed as the process's default: that belongs to the HTTP client.
-        let mut config = ServerConfig::builder_with_provider(Arc::new(ring::default_provider()))
+        let mut config = ServerConfig::builder_with_provider(Arc::new(crate::crypto_provider()))
             .with_protocol_versions(&[&rustls::version::TLS13])
             .map(|builder| {
                 builder.with_client_cert_verifier(Arc::new(pinned::PinnedClient::new(client)))

@@ -9,6 +9,7 @@ mod action;
 mod authentication;
 mod client;
 mod connection;
+mod crypto;
 pub mod custom;
 mod data_source;
 pub mod declaration;
@@ -43,6 +44,7 @@ mod tag;
 
 pub use action::{RestAction, RestActionType};
 pub use client::Client;
+pub use crypto::crypto_provider;
 pub use data_source::{RestDataSource, RestDataSourceType};
 pub use ephemeral::{RestEphemeral, RestEphemeralType};
 pub use provider::RestProvider;

@@ -1,9 +1,7 @@
 //! Lets in the client whose certificate was handed over in the environment, and nobody else.
 
 use rustls::client::danger::HandshakeSignatureValid;
-use rustls::crypto::{
-    WebPkiSupportedAlgorithms, ring, verify_tls12_signature, verify_tls13_signature,
-};
+use rustls::crypto::{WebPkiSupportedAlgorithms, verify_tls12_signature, verify_tls13_signature};
 use rustls::pki_types::{CertificateDer, UnixTime};
 use rustls::server::danger::{ClientCertVerified, ClientCertVerifier};
 use rustls::{CertificateError, DigitallySignedStruct, DistinguishedName, Error, SignatureScheme};
@@ -27,7 +25,7 @@ impl PinnedClient {
     pub(super) fn new(certificate: CertificateDer<'static>) -> Self {
         Self {
             certificate,
-            ring: ring::default_provider().signature_verification_algorithms,
+            ring: crate::crypto_provider().signature_verification_algorithms,
         }
     }
 

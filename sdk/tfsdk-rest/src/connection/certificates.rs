@@ -32,7 +32,7 @@ impl fmt::Debug for Certificates {
 impl Certificates {
     /// Encryption that uses them.
     pub(crate) fn encryption(&self) -> Result<ClientConfig, Error> {
-        let provider = Arc::new(rustls::crypto::ring::default_provider());
+        let provider = Arc::new(crate::crypto_provider());
         let verifier: Arc<dyn ServerCertVerifier> = match self.unchecked {
             true => Arc::new(Unchecked(provider.clone())),
             false => Arc::new(self.verifier(&provider)?),

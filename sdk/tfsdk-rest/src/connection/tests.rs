@@ -45,7 +45,7 @@ async fn server() -> Server {
     let (client, client_key) = signed("client.example");
     let mut roots = RootCertStore::empty();
     roots.add(issuer.der().clone()).unwrap();
-    let provider = Arc::new(rustls::crypto::ring::default_provider());
+    let provider = Arc::new(crate::crypto_provider());
     let verifier =
         WebPkiClientVerifier::builder_with_provider(Arc::new(roots), provider.clone()).build();
     let chain: Vec<CertificateDer<'static>> = vec![certificate.der().clone()];

@@ -203,7 +203,7 @@ async fn strangers_are_not_trusted() {
     use tokio_rustls::rustls::pki_types::PrivateKeyDer;
     let made = rcgen::generate_simple_self_signed(["localhost".to_owned()]).unwrap();
     let key = PrivateKeyDer::try_from(made.signing_key.serialize_der()).unwrap();
-    let ring = Arc::new(rustls::crypto::ring::default_provider());
+    let ring = Arc::new(crate::crypto_provider());
     let server = ServerConfig::builder_with_provider(ring)
         .with_safe_default_protocol_versions()
         .unwrap()

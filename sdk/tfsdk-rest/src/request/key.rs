@@ -24,7 +24,7 @@ pub(super) fn header(operation: &Operation) -> Result<Option<(HeaderName, Header
 /// A random UUID (version 4).
 fn uuid() -> Result<String, Failure> {
     let mut bytes = [0; 16];
-    let random = rustls::crypto::ring::default_provider().secure_random;
+    let random = crate::crypto_provider().secure_random;
     random.fill(&mut bytes).map_err(|_| {
         Failure::new("This system gives no random numbers, which the key of a call needs.")
     })?;
