@@ -6,6 +6,7 @@ mod lxd;
 mod powerdns;
 mod powerdns_import;
 mod powerdns_own_document;
+mod powerdns_sweep;
 mod prefect;
 mod prefect_own_document;
 mod prefect_without_mapping;
