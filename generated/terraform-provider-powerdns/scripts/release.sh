@@ -8,9 +8,11 @@ usage='usage: bash scripts/release.sh COMMAND VERSION [ARGUMENT]
   build VERSION OS_ARCH     compile into dist/VERSION/bin; linux, darwin or windows, amd64 or arm64
   sbom VERSION OS_ARCH      write a CycloneDX list of the dependencies into dist/VERSION/sbom
   package VERSION           write zips, manifest and SHA256SUMS into dist/VERSION/release
-  sign VERSION              sign SHA256SUMS with scripts/sign.sh if it exists, else with gpg'
+  sign VERSION              sign SHA256SUMS with scripts/sign.sh if it exists, else with gpg
+  mirror VERSION            copy the zips into dist/mirror, from which terraform and tofu can install'
 
 fail() { printf '%s\n' "$*" >&2; exit 1; }
+need() { command -v "$1" >/dev/null || fail "$1 is not on the PATH: install it and try again"; }
 
 [[ $# -ge 2 ]] || fail "$usage"
 version=${2#v}
@@ -47,6 +49,7 @@ host_platform() {
 
 # Prints the path of the binary. Arguments go to cargo.
 compile() (
+  need jq
   cd "$crate"
   PROVIDER_VERSION=$version cargo build --release --message-format json-render-diagnostics "$@" |
     jq -j '.executable // empty'
@@ -63,7 +66,9 @@ stage() {
 build() {
   local target binary
   target=$(rust_target "$1")
-  rustup target add "$target"
+  # In the crate, so that its rust-toolchain.toml applies to rustup as it does to cargo.
+  cd "$crate"
+  if command -v rustup >/dev/null; then rustup target add "$target"; fi
   # Users need neither a C library nor the Visual C++ runtime.
   [[ $1 == darwin_* ]] || export RUSTFLAGS="${RUSTFLAGS:-} -C target-feature=+crt-static"
   binary=$(compile --locked --target "$target")
@@ -73,6 +78,7 @@ build() {
 sbom() {
   local target
   target=$(rust_target "$1")
+  need jq
   mkdir -p "$dist/sbom"
   cd "$crate"
   cargo tree --locked --target "$target" --edges normal,no-proc-macro --prefix none --format '{l}|{p}' |
@@ -92,6 +98,7 @@ sha256() {
 
 package() {
   local folder
+  need zip
   [[ -d $dist/bin ]] || fail "version $version has not been built"
   rm -rf "$dist/release"
   mkdir "$dist/release"
@@ -108,6 +115,7 @@ package() {
 # Registries require a detached signature that is not ASCII-armored.
 sign() {
   local file=$dist/release/$sums
+  [[ -f $dist/release/$sums ]] || fail "version $version has not been packaged"
   if [[ -f $crate/scripts/sign.sh ]]; then
     bash "$crate/scripts/sign.sh" "$file" "$file.sig"
   else
@@ -119,10 +127,17 @@ sign() {
 }
 
 dry_run() {
-  local binary=$1 host mirror=$crate/dist/mirror
+  local binary=$1
+  need zip
   [[ -n $binary ]] || binary=$(compile)
   stage "$binary" "$(host_platform)"
   package
+  mirror
+}
+
+mirror() {
+  local host mirror=$crate/dist/mirror
+  [[ -f $dist/release/$sums ]] || fail "version $version has not been packaged"
   for host in $hosts; do
     mkdir -p "$mirror/$host/$namespace/$name"
     cp "$dist"/release/*.zip "$mirror/$host/$namespace/$name"
@@ -137,5 +152,6 @@ case $1 in
   sbom) sbom "${3:-}" ;;
   package) package ;;
   sign) sign ;;
+  mirror) mirror ;;
   *) fail "$usage" ;;
 esac

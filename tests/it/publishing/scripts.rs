@@ -69,6 +69,29 @@ fn a_release_has_the_names_that_registries_expect() {
 }
 
 #[test]
+fn gpg_verifies_the_signature_of_a_mirrored_release() {
+    if !["zip", "gpg", "gpgconf"].into_iter().all(installed) {
+        return;
+    }
+    let script = r#"
+        export GNUPGHOME=$PWD/keys GPG_FINGERPRINT=a@example.com GPG_PASSPHRASE='two words'
+        mkdir -m 700 keys
+        echo 's2k-count 65536' >keys/gpg-agent.conf
+        trap 'gpgconf --kill all' EXIT
+        gpg --batch --passphrase "$GPG_PASSPHRASE" --quick-generate-key $GPG_FINGERPRINT ed25519
+        bash scripts/release.sh dry-run 1.2.3 README.md
+        rm -r dist/mirror
+        bash scripts/release.sh sign 1.2.3
+        bash scripts/release.sh mirror 1.2.3
+        gpg --verify dist/1.2.3/release/*SUMS{.sig,}
+        for copy in dist/mirror/*/acme/prefect/*.zip; do cmp "$copy" dist/1.2.3/release/*.zip; done"#;
+    let repository = Repository::new(MAPPING);
+    let too_early = repository.shell("bash scripts/release.sh sign 1.2.3", 1);
+    assert_has(&too_early, &["has not been packaged"]);
+    repository.shell(script, 0);
+}
+
+#[test]
 fn gen_is_installed_from_the_revision_of_the_sdk() {
     let repository = Repository::new(MAPPING);
     repository.regenerate(MAPPING);

@@ -15,6 +15,7 @@ defaults:
 jobs:
   build:
     strategy:
+      fail-fast: false
       matrix:
         include:
           - { platform: linux_amd64, runner: ubuntu-24.04 }
@@ -29,7 +30,7 @@ jobs:
       CC_x86_64_unknown_linux_musl: musl-gcc
       CC_aarch64_unknown_linux_musl: musl-gcc
     steps:
-      - run: git config --global core.autocrlf false
+      - run: git config --global core.autocrlf false && git config --global core.longpaths true
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
@@ -38,10 +39,11 @@ jobs:
       - run: rustup default 1.95.0
       - run: bash scripts/release.sh build "$GITHUB_REF_NAME" "$PLATFORM"
       - run: bash scripts/release.sh sbom "$GITHUB_REF_NAME" "$PLATFORM"
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v6
         with:
           name: ${{ matrix.platform }}
           path: dist
+          if-no-files-found: error
 
   publish:
     needs: build
@@ -52,7 +54,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v7
         with:
           path: dist
           merge-multiple: true

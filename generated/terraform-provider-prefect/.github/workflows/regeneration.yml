@@ -27,12 +27,18 @@ jobs:
           fetch-depth: 0
           persist-credentials: false
       - id: cache
-        uses: actions/cache@v4
+        uses: actions/cache/restore@v5
         with:
           path: ~/.cargo/bin/gen
           key: gen-${{ hashFiles('Cargo.toml') }}
       - if: steps.cache.outputs.cache-hit != 'true'
         run: rustup default 1.95.0 && bash scripts/install-gen.sh
+      # Saved at once: a job whose report fails saves nothing at its end.
+      - if: steps.cache.outputs.cache-hit != 'true'
+        uses: actions/cache/save@v5
+        with:
+          path: ~/.cargo/bin/gen
+          key: ${{ steps.cache.outputs.cache-primary-key }}
       - name: Report
         env:
           ALLOW_BREAKING: ${{ contains(github.event.pull_request.labels.*.name, 'breaking-change') }}
@@ -41,7 +47,7 @@ jobs:
           | tee report.md >>"$GITHUB_STEP_SUMMARY"
       # The token of a fork cannot comment; the job's summary has the same report.
       - name: Comment
-        if: ${{ !cancelled() && hashFiles('report.md') != '' && !github.event.pull_request.head.repo.fork }}
+        if: ${{ !cancelled() && hashFiles('report.md') != '' && github.event.pull_request.head.repo.full_name == github.repository }}
         env:
           GH_TOKEN: ${{ github.token }}
           NUMBER: ${{ github.event.number }}
