@@ -8,4 +8,5 @@ pub mod real_life;
 pub mod real_provider;
 pub mod real_server;
 pub mod scripted;
+pub mod terraform_version;
 pub mod validating_proxy;

@@ -197,12 +197,15 @@ async fn a_parent_that_is_not_imported_is_named_by_its_id() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn an_id_with_the_separator_in_it_is_imported_by_identity() {
-    let club = Club::start(json!({"/regions/a%2Fb/halls/1": {"id": "1", "name": "x"}})).await;
+    let mut club = Club::start(json!({"/regions/a%2Fb/halls/1": {"id": "1", "name": "x"}})).await;
     club.run("import --set region=a/b", 0);
     assert_has(
         &club.file("imports.tf"),
         &["identity = {", "region = \"a/b\""],
     );
+    if tests::terraform_version::at_least(12, "identity") {
+        club.assert_only_imports(1);
+    }
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -5,7 +5,7 @@ use crate::golden::sdk;
 use generator::{declared, generate};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
-use tests::build;
+use tests::{build, terraform_version};
 use tfsdk::identity::ForImport;
 use tfsdk::provider::Provider as _;
 use tfsdk_rest::RestProvider;
@@ -32,18 +32,10 @@ fn snippets(page: &str) -> Vec<&str> {
 
 /// The syntax that the binary does not know yet.
 fn unsupported() -> Vec<&'static str> {
-    let version = Workspace::new().run(&["version"]).success().stdout;
-    let minor = version
-        .split('.')
-        .nth(1)
-        .and_then(|minor| minor.parse().ok());
-    let minor: u32 = minor
-        .filter(|_| version.starts_with("Terraform"))
-        .unwrap_or(11);
     let syntax = [(12, "  identity = {"), (14, "action \""), (14, "list \"")];
     syntax
         .into_iter()
-        .filter(|(since, _)| minor < *since)
+        .filter(|(since, text)| !terraform_version::at_least(*since, text))
         .map(|(_, text)| text)
         .collect()
 }
