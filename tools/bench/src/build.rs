@@ -5,29 +5,17 @@ use anyhow::{Result, ensure};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-/// Builds a committed provider as it is released and returns its binary.
+/// Builds a committed provider in the release profile and returns its binary.
 pub fn provider(root: &Path, package: &str) -> Result<PathBuf> {
-    Ok(build(root, package, "provider")?.join(package))
-}
-
-/// Returns the profile's output folder.
-fn build(root: &Path, package: &str, profile: &str) -> Result<PathBuf> {
     ensure!(
         Command::new("cargo")
-            .args([
-                "build",
-                "--profile",
-                profile,
-                "--quiet",
-                "--package",
-                package
-            ])
+            .args(["build", "--release", "--quiet", "--package", package])
             .current_dir(root)
             .status()?
             .success(),
         "{package} does not build"
     );
-    Ok(target(root).join(profile))
+    Ok(target(root).join("release").join(package))
 }
 
 /// Where the workspace's builds are.
@@ -37,7 +25,8 @@ pub fn target(root: &Path) -> PathBuf {
 
 /// Builds the generator in the release profile and returns its binary.
 pub fn generator(root: &Path) -> Result<PathBuf> {
-    Ok(build(root, "generator", "release")?.join("gen"))
+    let gen_binary = provider(root, "generator")?;
+    Ok(gen_binary.with_file_name("gen"))
 }
 
 /// Measures a clean build, then the leaf crate alone with a hundred resources.
@@ -50,7 +39,7 @@ pub fn measure(root: &Path) -> Result<()> {
             1,
             root,
             &environment,
-            &["cargo", "build", "--profile=provider", "--package", package],
+            &["cargo", "build", "--release", "--package", package],
         )
     };
     report(
@@ -69,7 +58,7 @@ fn leaf(root: &Path, environment: &[(&str, &str)]) -> Result<()> {
     crate::crate_of::write(root, folder.path(), 100, |number| {
         drink.replace("kiosk_drink", &format!("kiosk_drink_{number}"))
     })?;
-    let command = ["cargo", "build", "--profile=provider"];
+    let command = ["cargo", "build", "--release"];
     run(1, folder.path(), environment, &command)?;
     std::fs::write(
         folder.path().join("src/resources/drink_0.rs"),

@@ -42,7 +42,7 @@ pub fn write(
 pub fn built(root: &Path, folder: &Path) -> Result<PathBuf> {
     let target = crate::build::target(root);
     let status = Command::new("cargo")
-        .args(["build", "--profile=provider", "--quiet"])
+        .args(["build", "--release", "--quiet"])
         .env("CARGO_TARGET_DIR", &target)
         .current_dir(folder)
         .status()?;
@@ -51,20 +51,16 @@ pub fn built(root: &Path, folder: &Path) -> Result<PathBuf> {
         "the crate in {} does not build",
         folder.display()
     );
-    Ok(target.join("provider/leaf"))
+    Ok(target.join("release/leaf"))
 }
 
-/// The workspace's profile `provider`, and the one that it inherits from.
+/// The release profile of the workspace, which is that of every generated crate.
 fn profile(root: &Path) -> Result<String> {
     let manifest = std::fs::read_to_string(root.join("Cargo.toml"))?;
-    let lines = ["[profile.release]", "[profile.provider]"]
-        .into_iter()
-        .flat_map(|heading| {
-            manifest
-                .lines()
-                .skip_while(move |line| *line != heading)
-                .take_while(|line| !line.is_empty())
-        });
+    let lines = manifest
+        .lines()
+        .skip_while(|line| *line != "[profile.release]")
+        .take_while(|line| !line.contains("generator") && !line.starts_with('#'));
     Ok(lines.fold(String::new(), |text, line| text + line + "\n"))
 }
 
