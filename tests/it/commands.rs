@@ -156,3 +156,14 @@ fn relations_that_contradict_each_other_are_an_error() {
     );
     assert!(!error.contains("can set `b`"), "{error}");
 }
+
+#[test]
+fn a_secret_that_is_required_but_not_described_is_sensitive() {
+    let document =
+        crate::acceptance::FARM.replace("required: [name]", "required: [name, password]");
+    let model = Project::new(&document).json("model");
+    assert_eq!(
+        model["resources"]["farm_cow"]["attributes"]["password"]["sensitive"],
+        true
+    );
+}

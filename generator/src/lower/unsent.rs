@@ -64,6 +64,7 @@ pub fn add_undescribed(create: Option<&Schema>, noun: &str, attributes: &mut Att
             && attributes.values().all(|one| one.wire != wire)
         {
             let attribute = Attribute {
+                sensitive: super::is_secret_key(&wire),
                 wire,
                 kind: Kind::Json,
                 equality: Equality::Json,
