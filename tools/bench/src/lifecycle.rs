@@ -103,7 +103,7 @@ struct Bare {
 impl Bare {
     fn new(endpoint: String, parallelism: usize) -> Result<Self> {
         // All that it takes is one for the whole process; a second call finds it there.
-        let _ = rustls::crypto::ring::default_provider().install_default();
+        let _ = tfsdk_rest::crypto_provider().install_default();
         Ok(Self {
             runtime: tokio::runtime::Builder::new_current_thread()
                 .enable_all()
