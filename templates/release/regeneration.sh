@@ -40,10 +40,15 @@ if [[ $code == 0 ]]; then
   printf 'Up to date.\n\n'
 else
   status=3
-  printf "**Out of date.** Run \`gen provider\` and commit the result.\n\n"
+  printf "**Out of date.** Run \`gen provider\` with \`--out\` set to the crate's folder, and commit the result.\n\n"
   printf '<details><summary>Differences</summary>\n\n'
   excerpt '    ' <"$scratch/out"
   printf '</details>\n\n'
+fi
+# Warnings without a code are about hand-written files, such as a missing hook.
+if grep -m 10 '^warning: ' "$scratch/err" >"$scratch/warnings"; then
+  printf '**Hand-written files need attention.**\n\n'
+  excerpt '    ' <"$scratch/warnings"
 fi
 
 printf '## Changes for users\n\n'

@@ -167,3 +167,31 @@ fn a_secret_that_is_required_but_not_described_is_sensitive() {
         true
     );
 }
+
+#[test]
+fn copies_of_examples_stay_and_removed_files_are_named() {
+    let project = Project::new(crate::acceptance::FARM);
+    project.text("provider --out out --sdk 1");
+    let example = project.read("out/examples/provider/provider.tf");
+    let copies = ["out/provider.tf", "out/examples/resources/farm_cow/herd.tf"];
+    for path in copies {
+        project.write(path, &example);
+    }
+    let report = project.text("provider --out out --sdk 1 --no-lock --name ranch");
+    assert_has(
+        &report,
+        &["removed examples/resources/farm_cow/resource.tf"],
+    );
+    for path in copies {
+        assert_eq!(project.read(path), example);
+    }
+    let left = project.0.path().join("out/examples/resources/farm_barn");
+    assert!(!left.exists());
+}
+
+#[test]
+fn a_cycle_through_referenced_properties_ends() {
+    let cycle = "        twin: {type: object, properties: {$ref: '#/components/schemas/Named/properties'}}\n";
+    let project = Project::new(&format!("{}{cycle}", crate::acceptance::FARM));
+    assert_has(&project.text("test"), &["2 passed"]);
+}

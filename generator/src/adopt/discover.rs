@@ -101,6 +101,11 @@ impl Inventory {
             .map(|(identity, (label, Scope { mut keys, parent }))| {
                 keys.extend(identifying(resource, &identity));
                 let own = own_name(resource, &keys, label);
+                let own = if super::secret::is_in_text(&own) {
+                    ""
+                } else {
+                    &own
+                };
                 let name = names.unique(&format!("{parent} {own}"));
                 Found {
                     address: Address::managed(type_name, &name),

@@ -106,9 +106,18 @@ fn base_path(api: &crate::openapi::Api) -> String {
     let Some(server) = api.servers.first().filter(|one| one.url.starts_with('/')) else {
         return String::new();
     };
-    // The path is printed and must survive URL parsing, so the braces of variables and the like are dropped.
+    let url = server
+        .variables
+        .iter()
+        .fold(server.url.clone(), |url, variable| {
+            url.replace(
+                &format!("{{{}}}", variable.name),
+                variable.default.as_ref().unwrap_or(&variable.name),
+            )
+        });
+    // The path is printed and must survive URL parsing.
     let is_plain = |letter: &char| letter.is_ascii_alphanumeric() || "/-._~".contains(*letter);
-    server.url.chars().filter(is_plain).collect()
+    url.chars().filter(is_plain).collect()
 }
 
 fn serve(

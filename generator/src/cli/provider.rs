@@ -149,6 +149,9 @@ fn deliver(
     match format {
         Format::Text | Format::Markdown | Format::Html => {
             report::out(&summary);
+            for path in &written.removed {
+                report::out(&format!("removed {}\n", crate::report::one_line(path)));
+            }
             report::out(&format!(
                 "{}: {} written, {} removed, {} unchanged\n",
                 folder.display(),

@@ -73,7 +73,7 @@ fn walk(
         };
         if kind.is_file() {
             let name = format!("{prefix}{name}");
-            if !files.contains(&name) && begins_with_marker(&path)? {
+            if !files.contains(&name) && !is_copied_example(&name) && begins_with_marker(&path)? {
                 found.push(name);
             }
         } else if kind.is_dir()
@@ -85,6 +85,30 @@ fn walk(
         }
     }
     Ok(())
+}
+
+/// Users copy examples, marker included, so only those at a path that `gen` would choose are ours.
+fn is_copied_example(path: &str) -> bool {
+    let is_ours = matches!(
+        path.split('/').collect::<Vec<_>>()[..],
+        ["examples", "provider", "provider.tf"]
+            | ["examples", "resources", _, "resource.tf" | "import.sh"]
+            | ["examples", "resources", _, "import-by-string-id.tf"]
+            | ["examples", "resources", _, "import-by-identity.tf"]
+            | ["examples", "data-sources", _, "data-source.tf"]
+            | ["examples", "list-resources", _, "list-resource.tfquery.hcl"]
+            | ["examples", "actions", _, "action.tf"]
+            | [
+                "examples",
+                "ephemeral-resources",
+                _,
+                "ephemeral-resource.tf"
+            ]
+    );
+    !is_ours
+        && [".tf", ".hcl", ".sh"]
+            .iter()
+            .any(|extension| path.ends_with(extension))
 }
 
 /// Files without the marker stand where some must be written.

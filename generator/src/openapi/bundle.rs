@@ -191,6 +191,17 @@ impl Bundler<'_> {
                 _ => (position.child(key), value),
             };
             let converted = match &**key {
+                // Not copied inline, because they may contain this schema.
+                "properties" if referenced.is_some() => value
+                    .members()
+                    .iter()
+                    .map(|(name, _)| {
+                        (
+                            name.to_string(),
+                            json!({"$ref": self.reference(here.child(name))}),
+                        )
+                    })
+                    .collect(),
                 "properties" | "patternProperties" | "dependentSchemas" => value
                     .members()
                     .iter()

@@ -119,6 +119,9 @@ impl<'a> Inclusion<'a> {
                 self.warnings.push(Problem {
                     sentence: format!("`{}` {what}", self.shown(path)),
                     help: match nearest(free, path) {
+                        _ if path.contains("/docs/guides/") => {
+                            "a guide of your own belongs in the crate's `docs/guides/`".to_owned()
+                        }
                         Some(near) => format!("move or delete it; the closest match is `{near}`"),
                         None => "move or delete it, or change the mapping".to_owned(),
                     },

@@ -54,9 +54,9 @@ impl RestResource {
         let reply = self
             .send_update(exchange, update, arguments, content)
             .await?;
-        if matches!(reply, Reply::Refused(_, Refusal::Other)) {
+        if let Reply::Refused(failure, Refusal::Other) = &reply {
             let detail = format!(
-                "The API kept keys that were removed from `{}`, and rejected null for them. \
+                "The API kept keys that were removed from `{}`, and setting them to null failed: {failure}\n\n\
                  Add them to the configuration, or remove them outside Terraform.",
                 names.join("`, `")
             );
