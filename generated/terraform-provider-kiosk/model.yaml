@@ -662,7 +662,7 @@ resources:
         equality: exact
         default:
           boolean: true
-        description: Whether it is served hot.
+        description: Whether it is served hot. The API's default is `true`.
         reasons:
         - rule: presence.server_default
           because: the document names a default, which the server fills in
@@ -1743,6 +1743,7 @@ resources:
         sent: always
         returned: always
         equality: exact
+        description: The API's default is `20`.
         reasons:
         - rule: presence.server_default
           because: the document names a default, which the server fills in
@@ -2069,6 +2070,7 @@ resources:
         validators:
         - at_least: '1'
         - at_most: '3'
+        description: The API's default is `2`.
         reasons:
         - rule: presence.server_default
           because: the document names a default, which the server fills in
@@ -3718,7 +3720,7 @@ resources:
         validators:
         - at_least: '0'
         - at_most: '400'
-        description: How many guests can sit.
+        description: How many guests can sit. The API's default is `0`.
         reasons:
         - rule: presence.server_default
           because: the document names a default, which the server fills in

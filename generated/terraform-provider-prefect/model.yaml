@@ -29,7 +29,7 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: Whether it is enforced.
+        description: Whether it is enforced. The API's default is `true`.
         reasons:
         - rule: presence.server_default
           because: the document names a default, which the server fills in
@@ -111,7 +111,7 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: How fast taken slots become free again by themselves.
+        description: How fast taken slots become free again by themselves. The API's default is `0`.
         reasons:
         - rule: presence.server_default
           because: the document names a default, which the server fills in
@@ -241,7 +241,7 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: Whether no new work is handed out.
+        description: Whether no new work is handed out. The API's default is `false`.
         reasons:
         - rule: presence.server_default
           because: the document names a default, which the server fills in
@@ -589,7 +589,7 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: Whether no new work is handed out.
+        description: Whether no new work is handed out. The API's default is `false`.
         reasons:
         - rule: presence.server_default
           because: the document names a default, which the server fills in

@@ -195,3 +195,14 @@ fn a_cycle_through_referenced_properties_ends() {
     let project = Project::new(&format!("{}{cycle}", crate::acceptance::FARM));
     assert_has(&project.text("test"), &["2 passed"]);
 }
+
+#[test]
+fn pages_state_the_default_that_the_server_applies() {
+    let more = "        legs: {type: integer, default: 4}\n";
+    let project = Project::new(&format!("{}{more}", crate::acceptance::FARM));
+    project.text("provider --out out --sdk 1");
+    assert_has(
+        &project.read("out/docs/resources/cow.md"),
+        &["`legs` (Number) The API's default is `4`."],
+    );
+}

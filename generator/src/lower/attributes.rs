@@ -308,7 +308,7 @@ pub fn property(
         .flatten()
         .map(|schema| schema.description.trim())
         .find(|description| !description.is_empty());
-    Some(Attribute {
+    let mut attribute = Attribute {
         equality,
         validators: if configured {
             validators::lower(api, &schema, &kind)
@@ -329,5 +329,7 @@ pub fn property(
             String::new()
         },
         ..decided.attribute(wire, kind, reasons)
-    })
+    };
+    super::server_default::describe(&mut attribute, &schema);
+    Some(attribute)
 }

@@ -80,6 +80,7 @@ mod secrets;
 mod select;
 mod sendable;
 mod server;
+mod server_default;
 mod sessions;
 mod shared_envelope;
 mod smallest;

@@ -74,6 +74,7 @@ resources:
           - yes
           - =
           - 1_000
+        description: The API's default is `off`.
         reasons:
         - rule: presence.server_default
           because: the document names a default, which the server fills in
@@ -90,6 +91,7 @@ resources:
         equality: exact
         validators:
         - at_most: '16'
+        description: The API's default is `7`.
         reasons:
         - rule: presence.server_default
           because: the document names a default, which the server fills in

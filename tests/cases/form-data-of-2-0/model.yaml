@@ -64,6 +64,7 @@ resources:
         sent: always
         returned: always
         equality: exact
+        description: The API's default is `2`.
         reasons:
         - rule: presence.server_default
           because: the document names a default, which the server fills in

@@ -46,6 +46,7 @@ resources:
         returned: always
         equality:
           form: duration
+        description: The API's default is `30`.
         reasons:
         - rule: presence.server_default
           because: the document names a default, which the server fills in

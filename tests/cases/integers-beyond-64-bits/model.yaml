@@ -46,6 +46,7 @@ resources:
         validators:
         - at_least: '-9223372036854775809'
         - at_most: '18446744073709551616'
+        description: The API's default is `18446744073709551615`.
         reasons:
         - rule: presence.server_default
           because: the document names a default, which the server fills in

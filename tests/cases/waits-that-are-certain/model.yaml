@@ -245,6 +245,7 @@ resources:
           - planned
           - provisioning
           - active
+        description: The API's default is `active`.
         reasons:
         - rule: presence.server_default
           because: the document names a default, which the server fills in

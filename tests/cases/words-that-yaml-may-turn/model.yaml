@@ -54,6 +54,7 @@ resources:
           - on
           - no
           - yes
+        description: The API's default is `off`.
         reasons:
         - rule: presence.server_default
           because: the document names a default, which the server fills in

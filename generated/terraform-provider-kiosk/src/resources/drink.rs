@@ -29,7 +29,7 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .computed()
         .keeps_prior_value()
         .default(&boolean_value(true))
-        .doc("Whether it is served hot."),
+        .doc("Whether it is served hot. The API's default is `true`."),
     integer("id")
         .computed()
         .keeps_prior_value()

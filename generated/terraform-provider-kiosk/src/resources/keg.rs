@@ -15,7 +15,11 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .changes_on_update()
         .doc("Why it has burst."),
     string("id").computed().keeps_prior_value(),
-    integer("litres").optional().computed().keeps_prior_value(),
+    integer("litres")
+        .optional()
+        .computed()
+        .keeps_prior_value()
+        .doc("The API's default is `20`."),
     string("state").computed().changes_on_update(),
 ];
 

@@ -13,7 +13,8 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .optional()
         .computed()
         .keeps_prior_value()
-        .validate(&[at_least("1"), at_most("3")]),
+        .validate(&[at_least("1"), at_most("3")])
+        .doc("The API's default is `2`."),
     string("footer").optional(),
     string("stand_code")
         .optional()

@@ -119,7 +119,7 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .computed()
         .keeps_prior_value()
         .validate(&[at_least("0"), at_most("400")])
-        .doc("How many guests can sit."),
+        .doc("How many guests can sit. The API's default is `0`."),
     json("settings")
         .optional()
         .computed()

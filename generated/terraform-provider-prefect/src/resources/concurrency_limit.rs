@@ -13,7 +13,7 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .optional()
         .computed()
         .keeps_prior_value()
-        .doc("Whether it is enforced."),
+        .doc("Whether it is enforced. The API's default is `true`."),
     integer("active_slots")
         .computed()
         .changes_on_update()
@@ -35,7 +35,10 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .optional()
         .computed()
         .keeps_prior_value()
-        .doc("How fast taken slots become free again by themselves."),
+        .doc(
+            "How fast taken slots become free again by themselves. The API's \
+             default is `0`.",
+        ),
     string("updated")
         .computed()
         .changes_on_update()

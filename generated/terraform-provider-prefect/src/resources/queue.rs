@@ -28,7 +28,7 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .optional()
         .computed()
         .keeps_prior_value()
-        .doc("Whether no new work is handed out."),
+        .doc("Whether no new work is handed out. The API's default is `false`."),
     string("name")
         .required()
         .forces_replacement()
