@@ -173,7 +173,12 @@ fn copies_of_examples_stay_and_removed_files_are_named() {
     let project = Project::new(crate::acceptance::FARM);
     project.text("provider --out out --sdk 1");
     let example = project.read("out/examples/provider/provider.tf");
-    let copies = ["out/provider.tf", "out/examples/resources/farm_cow/herd.tf"];
+    std::fs::create_dir_all(project.0.path().join("out/docs/guides")).expect("a folder");
+    let copies = [
+        "out/docs/guides/start.md",
+        "out/provider.tf",
+        "out/examples/resources/farm_cow/herd.tf",
+    ];
     for path in copies {
         project.write(path, &example);
     }

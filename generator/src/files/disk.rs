@@ -73,7 +73,7 @@ fn walk(
         };
         if kind.is_file() {
             let name = format!("{prefix}{name}");
-            if !files.contains(&name) && !is_copied_example(&name) && begins_with_marker(&path)? {
+            if !files.contains(&name) && !is_copy(&name) && begins_with_marker(&path)? {
                 found.push(name);
             }
         } else if kind.is_dir()
@@ -87,8 +87,11 @@ fn walk(
     Ok(())
 }
 
-/// Users copy examples, marker included, so only those at a path that `gen` would choose are ours.
-fn is_copied_example(path: &str) -> bool {
+/// Users copy examples and pages, marker included, so only those at a path that `gen` would choose are ours.
+fn is_copy(path: &str) -> bool {
+    if let Some(guide) = path.strip_prefix("docs/guides/") {
+        return guide != "authentication.md";
+    }
     let is_ours = matches!(
         path.split('/').collect::<Vec<_>>()[..],
         ["examples", "provider", "provider.tf"]

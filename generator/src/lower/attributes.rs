@@ -330,6 +330,6 @@ pub fn property(
         },
         ..decided.attribute(wire, kind, reasons)
     };
-    super::server_default::describe(&mut attribute, &schema);
+    super::server_default::describe(api, &mut attribute, &schema);
     Some(attribute)
 }

@@ -1,10 +1,10 @@
 //! A default that the server applies. It is not part of the Terraform schema, so the description states it.
 
 use crate::model::Attribute;
-use crate::openapi::Schema;
+use crate::openapi::{Api, Schema};
 use crate::source::Tree;
 
-pub fn describe(attribute: &mut Attribute, schema: &Schema) {
+pub fn describe(api: &Api, attribute: &mut Attribute, schema: &Schema) {
     let applies = attribute
         .reasons
         .iter()
@@ -19,6 +19,7 @@ pub fn describe(attribute: &mut Attribute, schema: &Schema) {
                 .all(|one| one.is_ascii_alphanumeric() || " _-./:".contains(one))
     };
     let value = match &schema.default {
+        Some(value) if super::fits::fault(api, value, schema).is_some() => return,
         Some(value @ (Tree::Boolean(_) | Tree::Number(_))) => value.to_json(),
         // Free text is left out, because the mapping may yet mark it as a secret.
         Some(Tree::String(text)) if !schema.values.is_empty() && is_word(text) => text.to_string(),

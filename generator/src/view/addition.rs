@@ -13,10 +13,12 @@ struct Section<'a> {
 fn sections(markdown: &str) -> (Vec<Section<'_>>, Option<usize>) {
     let (mut all, mut current) = (Vec::new(), Section::default());
     let mut open: Option<(Fence, usize)> = None;
+    let mut in_comment = false;
     for (line, number) in markdown.lines().zip(1..) {
         match &open {
             Some((fence, _)) if fence.is_closed_by(line) => open = None,
             Some(_) => {}
+            None if in_comment || line.starts_with("<!--") => in_comment = !line.contains("-->"),
             None if line.starts_with("## ") => {
                 all.push(std::mem::take(&mut current));
                 current.heading = line.trim_end();
@@ -63,4 +65,13 @@ pub fn replace_example(page: &str, generated: &str, own: &str) -> Option<String>
         let fence = fence::around(own);
         Some(format!("{before}{fence}{language}\n{own}\n{fence}{after}"))
     })
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn a_heading_in_a_comment_starts_no_section() {
+        let merged = super::merge("Top\n\n## Usage\n", "<!--\n## Usage\ndraft\n-->\n");
+        assert_eq!(merged, "Top\n\n<!--\n## Usage\ndraft\n-->\n\n## Usage\n");
+    }
 }

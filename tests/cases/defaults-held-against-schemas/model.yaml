@@ -60,7 +60,6 @@ resources:
         equality: exact
         validators:
         - at_least: '1'
-        description: The API's default is `0`.
         reasons:
         - rule: presence.server_default
           because: the document names a default, which the server fills in
@@ -145,7 +144,6 @@ resources:
         equality: exact
         validators:
         - multiple_of: '0.25'
-        description: The API's default is `0.3`.
         reasons:
         - rule: presence.server_default
           because: the document names a default, which the server fills in
