@@ -233,7 +233,11 @@ fn mappings(folder: &Path) -> Vec<PathBuf> {
 }
 
 /// Whether the reader accepts the text, and what the schema objects to.
-fn verdicts(schema: &jsonschema::Validator, path: &Path, text: &str) -> (bool, Vec<String>) {
+fn verdicts(
+    schema: &(boon::Schemas, boon::SchemaIndex),
+    path: &Path,
+    text: &str,
+) -> (bool, Vec<String>) {
     let (sources, mut sink) = (Sources::default(), Sink::default());
     let Ok(number) = sources.add(path, text.to_owned()) else {
         return (false, Vec::new());
@@ -241,14 +245,24 @@ fn verdicts(schema: &jsonschema::Validator, path: &Path, text: &str) -> (bool, V
     mapping::read(&sources, number, &mut sink);
     let value = sources.file(number).tree.to_value();
     let faults = schema
-        .iter_errors(&value)
-        .map(|error| error.to_string())
+        .0
+        .validate(&value, schema.1)
+        .err()
+        .iter()
+        .map(|error| format!("{error:#}"))
         .collect();
     (!sink.has_errors(), faults)
 }
 
-fn validator() -> jsonschema::Validator {
-    jsonschema::validator_for(mapping::schema().as_value()).expect("a valid schema")
+fn validator() -> (boon::Schemas, boon::SchemaIndex) {
+    let (mut compiler, mut schemas) = (boon::Compiler::new(), boon::Schemas::new());
+    compiler
+        .add_resource("urn:gen:mapping", mapping::schema().to_value())
+        .expect("a URL");
+    let index = compiler
+        .compile("urn:gen:mapping", &mut schemas)
+        .expect("a valid schema");
+    (schemas, index)
 }
 
 #[test]

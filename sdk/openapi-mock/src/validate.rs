@@ -1,7 +1,7 @@
 //! Validation of request values: OpenAPI's schema dialects translated to JSON Schema 2020-12.
 
 use crate::schema::{Schema, elements, members, target};
-use jsonschema::Validator;
+use boon::{Compiler, ErrorKind, SchemaIndex, Schemas, ValidationError};
 use serde_json::{Map, Value, json};
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -24,15 +24,55 @@ impl Validators {
                 .clone()
         };
         match &*compiled {
-            Ok(validator) if validator.is_valid(value) => Vec::new(),
-            Ok(validator) => validator
-                .iter_errors(value)
-                .take(MOST_VIOLATIONS)
-                .map(|error| format!("{}: {}", error.instance_path(), error.masked()))
-                .collect(),
+            Ok(validator) => validator.violations(value),
             Err(error) => vec![format!(": the document's schema is invalid: {error}")],
         }
     }
+}
+
+struct Validator(Schemas, SchemaIndex);
+
+impl Validator {
+    fn new(schema: Value) -> Result<Self, String> {
+        const URL: &str = "urn:openapi-mock:request";
+        let (mut compiler, mut schemas) = (Compiler::new(), Schemas::new());
+        let index = compiler
+            .add_resource(URL, schema)
+            .and_then(|()| compiler.compile(URL, &mut schemas))
+            .map_err(|error| format!("{error:#}"))?;
+        Ok(Self(schemas, index))
+    }
+
+    fn violations(&self, value: &Value) -> Vec<String> {
+        let result = self.0.validate(value, self.1);
+        let mut violations = result.err().as_ref().map(describe).unwrap_or_default();
+        // The validator visits some keywords in hash order.
+        violations.sort();
+        violations.dedup();
+        violations.truncate(MOST_VIOLATIONS);
+        violations
+    }
+}
+
+fn describe(error: &ValidationError) -> Vec<String> {
+    let message = match &error.kind {
+        // A subtype that lists its own union in `allOf` refers to itself; the value is not at fault.
+        ErrorKind::RefCycle { .. } => return Vec::new(),
+        ErrorKind::AnyOf if error.causes.iter().any(|cause| describe(cause).is_empty()) => {
+            return Vec::new();
+        }
+        ErrorKind::AnyOf => "value matches none of the variants".to_owned(),
+        _ if !error.causes.is_empty() => return error.causes.iter().flat_map(describe).collect(),
+        // The validator's own text for these quotes the value.
+        ErrorKind::Pattern { want, .. } => format!("value does not match {want:?}"),
+        ErrorKind::Minimum { want, .. } => format!("value is less than the minimum of {want}"),
+        ErrorKind::Maximum { want, .. } => format!("value is greater than the maximum of {want}"),
+        ErrorKind::ExclusiveMinimum { want, .. } => format!("value must be greater than {want}"),
+        ErrorKind::ExclusiveMaximum { want, .. } => format!("value must be less than {want}"),
+        ErrorKind::MultipleOf { want, .. } => format!("value is not a multiple of {want}"),
+        kind => kind.to_string(),
+    };
+    vec![format!("{}: {message}", error.instance_location)]
 }
 
 fn compile(root: &Value, schema: &Value, partial: bool) -> Result<Validator, String> {
@@ -46,8 +86,7 @@ fn compile(root: &Value, schema: &Value, partial: bool) -> Result<Validator, Str
     while let Some(&next) = translator.targets.get(definitions.len()) {
         definitions.insert(definitions.len().to_string(), translator.standalone(next));
     }
-    jsonschema::draft202012::new(&json!({"allOf": [schema], "$defs": definitions}))
-        .map_err(|error| error.to_string())
+    Validator::new(json!({"allOf": [schema], "$defs": definitions}))
 }
 
 struct Translator<'a> {
@@ -166,5 +205,5 @@ impl<'a> Translator<'a> {
 }
 
 fn is_readable(pattern: &str) -> bool {
-    jsonschema::draft202012::new(&json!({"pattern": pattern})).is_ok()
+    Validator::new(json!({"pattern": pattern})).is_ok()
 }

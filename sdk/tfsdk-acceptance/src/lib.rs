@@ -4,17 +4,16 @@
 //! against a mock that knows only the OpenAPI document. Generated crates call it through [`Suite`].
 #![deny(missing_docs)]
 
-mod case;
 mod driver;
 mod lifecycle;
 mod outcome;
 mod suite;
 pub mod sweep;
 
-pub use case::{Case, Cases, MOCK_URL, Values};
 pub use lifecycle::{Target, run};
-pub use outcome::{Cause, Failure, Outcome, Step, Verdict};
-pub use suite::{CASES, DOCUMENT, KNOWN_FAILURES, OVERRIDES, Suite};
+pub use outcome::{Cause, Failure, Outcome, Verdict};
+pub use suite::{DOCUMENT, KNOWN_FAILURES, OVERRIDES, Suite};
+pub use tfsdk_cases::{CASES, Case, Cases, MOCK_URL, Step, Values};
 
 /// Runs `work` on a runtime of its own, and abandons the tasks that outlive it.
 fn block_on<T>(work: impl Future<Output = T>) -> std::io::Result<T> {

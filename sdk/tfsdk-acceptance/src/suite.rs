@@ -1,7 +1,7 @@
 //! The entry points of a generated crate's `tests/lifecycle.rs`.
 
 use crate::sweep::{self, Mode};
-use crate::{Cases, Outcome, Target, run};
+use crate::{CASES, Cases, Outcome, Target, run};
 use openapi_mock::Document;
 use std::collections::BTreeMap;
 use std::error::Error;
@@ -12,8 +12,6 @@ use std::time::Duration;
 use tfsdk_testing::Core;
 use tfsdk_testing::terraform::terraform_binary;
 
-/// The generated cases, relative to the crate.
-pub const CASES: &str = "tests/cases.yaml";
 /// The owner's changes to them. The generator never writes this file.
 pub const OVERRIDES: &str = "tests/overrides.yaml";
 /// The failures that `gen test --record` has accepted: [`Outcome::signature`] by type name.

@@ -1,11 +1,11 @@
 //! Deletes what tests left behind in a real account, through the provider's list resources.
 
-use crate::case::attribute;
 use crate::driver::json;
 use crate::{Cases, Values};
-use serde::{Deserialize, Serialize};
 use serde_json::Value as Json;
 use std::collections::BTreeMap;
+pub use tfsdk_cases::Listing;
+use tfsdk_cases::attribute;
 use tfsdk_testing::{Core, Failure, Objects};
 
 /// The usual start of the names of test objects.
@@ -13,24 +13,6 @@ pub const PREFIX: &str = "tf-acc-";
 
 /// A shorter prefix would match too much.
 const SHORTEST_PREFIX: usize = 4;
-
-/// How to find the objects of one type.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[serde(default, deny_unknown_fields)]
-pub struct Listing {
-    /// The attribute that must start with the prefix. Without one, objects are only listed as parents.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub name: Option<String>,
-    /// The type below whose objects these are listed.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub parent: Option<String>,
-    /// Arguments of the list, each with the parent's attribute that supplies it.
-    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
-    pub from_parent: BTreeMap<String, String>,
-    /// Fixed arguments of the list.
-    #[serde(skip_serializing_if = "Values::is_empty")]
-    pub arguments: Values,
-}
 
 /// Whether anything is deleted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,0 +1,46 @@
+//! What a crate needs to be published: scripts, workflows, guides, and pages for hand-written code.
+
+use super::Printer;
+use crate::files::{Destination, Problem, has_marker};
+use crate::model::Provider;
+use crate::view::{authentication_guide, custom_pages};
+
+macro_rules! copied {
+    ($folder:literal, $name:literal) => {
+        (
+            concat!($folder, $name),
+            include_str!(concat!("../../templates/release/", $name)),
+        )
+    };
+}
+
+/// These are no templates, so text of a document cannot reach them. Those without the marker are written once.
+const COPIED: [(&str, &str); 6] = [
+    copied!("", "terraform-registry-manifest.json"),
+    copied!(".github/workflows/", "regeneration.yml"),
+    copied!(".github/workflows/", "release.yml"),
+    copied!("scripts/", "install-gen.sh"),
+    copied!("scripts/", "regeneration.sh"),
+    copied!("scripts/", "release.sh"),
+];
+
+impl<To: Destination> Printer<'_, To> {
+    pub(super) fn print_publishing(&mut self, model: &Provider) -> Result<(), Problem> {
+        for (path, text) in COPIED {
+            match has_marker(text) {
+                true => self.destination.put(path.into(), text.into())?,
+                false => self.destination.put_once(path.into(), text.into())?,
+            }
+        }
+        if !self.docs {
+            return Ok(());
+        }
+        let path = "docs/guides/authentication.md".to_owned();
+        self.print(path, "docs/authentication.md", &authentication_guide(model))?;
+        for page in custom_pages(model) {
+            let text = self.text("docs/custom.md", &page)?;
+            self.destination.put_once(page.path, text)?;
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,361 @@
+//! The lifecycle test of each resource, as data for `tfsdk-acceptance`.
+
+mod attribute;
+mod sweep;
+
+pub use attribute::attribute_cases;
+
+use super::name;
+use super::sample::{self, Sample};
+use crate::model::{
+    AttributeMap, Authentication, Flow, Kind, Literal, NEEDED, OnDestroy, Operation, Presence,
+    Provider, Resource, Returned, Sent,
+};
+use serde::Serialize;
+use serde_json::{Value as Json, json};
+use std::collections::BTreeSet;
+use tfsdk_cases::{Case, Cases, MOCK_URL, Step, Values};
+
+/// So many cases are repeated with the real Terraform by default; each takes seconds.
+const WITH_TERRAFORM: usize = 3;
+
+/// `tests/lifecycle.rs`
+#[derive(Debug, Serialize)]
+pub struct LifecycleView {
+    package: String,
+    tests: Vec<TestView>,
+}
+
+#[derive(Debug, Serialize)]
+struct TestView {
+    function: String,
+    type_name: String,
+    summary: String,
+}
+
+pub fn lifecycle(provider: &Provider, cases: &Cases) -> LifecycleView {
+    let functions = name::modules(cases.resources.keys().map(String::as_str));
+    let tests = cases.resources.iter().map(|(type_name, case)| TestView {
+        function: functions[type_name.as_str()].clone(),
+        type_name: type_name.escape_default().to_string(),
+        summary: summary(case),
+    });
+    LifecycleView {
+        package: name::package(&provider.name),
+        tests: tests.collect(),
+    }
+}
+
+fn summary(case: &Case) -> String {
+    if case.skip.is_some() {
+        return "Skipped until it is given values".to_owned();
+    }
+    let steps = Step::ALL
+        .into_iter()
+        .filter(|step| !case.not_applicable.contains_key(step));
+    let steps = steps.filter_map(|step| match (step, case.update.keys().next()) {
+        (Step::Update | Step::Drift, None) => None,
+        (Step::Update, Some(name)) => Some(format!("update `{}`", name.escape_default())),
+        _ => Some(step.to_string()),
+    });
+    format!("Steps: {}", steps.collect::<Vec<_>>().join(", "))
+}
+
+/// The tests of all resources.
+pub fn cases(provider: &Provider) -> Cases {
+    let parents = sweep::Parents::of(provider);
+    let resources = provider.resources.iter().map(|(name, resource)| {
+        (
+            name.clone(),
+            Case {
+                sweep: parents.listing(resource),
+                ..case(resource)
+            },
+        )
+    });
+    let mut cases = Cases {
+        provider: block(provider),
+        resources: resources.collect(),
+    };
+    let mut fullest: Vec<_> = cases
+        .resources
+        .values_mut()
+        .filter(|case| case.skip.is_none())
+        .collect();
+    fullest.sort_by_key(|case| {
+        (
+            case.update.is_empty(),
+            case.not_applicable.len(),
+            std::cmp::Reverse(case.create.len()),
+        )
+    });
+    for case in fullest.into_iter().take(WITH_TERRAFORM) {
+        case.terraform = true;
+    }
+    cases
+}
+
+/// Points every address at the mock, and supplies dummy credentials.
+fn block(provider: &Provider) -> Values {
+    let addresses = provider
+        .servers
+        .keys()
+        .map(String::as_str)
+        .chain(["endpoint"]);
+    let mut block: Values = addresses
+        .map(|name| (name.to_owned(), MOCK_URL.into()))
+        .collect();
+    for (name, variable) in provider
+        .variables
+        .iter()
+        .filter(|(_, one)| one.default.is_none())
+    {
+        block.insert(
+            name.clone(),
+            variable
+                .values
+                .first()
+                .map_or("test", String::as_str)
+                .into(),
+        );
+    }
+    let all = &provider.authentication;
+    let needs_grant = all
+        .iter()
+        .all(|way| matches!(way, Authentication::Granted(_)));
+    for way in all {
+        let address = match way {
+            Authentication::Granted(grant)
+                if !needs_grant || matches!(grant.flow, Flow::Command | Flow::File) =>
+            {
+                continue;
+            }
+            Authentication::Granted(grant) => grant
+                .address
+                .as_ref()
+                .map(|source| (source, &grant.default_address)),
+            _ => None,
+        };
+        for name in way.attributes() {
+            block.insert(name.to_owned(), "dummy-credential".into());
+        }
+        if let Some((source, default)) = address {
+            let rest = default
+                .split_once("://")
+                .map_or(default.as_str(), |(_, rest)| rest);
+            let path = rest.find('/').map_or("/", |start| &rest[start..]);
+            block.insert(source.attribute.clone(), format!("{MOCK_URL}{path}").into());
+        }
+    }
+    block
+}
+
+fn case(resource: &Resource) -> Case {
+    let mut case = Case {
+        import: resource
+            .import_formats()
+            .into_iter()
+            .next()
+            .unwrap_or_else(|| "singleton".to_owned()),
+        not_applicable: not_applicable(resource)
+            .into_iter()
+            .map(|(step, reason)| (step, reason.to_owned()))
+            .collect(),
+        ..Case::default()
+    };
+    configure(resource, &mut case);
+    let mut unreadable: BTreeSet<String> = resource
+        .owns_listed
+        .iter()
+        .chain(resource.versions.values())
+        .cloned()
+        .collect();
+    unreturned(
+        &resource.attributes,
+        &case.create.clone().into(),
+        "",
+        &mut unreadable,
+    );
+    unreadable.retain(|name| !resource.import.contains(name));
+    case.not_imported = unreadable.into_iter().collect();
+    if let (Some(_), Some(read)) = (&resource.element, &resource.operations.read) {
+        case.given.insert(filled(read, &case.create), json!({}));
+    }
+    case
+}
+
+fn configure(resource: &Resource, case: &mut Case) {
+    let operations = &resource.operations;
+    let mut attributes = AttributeMap::clone(&resource.attributes);
+    for name in resource.from_provider.keys().chain(&resource.import) {
+        require(&mut attributes, name);
+    }
+    for (name, attribute) in &mut attributes {
+        if attribute.reasons.iter().any(|reason| reason.rule == NEEDED)
+            && !resource.import.contains(name)
+            && matches!(
+                attribute.presence,
+                Presence::Optional | Presence::OptionalComputed
+            )
+        {
+            attribute.presence = Presence::Required;
+        }
+    }
+    let change = operations
+        .update
+        .as_ref()
+        .and_then(|_| sample::change(&attributes));
+    if let Some(sample::Change {
+        before: Json::Object(before),
+        after: Json::Object(mut after),
+        is_returned,
+    }) = change
+    {
+        after.retain(|name, value| before.get(name) != Some(value));
+        (case.create, case.update) = (before, after);
+        if !is_returned {
+            case.not_applicable.insert(
+                Step::Drift,
+                "responses do not show the updated value".to_owned(),
+            );
+        }
+    } else {
+        for member in sample::members(&attributes, 0) {
+            match member.value.as_ref().and_then(Sample::to_json) {
+                Some(value) => drop(case.create.insert(member.name, value)),
+                None => case.skip = Some(format!("no valid value was found for `{}`", member.name)),
+            }
+        }
+    }
+    for (name, value) in case.create.iter_mut().chain(&mut case.update) {
+        add_nulls(&attributes[name.as_str()].kind, value, false);
+    }
+    if !resource.protected_by.is_empty() {
+        case.create
+            .insert(resource.protected_by.clone(), false.into());
+        case.update.remove(&resource.protected_by);
+    }
+}
+
+/// Objects in a collection of collections have a plain type, of which Terraform requires every member.
+fn add_nulls(kind: &Kind, value: &mut Json, is_plain: bool) {
+    let add_to_element = |element: &Kind, value: &mut Json| {
+        add_nulls(
+            element,
+            value,
+            is_plain || !matches!(element, Kind::Object(_)),
+        );
+    };
+    match (kind, value) {
+        (Kind::List(element) | Kind::Set(element), Json::Array(all)) => {
+            all.iter_mut().for_each(|one| add_to_element(element, one))
+        }
+        (Kind::Map(element), Json::Object(all)) => all
+            .values_mut()
+            .for_each(|one| add_to_element(element, one)),
+        (Kind::Object(members), Json::Object(given)) => {
+            for (name, member) in members.iter() {
+                if let Some(value) = given.get_mut(name) {
+                    add_nulls(&member.kind, value, is_plain);
+                } else if is_plain && member.presence != Presence::Constant {
+                    given.insert(name.clone(), Json::Null);
+                }
+            }
+        }
+        _ => {}
+    }
+}
+
+/// Has the test configure an identifying attribute such as `metadata.name`, if a create can set it.
+fn require(attributes: &mut AttributeMap, path: &str) {
+    let (name, rest) = path.split_once('.').unwrap_or((path, ""));
+    let Some(attribute) = attributes.get_mut(name) else {
+        return;
+    };
+    if matches!(
+        attribute.presence,
+        Presence::Optional | Presence::OptionalComputed
+    ) && attribute.sent != Sent::OnUpdate
+    {
+        attribute.presence = Presence::Required;
+    }
+    // An import id with such a part could not be split again.
+    let is_ambiguous = |text: &str| text.is_empty() || text.contains('/');
+    attribute
+        .example
+        .take_if(|example| matches!(example, Literal::String(text) if is_ambiguous(text)));
+    match &mut attribute.kind {
+        Kind::Object(members) => require(members, rest),
+        _ => attribute.replaces = true,
+    }
+}
+
+fn not_applicable(resource: &Resource) -> Vec<(Step, &'static str)> {
+    let operations = &resource.operations;
+    let mut steps = Vec::new();
+    if operations.update.is_none() && operations.then.is_empty() {
+        steps.push((Step::Update, "the resource has no update operation"));
+    }
+    match &operations.read {
+        None => steps.extend(
+            [Step::Plan, Step::Import, Step::Drift, Step::Disappears]
+                .map(|step| (step, "the resource has no read operation")),
+        ),
+        Some(read)
+            if operations.delete.is_none()
+                && read.among.is_empty()
+                && resource.element.is_none()
+                && read.path == operations.create.path =>
+        {
+            steps.push((Step::Disappears, "the object always exists"));
+        }
+        Some(_) => {}
+    }
+    match resource.on_destroy {
+        OnDestroy::Forget => {
+            steps.push((Step::Destroy, "destroying only removes it from the state"))
+        }
+        OnDestroy::Error => steps.push((Step::Destroy, "the mapping forbids destroying it")),
+        OnDestroy::Reset(_) => steps.push((Step::Disappears, "the object always exists")),
+        OnDestroy::Delete => {}
+    }
+    steps
+}
+
+/// Collects the attributes that have a value in `config`, or a default, and that no response shows.
+fn unreturned(
+    attributes: &AttributeMap,
+    config: &Json,
+    prefix: &str,
+    found: &mut BTreeSet<String>,
+) {
+    for (name, attribute) in attributes {
+        let value = &config[name];
+        if value.is_null() && attribute.default.is_none() {
+            continue;
+        }
+        if attribute.returned == Returned::Never {
+            found.insert(format!("{prefix}{name}"));
+        } else if let Some(members) = attribute.kind.object() {
+            unreturned(
+                members,
+                value.get(0).unwrap_or(value),
+                &format!("{prefix}{name}."),
+                found,
+            );
+        }
+    }
+}
+
+fn filled(operation: &Operation, config: &Values) -> String {
+    operation
+        .path_parameters
+        .iter()
+        .fold(operation.path.clone(), |path, (parameter, name)| {
+            let value = config.get(name).unwrap_or(&Json::Null);
+            let text = value
+                .as_str()
+                .map_or_else(|| value.to_string(), str::to_owned);
+            path.replace(&format!("{{{parameter}}}"), &text)
+        })
+}

@@ -1,0 +1,96 @@
+//! One more test for each attribute, which sets it and, if it can change in place, changes it.
+
+use super::case;
+use crate::model::{AttributeMap, Kind, Literal, Presence, Resource, Validator};
+use tfsdk_cases::Case;
+
+/// The tests of attributes down to `depth` levels, by path. They inherit the owner's overrides from `base`.
+pub fn attribute_cases(resource: &Resource, base: &Case, depth: usize) -> Vec<(String, Case)> {
+    let generated = case(resource);
+    let cases = paths(&resource.attributes, depth)
+        .into_iter()
+        .filter_map(|path| {
+            let mut focused = resource.clone();
+            focus(&mut focused.attributes, &path);
+            let mut own = case(&focused);
+            let adds_nothing = own
+                .create
+                .iter()
+                .all(|(name, value)| generated.create.get(name) == Some(value))
+                && (own.update.is_empty() || own.update == generated.update);
+            if adds_nothing && own.skip.is_none() {
+                return None;
+            }
+            inherit(&mut own, &generated, base);
+            Some((path, own))
+        });
+    cases.collect()
+}
+
+fn paths(attributes: &AttributeMap, depth: usize) -> Vec<String> {
+    let mut all = Vec::new();
+    for (name, attribute) in attributes {
+        if depth == 0 || matches!(attribute.presence, Presence::Computed | Presence::Constant) {
+            continue;
+        }
+        let inner = attribute
+            .kind
+            .object()
+            .map(|members| paths(members, depth - 1))
+            .unwrap_or_default();
+        if inner.is_empty() {
+            all.push(name.clone());
+        }
+        all.extend(inner.iter().map(|rest| format!("{name}.{rest}")));
+    }
+    all
+}
+
+/// Makes the attribute at `path` required, and the only one that samples may change.
+fn focus(attributes: &mut AttributeMap, path: &str) {
+    let (name, rest) = path.split_once('.').unwrap_or((path, ""));
+    let Some(checks) = attributes.get(name).map(|one| one.validators.clone()) else {
+        return;
+    };
+    for (other, attribute) in &mut *attributes {
+        if other != name {
+            attribute.replaces = true;
+            continue;
+        }
+        attribute.presence = Presence::Required;
+        if let Some(members) = attribute.kind.object_mut() {
+            focus(members, rest);
+        }
+    }
+    for check in checks {
+        if let Validator::OnlyWith { attribute, values } = check
+            && let Some(selector) = attributes
+                .get_mut(&attribute)
+                .filter(|one| one.kind == Kind::String)
+        {
+            selector.presence = Presence::Required;
+            selector.example = values.into_iter().next().map(Literal::String);
+        }
+    }
+}
+
+/// Repeats in `own` what the owner changed from `generated` to `base`.
+fn inherit(own: &mut Case, generated: &Case, base: &Case) {
+    for name in generated.create.keys().chain(base.create.keys()) {
+        if own.create.get(name) == generated.create.get(name) {
+            match base.create.get(name) {
+                Some(value) => own.create.insert(name.clone(), value.clone()),
+                None => own.create.remove(name),
+            };
+        }
+    }
+    own.update
+        .retain(|name, value| own.create.get(name) != Some(value));
+    own.provider.clone_from(&base.provider);
+    own.import.clone_from(&base.import);
+    own.given.extend(base.given.clone());
+    own.not_imported.extend(base.not_imported.clone());
+    let mut excused = base.not_applicable.clone();
+    excused.retain(|step, _| !generated.not_applicable.contains_key(step));
+    own.not_applicable.extend(excused);
+}

@@ -1,0 +1,74 @@
+//! How the sweeper lists the objects of a resource, and by which attribute it recognises test objects.
+
+use crate::infer::{key, parameters};
+use crate::model::{Kind, OnDestroy, Operation, Presence, Provider, Resource, Returned};
+use std::collections::BTreeMap;
+use tfsdk_cases::Listing;
+
+const NAMES: [&str; 7] = [
+    "name",
+    "display_name",
+    "title",
+    "label",
+    "slug",
+    "username",
+    "code",
+];
+
+/// Type names and read operations of the resources that can be listed, by the key of their path.
+pub struct Parents<'a>(BTreeMap<String, (&'a String, &'a Operation)>);
+
+impl<'a> Parents<'a> {
+    pub fn of(provider: &'a Provider) -> Self {
+        let listed = provider.resources.iter().filter_map(|(name, resource)| {
+            resource.operations.list.as_ref()?;
+            let read = resource.operations.read.as_ref()?;
+            Some((key(&read.path), (name, read)))
+        });
+        Self(listed.collect())
+    }
+
+    pub fn listing(&self, resource: &Resource) -> Option<Listing> {
+        let list = resource.operations.list.as_ref()?;
+        let mut listing = Listing {
+            name: name(resource),
+            ..Listing::default()
+        };
+        let parent = list
+            .path
+            .rfind('}')
+            .and_then(|end| self.0.get(&key(&list.path[..=end])));
+        let Some((parent, read)) = parent else {
+            let mut needed = list.path_parameters.values();
+            return needed
+                .all(|name| resource.from_provider.contains_key(name))
+                .then_some(listing);
+        };
+        for (own, theirs) in parameters(&list.path).iter().zip(&parameters(&read.path)) {
+            listing.from_parent.insert(
+                list.path_parameters.get(own)?.clone(),
+                read.path_parameters.get(theirs)?.clone(),
+            );
+        }
+        listing.parent = Some((*parent).clone());
+        Some(listing)
+    }
+}
+
+/// A name that the object's creator chooses, and that is not the name of its parent.
+fn name(resource: &Resource) -> Option<String> {
+    let parents = &resource.operations.list.as_ref()?.path_parameters;
+    let mut own = NAMES
+        .into_iter()
+        .filter(|name| parents.values().all(|parent| parent != name));
+    let name = own.find(|name| {
+        resource.attributes.get(*name).is_some_and(|one| {
+            one.kind == Kind::String
+                && one.returned == Returned::Always
+                && one.presence != Presence::Computed
+                && !one.sensitive
+        })
+    })?;
+    (resource.on_destroy == OnDestroy::Delete && !resource.deletes_others())
+        .then(|| name.to_owned())
+}

@@ -1,0 +1,103 @@
+//! The lock: the `model.yaml` that the previous run wrote.
+
+use crate::diagnostic::Sink;
+use crate::model::Provider;
+use crate::source::Sources;
+use crate::{naming, replay};
+use std::path::{Path, PathBuf};
+use std::sync::{Arc, OnceLock};
+
+/// The way out that every message about the lock offers.
+pub const AFRESH: &str = "if the provider is not released yet, `--no-lock` starts afresh";
+
+/// Where the previous model is. The default has none. Clones share the model once it is read.
+#[derive(Clone, Debug, Default)]
+pub struct Lock {
+    place: Option<Place>,
+    model: Arc<OnceLock<Option<Provider>>>,
+    /// Nothing will be generated, so a state that cannot be upgraded is no error.
+    pub(super) is_preview: bool,
+}
+
+#[derive(Clone, Debug)]
+enum Place {
+    Crate(PathBuf),
+    /// The crate is in this folder, under a name that follows from the provider's.
+    Below(PathBuf),
+}
+
+impl Lock {
+    /// A model that is in memory.
+    pub fn of(model: Provider) -> Self {
+        Self {
+            model: Arc::new(Some(model).into()),
+            ..Self::default()
+        }
+    }
+
+    /// The same, only to see what would change.
+    pub fn preview(model: Provider) -> Self {
+        Self {
+            is_preview: true,
+            ..Self::of(model)
+        }
+    }
+
+    /// The model of the crate in `folder`, if there is one.
+    pub fn in_crate(folder: &Path) -> Self {
+        Self {
+            place: Some(Place::Crate(folder.to_owned())),
+            ..Self::default()
+        }
+    }
+
+    /// The model of the crate `folder/terraform-provider-<name>`, if there is one.
+    pub fn below(folder: &Path) -> Self {
+        Self {
+            place: Some(Place::Below(folder.to_owned())),
+            ..Self::default()
+        }
+    }
+
+    /// Reads the model of the provider `name`, unless that was done.
+    pub fn open(&self, name: &str, sources: &Sources, sink: &mut Sink) -> Option<&Provider> {
+        let mut faults = Sink::default();
+        let mut read = || {
+            let path = match self.place.as_ref()? {
+                Place::Crate(folder) => folder.join("model.yaml"),
+                Place::Below(folder) => folder.join(naming::package(name)).join("model.yaml"),
+            };
+            // Writing refuses links and folders, and says so.
+            path.symlink_metadata()
+                .ok()
+                .filter(|entry| entry.is_file())?;
+            // The text and the tree are several times the model's size, and only messages need them.
+            let model = parse(&path, &Sources::default(), &mut Sink::default())
+                .or_else(|| parse(&path, sources, &mut faults));
+            for fault in faults.diagnostics() {
+                let help =
+                    format!("this file is the lock: restore it from version control; {AFRESH}");
+                sink.push(fault.clone().help(help));
+            }
+            model
+        };
+        if self.model.get().is_none() {
+            let model = read();
+            // With `--watch` the next run must not take a broken lock for none.
+            if !faults.has_errors() {
+                self.model.get_or_init(|| model);
+            }
+        }
+        self.previous()
+    }
+
+    /// The previous model, once it is open.
+    pub fn previous(&self) -> Option<&Provider> {
+        self.model.get()?.as_ref()
+    }
+}
+
+fn parse(path: &Path, sources: &Sources, sink: &mut Sink) -> Option<Provider> {
+    let number = sources.read(path).map_err(|fault| sink.push(*fault)).ok()?;
+    replay::read(sources, number, sink).ok()
+}

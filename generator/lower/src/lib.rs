@@ -1,0 +1,81 @@
+//! From the inputs to a checked model.
+
+pub mod check;
+pub mod evolve;
+pub mod infer;
+mod inputs;
+pub mod lower;
+pub mod replay;
+pub mod report;
+
+pub use inputs::{Inputs, load};
+
+use diagnostic::{Sink, Stopped};
+use gen_input::{mapping, openapi};
+use gen_model::{diagnostic, model, naming, source};
+use source::Sources;
+
+/// From text to the model: what the provider is.
+///
+/// The sources come back with all files that references led to, so that messages can show them; the
+/// documents are text alone then.
+pub fn understand(
+    sources: Sources,
+    inputs: &Inputs,
+    sink: &mut Sink,
+) -> (Sources, Result<model::Provider, Stopped>) {
+    understand_with(sources, inputs, sink, |_, _| {})
+}
+
+/// Like [`understand`], and shows the API to `inspect` before it is freed.
+pub fn understand_with(
+    sources: Sources,
+    inputs: &Inputs,
+    sink: &mut Sink,
+    inspect: impl FnOnce(&openapi::Api, &mapping::Mapping),
+) -> (Sources, Result<model::Provider, Stopped>) {
+    let (api, mapping) = match load(sources, inputs, sink) {
+        Ok(loaded) => loaded,
+        Err(sources) => return (*sources, Err(Stopped)),
+    };
+    inspect(&api, &mapping);
+    let previous = inputs.lock.previous();
+    let lowered = lower::lower_after(previous, &api, &mapping, &inputs.fallback_name, sink);
+    // Sharing objects needs the room that the documents' trees take.
+    let documents = api.documents.clone();
+    let mut sources = api.into_sources();
+    sources.forget_trees(&documents);
+    (sources, complete(lowered, &mapping, inputs, sink))
+}
+
+fn complete(
+    (mut model, known): (model::Provider, model::Known),
+    mapping: &mapping::Mapping,
+    inputs: &Inputs,
+    sink: &mut Sink,
+) -> Result<model::Provider, Stopped> {
+    model.share(known);
+    evolve::record(&mut model, mapping, &inputs.lock, sink);
+    let document = inputs.document;
+    check::check(&model, check::Origins { mapping, document }, sink);
+    sink.stop_if_errors().map(|()| model)
+}
+
+/// Like [`understand`], and keeps the API and the mapping for reports.
+pub fn analyse(
+    sources: Sources,
+    inputs: &Inputs,
+    sink: &mut Sink,
+) -> (Sources, Result<report::Analysis, Stopped>) {
+    let (api, mapping) = match load(sources, inputs, sink) {
+        Ok(loaded) => loaded,
+        Err(sources) => return (*sources, Err(Stopped)),
+    };
+    let previous = inputs.lock.previous();
+    let lowered = lower::lower_after(previous, &api, &mapping, &inputs.fallback_name, sink);
+    let model = complete(lowered, &mapping, inputs, sink);
+    (
+        api.sources.clone(),
+        model.map(|model| report::Analysis::new(api, mapping, model)),
+    )
+}
