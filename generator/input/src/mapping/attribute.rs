@@ -1,5 +1,13 @@
 //! What the mapping says of one attribute.
 
+pub(super) mod equality;
+mod replace;
+pub(super) mod rule;
+mod update;
+pub(super) mod validate;
+mod values;
+mod variants;
+
 use crate::model::{Change, Clear, Equality, Literal, Presence, Reason, Validator};
 use crate::source::{Position, Text, Tree};
 use std::collections::BTreeMap;

@@ -1,5 +1,12 @@
 //! One operation as the mapping names it.
 
+mod applicable_keys;
+pub(super) mod envelope;
+pub(super) mod etag;
+pub(super) mod pagination;
+pub(super) mod then;
+pub(super) mod wait;
+
 use super::Placed;
 use crate::source::Position;
 use std::collections::BTreeMap;

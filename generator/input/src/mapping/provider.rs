@@ -1,9 +1,18 @@
 //! The `provider` block of the mapping.
 
-use super::Mapping;
-use super::contradiction::Words;
-use super::keys;
+pub(super) mod auth;
+mod connection;
+pub(super) mod custom;
+pub(super) mod defaults;
+mod generate;
+pub(super) mod lint;
+mod parameters;
+mod server;
+pub(super) mod specs;
+
 use super::read::Reader;
+use super::read::contradiction::Words;
+use super::{Mapping, keys};
 use crate::source::{Position, Tree};
 
 impl Reader<'_> {

@@ -1,14 +1,20 @@
 //! From the tree of `mapping.yaml` to a `Mapping`.
 
-use super::contradiction::Words;
-use super::destroy::literal;
-use super::equality::{EQUALITIES, equality};
-use super::keys::{self, Block, FAMILIES};
-use super::{AttributeMapping, Mapping, OperationMapping, Order, Placed};
-use super::{ResourceMapping, Step, Typed};
+pub(super) mod contradiction;
+pub(super) mod include;
+pub(super) mod shape;
+mod syntax;
+
+use super::attribute::equality::{EQUALITIES, equality};
+use super::keys::{Block, FAMILIES};
+use super::resource::destroy::literal;
+use super::{
+    AttributeMapping, Mapping, OperationMapping, Order, Placed, ResourceMapping, Step, Typed, keys,
+};
 use crate::diagnostic::{Code, Diagnostic, Sink, nearest};
 use crate::model::{Presence, Reason};
 use crate::source::{Position, Tree};
+use contradiction::Words;
 use std::collections::BTreeMap;
 
 /// What helps when a mapping says nothing.

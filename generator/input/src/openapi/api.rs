@@ -1,12 +1,13 @@
 //! The API as the rest of the generator sees it.
 
-use super::anchor::{self, Anchors};
-use super::heirs::{Extended, Heirs};
-use super::recent::{Keep, Recent};
-use super::unchecked::{self, Unchecked};
-use super::{
-    Additional, Dialect, Families, Object, Schema, SecurityScheme, Server, Shape, media, schema,
-};
+use super::operation::media_type;
+use super::reference::anchor;
+use super::reference::anchor::Anchors;
+use super::schema::cache::{Keep, Recent};
+use super::schema::composition::inheritance::{Extended, Heirs};
+use super::schema::keyword::unchecked;
+use super::schema::keyword::unchecked::Unchecked;
+use super::{Additional, Dialect, Families, Object, Schema, SecurityScheme, Server, Shape, schema};
 use crate::diagnostic::{Diagnostic, Sink};
 use crate::model::Style;
 use crate::source::{Pointer, Position, Sources, Tree};
@@ -119,7 +120,7 @@ impl Api {
             security_schemes: BTreeMap::new(),
             scheme_places: BTreeMap::new(),
             scheme_origins: BTreeMap::new(),
-            security: super::security::requirements(&source.tree),
+            security: super::document::security::requirements(&source.tree),
             operations: Vec::new(),
             bodiless: Vec::new(),
             envelope: None,
@@ -326,14 +327,14 @@ impl Operation {
         self.responses
             .iter()
             .filter(|response| response.status.starts_with('2'))
-            .find_map(|response| media::read(&response.content))
+            .find_map(|response| media_type::read(&response.content))
     }
 
     /// The media type and schema of the request body that is sent.
     pub fn body(&self) -> Option<&MediaType> {
         self.request
             .as_ref()
-            .and_then(|request| media::sent(&request.content))
+            .and_then(|request| media_type::sent(&request.content))
     }
 
     /// The answer that is one value, when no answer is JSON.
@@ -350,12 +351,13 @@ impl Operation {
     /// A media type of its request or answer that cannot be used, when there is no other.
     pub fn unsupported(&self) -> Option<&str> {
         let request = self.request.iter().map(|request| &request.content);
-        let sent = request
-            .filter(|content| media::sent(content).is_none() && media::commands(content).is_none());
+        let sent = request.filter(|content| {
+            media_type::sent(content).is_none() && media_type::commands(content).is_none()
+        });
         let answers = self.responses.iter().filter(|r| r.status.starts_with('2'));
         let answers = answers.map(|response| &response.content);
         let answered = answers.filter(|content| {
-            media::read(content).is_none() && content.iter().all(|media| media.whole.is_none())
+            media_type::read(content).is_none() && content.iter().all(|media| media.whole.is_none())
         });
         let mut all = sent.chain(answered).flatten();
         all.next().map(|media| media.name.as_str())
@@ -364,7 +366,7 @@ impl Operation {
     /// A JSON Patch, when nothing else can be sent.
     pub fn commands(&self) -> Option<&MediaType> {
         match (self.body(), &self.request) {
-            (None, Some(request)) => media::commands(&request.content),
+            (None, Some(request)) => media_type::commands(&request.content),
             _ => None,
         }
     }

@@ -3,6 +3,8 @@
 //! Schemas are copied from the source files rather than from [`super::Schema`], so that a mistake in
 //! how the generator reads them is not repeated by the mock that tests it.
 
+pub(super) mod test_document;
+
 use super::{
     Api, Envelope, Location, MediaType, Operation, Parameter, SecurityScheme, Way, Written,
     reference,
@@ -183,7 +185,7 @@ impl Bundler<'_> {
         if let Some(Ok(target)) = reference::step(self.api, position, node) {
             result.insert("$ref".into(), self.reference(target));
         }
-        let referenced = super::properties::referenced(self.api, position, node);
+        let referenced = super::schema::keyword::properties::referenced(self.api, position, node);
         for (key, value) in node.members() {
             let copy = || serde_json::from_str(&value.to_json()).unwrap_or(Value::Null);
             let (here, value) = match &referenced {

@@ -2,12 +2,12 @@
 //! mapping lists under `extensions` are understood. What has no word of OpenAPI's is kept with the
 //! schema, for attributes to be made by.
 
+mod dependencies;
 mod known;
-mod together;
-mod told;
+mod lint;
 
 pub use known::is_known as is_known_extension;
-pub use told::tell;
+pub use lint::tell;
 
 use super::schema::{Schema, Shape};
 use super::{Api, Scalars};
@@ -153,7 +153,7 @@ pub fn translate(families: &Families, schema: &mut Schema, node: &Tree) {
     if says(&["x-kubernetes-embedded-resource"]) && schema.properties().is_empty() {
         schema.shape = Shape::Any;
     }
-    together::read(families, schema, node);
+    dependencies::read(families, schema, node);
     keep(families, schema, node);
     describe(families, schema, node);
     let text = |name: &str| node.get(name).filter(|_| is_understood(families, name));

@@ -4,44 +4,14 @@
 //! and are converted when [`Api::schema`] first asks for them, so what is odd elsewhere in a
 //! document does no harm.
 
-mod anchor;
 mod api;
-mod beside;
 mod bundle;
-mod conditional;
-mod demanded;
-mod derived;
-mod dialect;
-mod discriminator;
-mod doubtful;
+mod document;
 mod extension;
-mod form;
-mod heirs;
-mod keyword;
-mod listed;
-mod media;
-mod members;
-mod merge;
-mod nested;
-mod never;
-mod newer;
 mod operation;
 mod overlay;
-mod properties;
-mod reach;
-mod recent;
 mod reference;
-mod relation;
-mod scalar;
 mod schema;
-mod second;
-mod security;
-mod server;
-mod several;
-mod test_document;
-mod unchecked;
-mod union;
-mod value;
 
 pub use api::{
     Api, Encoding, Envelope, Extensions, Location, MediaType, Method, Operation, Parameter,
@@ -49,19 +19,19 @@ pub use api::{
 };
 use api::{How, Joined};
 pub use bundle::bundle;
-pub use dialect::Dialect;
+pub use bundle::test_document::test_document;
+pub use document::dialect::Dialect;
+pub use document::security::{Flow, SecurityScheme, Way};
+pub use document::server::{Server, ServerVariable};
 pub use extension::{Families, LIST_KEY, is_known_extension};
-pub use media::{WHOLE, commands};
-pub use merge::Contradiction;
+pub use operation::media_type::{WHOLE, commands};
 pub use operation::{catch_all, separator};
 pub use overlay::apply as overlay;
-pub use relation::Relation;
-pub use scalar::Scalars;
+pub use schema::composition::all_of::Contradiction;
+pub use schema::composition::union::{Branch, Choice, Whole};
+pub use schema::keyword::relation::Relation;
+pub use schema::scalar::Scalars;
 pub use schema::{Additional, Object, Property, Schema, Shape};
-pub use security::{Flow, SecurityScheme, Way};
-pub use server::{Server, ServerVariable};
-pub use test_document::test_document;
-pub use union::{Branch, Choice, Whole};
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::source::Sources;
@@ -94,9 +64,9 @@ pub fn load_prefixed(
 ) -> Option<Api> {
     let mut dialects = Vec::new();
     for file in files {
-        dialects.push((*file, dialect::recognise(&sources, *file, sink)?));
+        dialects.push((*file, document::dialect::recognise(&sources, *file, sink)?));
         repeated(&sources, *file, sink);
-        newer::tell(&sources, *file, sink);
+        document::unsupported::tell(&sources, *file, sink);
     }
     extension::tell(&sources, files, &families, sink);
     let (first, dialect) = *dialects.first()?;
@@ -106,8 +76,8 @@ pub fn load_prefixed(
     let mut documents = Vec::new();
     for (file, dialect) in dialects.into_iter().rev() {
         (api.file, api.dialect) = (file, dialect);
-        let servers = server::read(&api, sink);
-        let schemes = security::read(&api, sink);
+        let servers = document::server::read(&api, sink);
+        let schemes = document::security::read(&api, sink);
         let start = api.operations.len();
         operation::read(&mut api, sink);
         if let Some(prefix) = prefixes.get(&file) {
@@ -115,14 +85,14 @@ pub fn load_prefixed(
                 operation.path.insert_str(0, prefix);
             }
         }
-        documents.push(several::Document {
+        documents.push(document::combine::Document {
             file,
             servers,
             schemes,
             operations: start..api.operations.len(),
         });
     }
-    several::finish(&mut api, &documents, sink);
+    document::combine::finish(&mut api, &documents, sink);
     Some(api)
 }
 

@@ -1,16 +1,18 @@
 //! Operations: each is brought to 3.0's form with its schemas left as references to their places,
 //! and read through `openapiv3`.
 
+mod duplicate;
 mod example;
+pub(super) mod media_type;
 mod normalise;
-mod repeated;
+mod path_template;
 mod style;
-mod twice;
 
 pub use style::{catch_all, impossible_key, separator};
 
 use super::api::{Location, MediaType, Method, Operation, Parameter, RequestBody, Response};
-use super::{Api, extension, media, reference, security, server};
+use super::document::{security, server};
+use super::{Api, extension, reference};
 use crate::diagnostic::{Code, Diagnostic, Sink, nearest};
 use crate::source::{Pointer, Position, Tree};
 use openapiv3::{ParameterData, ParameterSchemaOrContent, ReferenceOr, StatusCode};
@@ -82,7 +84,7 @@ pub fn read(api: &mut Api, sink: &mut Sink) {
             misspelled(place, node, sink);
             server::tell(place, node, sink);
         }
-        let apart = repeated::apart(path, &paths.child(path), sink);
+        let apart = path_template::apart(path, &paths.child(path), sink);
         let others = BODILESS
             .iter()
             .filter(|key| item.iter().any(|(_, node)| node.get(key).is_some()));
@@ -261,7 +263,7 @@ fn operation(
                     .and_then(|schema| places.examples.get(&number(schema)?).cloned()),
                 whole: None,
             };
-            media::whole(api, known, owner)
+            media_type::whole(api, known, owner)
         });
         media.collect()
     };

@@ -1,6 +1,7 @@
 //! OpenAPI Overlay 1.0: targets by JSONPath (RFC 9535), each updated or removed.
 
-use super::reach;
+mod cost;
+
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::source::{Pointer, Position, Sources, Tree};
 use serde_json::Value;
@@ -87,7 +88,7 @@ fn act(
         return Err(problem(position, message, "add one: `target: $.info`"));
     };
     let place = position.child("target");
-    let reach = reach::of(target);
+    let reach = cost::of(target);
     if reach.is_too_deep() {
         let message = "this JSONPath nests too deep".to_owned();
         return Err(problem(

@@ -1,6 +1,8 @@
 //! Follows `$ref`: within a file, into others beside it, and to other machines where that is allowed.
 
-use super::{Api, anchor};
+pub(super) mod anchor;
+
+use super::Api;
 use crate::diagnostic::{Code, Diagnostic, surely};
 use crate::source::{Destination, Pointer, Position, Tree, destination};
 

@@ -1,15 +1,20 @@
 //! One schema, with all dialects' spellings brought to one form.
 
-use super::recent::Keep;
-use super::union;
-use super::value::{bound, format, number};
-use super::{Api, Choice, Contradiction, Extensions, Relation, Scalars};
-use super::{
-    beside, conditional, doubtful, extension, form, heirs, listed, members, merge, never,
-    properties, reference, relation, unchecked,
-};
+pub(super) mod cache;
+pub(super) mod composition;
+mod derived;
+mod form_data;
+pub(super) mod keyword;
+mod lint;
+pub(super) mod scalar;
+
+use super::{Api, Choice, Contradiction, Extensions, Relation, Scalars, extension, reference};
 use crate::diagnostic::{Code, Diagnostic};
 use crate::source::{Position, Tree};
+use cache::Keep;
+use composition::{all_of, conditional, inheritance, union};
+use keyword::bounds::{bound, format, number};
+use keyword::{enumeration, members, properties, ref_siblings, relation, unchecked, unsatisfiable};
 
 /// Levels of combined schemas. Real documents have fewer than ten.
 const DEEPEST: usize = 64;
@@ -173,7 +178,7 @@ pub fn read(api: &Api, position: &Position, open: &mut Vec<Position>) -> Schema 
     }
     api.work.steps.set(steps + 1);
     let schema = match api.parts(position) {
-        Some(joined) => merge::joined(api, &joined, open),
+        Some(joined) => all_of::joined(api, &joined, open),
         None => convert(api, position, open),
     };
     // Leaves are as quickly read as copied.
@@ -191,7 +196,7 @@ fn convert(api: &Api, position: &Position, open: &mut Vec<Position>) -> Schema {
             ..Schema::default()
         };
     };
-    doubtful::schema(api, position, node);
+    lint::schema(api, position, node);
     if let Some(next) = reference::step(api, position, node) {
         let target = next.and_then(|next| {
             let end = reference::resolve(api, &next)?;
@@ -200,17 +205,17 @@ fn convert(api: &Api, position: &Position, open: &mut Vec<Position>) -> Schema {
         return match target {
             Ok((next, target)) if !open.contains(&target) => {
                 if next == target {
-                    doubtful::target(api, position, node, &target);
+                    lint::target(api, position, node, &target);
                 }
                 // Step by step: something may stand beside each reference.
                 let mut schema = read(api, &next, open);
-                beside::read(api, &mut schema, position, node, open);
+                ref_siblings::read(api, &mut schema, position, node, open);
                 extension::translate(&api.families, &mut schema, node);
                 schema
             }
             Ok((_, target)) => {
                 api.work.cuts.set(api.work.cuts.get() + 1);
-                merge::refuse_circle(api, position, &target, open);
+                all_of::refuse_circle(api, position, &target, open);
                 Schema {
                     position: target,
                     ..Schema::default()
@@ -226,26 +231,26 @@ fn convert(api: &Api, position: &Position, open: &mut Vec<Position>) -> Schema {
         };
     }
     if let Tree::Array(list) = node {
-        return form::read(api, position, list);
+        return form_data::read(api, position, list);
     }
     open.push(position.clone());
     let mut schema = own(position, node);
     properties::follow(api, &mut schema, node);
-    never::read(&mut schema, node);
+    unsatisfiable::read(&mut schema, node);
     unchecked::read(api, position, node);
     members::read(api, &mut schema, node);
-    doubtful::keywords(position, node, &mut api.found.borrow_mut());
-    doubtful::types(position, node, &mut api.found.borrow_mut());
-    doubtful::bounds(&mut schema, node, &mut api.found.borrow_mut());
-    listed::settle(&mut schema, node, &mut api.found.borrow_mut());
+    lint::keywords(position, node, &mut api.found.borrow_mut());
+    lint::types(position, node, &mut api.found.borrow_mut());
+    lint::bounds(&mut schema, node, &mut api.found.borrow_mut());
+    enumeration::settle(&mut schema, node, &mut api.found.borrow_mut());
     extension::translate(&api.families, &mut schema, node);
     ignore(api, &mut schema, node);
-    merge::all_of(api, &mut schema, node, open);
+    all_of::all_of(api, &mut schema, node, open);
     if node.get("allOf").is_some() {
-        doubtful::bounds(&mut schema, node, &mut api.found.borrow_mut());
+        lint::bounds(&mut schema, node, &mut api.found.borrow_mut());
     }
     union::read(api, &mut schema, node, open);
-    heirs::read(api, &mut schema, node, open);
+    inheritance::read(api, &mut schema, node, open);
     conditional::read(api, &mut schema, node, open);
     open.pop();
     schema

@@ -1,7 +1,11 @@
 //! Finds the text of nodes. Made only when diagnostics have to be shown: a second parse that keeps
 //! marks, which would be too slow for every run. One parse finds any number of nodes.
 
-use super::{Pointer, locate_json};
+pub(super) mod duplicates;
+mod json;
+pub(super) mod origin;
+
+use super::Pointer;
 use saphyr_parser::{Event, Parser, Span};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
@@ -25,7 +29,7 @@ pub fn locate(text: &str, wanted: &[(Pointer, Place)]) -> Vec<Range<usize>> {
             search.wanted.insert(prefix.clone());
         }
     }
-    if let Some(found) = locate_json::find(text, &search.wanted) {
+    if let Some(found) = json::find(text, &search.wanted) {
         search.found = found;
         let places = wanted.iter();
         let best = places.map(|(pointer, place)| search.best(pointer, *place));

@@ -1,35 +1,23 @@
 //! Where input comes from: files, their text, the tree in it, and the place of each node.
 
-mod build;
-mod change;
-mod complaint;
-mod crowd;
-mod digits;
 pub mod glob;
-mod graft;
 mod locate;
-mod locate_json;
-mod neighbours;
 mod parse;
-mod pieces;
 mod pointer;
 pub mod quote;
 mod read;
 pub mod remote;
-mod repeated;
-mod surrogates;
 mod tree;
 mod visible;
-mod within;
 mod yaml;
 
 pub use locate::Place;
 pub use pointer::{Pointer, percent_decoded};
+pub use read::within::normal;
 pub use read::{SourceFile, Sources};
 pub use remote::{Destination, destination};
 pub use tree::{Text, Tree};
 pub use visible::{is_invisible, visible_json};
-pub use within::normal;
 
 use serde::Serialize;
 

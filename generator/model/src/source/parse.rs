@@ -1,10 +1,15 @@
 //! Bytes → text → `Tree`: the content says whether it is JSON or YAML, never a name or a media type.
 
+pub(super) mod build;
+mod chunks;
+mod digits;
+pub(super) mod error;
+pub(super) mod surrogates;
+
 use super::Tree;
-use super::build::{Builder, MergeKeys};
-use super::complaint::{self, SyntaxError};
-use super::digits::Digits;
-use super::pieces;
+use build::{Builder, MergeKeys};
+use digits::Digits;
+use error::SyntaxError;
 
 pub(super) type Parsed = (Tree, Vec<Box<str>>);
 
@@ -60,7 +65,7 @@ fn json(text: &str) -> Result<Parsed, serde_json::Error> {
 
 fn yaml(text: &str) -> Result<Parsed, serde_yaml::Error> {
     let builder = Builder::new(text.len(), MergeKeys::Apply);
-    if let Some(tree) = pieces::build(&builder, text) {
+    if let Some(tree) = chunks::build(&builder, text) {
         return Ok((tree, builder.into_repeated()));
     }
     let builder = Builder::new(text.len(), MergeKeys::Apply);
@@ -94,7 +99,7 @@ pub(super) fn parse(text: &str) -> Result<Parsed, SyntaxError> {
                     return Ok(parsed);
                 }
                 let words = error.to_string();
-                let place = complaint::offset(text, error.line(), error.column());
+                let place = error::offset(text, error.line(), error.column());
                 if words.starts_with("recursion limit") {
                     return Err(SyntaxError {
                         message: "this JSON nests too deep: more than 125 objects and lists are \
@@ -110,7 +115,7 @@ pub(super) fn parse(text: &str) -> Result<Parsed, SyntaxError> {
                         "the document ends too early: is the file complete?",
                     ),
                     false => (
-                        complaint::without_place(&words),
+                        error::without_place(&words),
                         "correct the JSON at this place",
                     ),
                 };

@@ -1,14 +1,15 @@
 //! Reads files, once each, and parses them.
 
-use super::complaint::SyntaxError;
-use super::crowd::Crowds;
-use super::graft::Grafts;
-use super::parse::{decode, parse};
-use super::remote::{self, Fetch};
-use super::repeated::repetitions;
-use super::surrogates;
-use super::within::is_within;
-use super::{Place, Pointer, Position, Tree, locate};
+mod neighbours;
+pub(super) mod within;
+
+use super::locate::duplicates::repetitions;
+use super::locate::origin::Grafts;
+use super::parse::error::SyntaxError;
+use super::parse::{decode, parse, surrogates};
+use super::remote::Fetch;
+use super::tree::index::Crowds;
+use super::{Place, Pointer, Position, Tree, locate, remote};
 use crate::diagnostic::{Code, Diagnostic};
 use std::cell::RefCell;
 use std::collections::{BTreeMap, HashMap};
@@ -17,6 +18,7 @@ use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 use url::Url;
+use within::is_within;
 
 const LARGEST: u64 = 256 << 20;
 const EMPTY: &str = "give an OpenAPI document";

@@ -1,5 +1,8 @@
 //! A document as a tree that keeps the order of keys and every number exactly.
 
+mod edit;
+pub(super) mod index;
+
 use super::Pointer;
 use std::sync::Arc;
 
@@ -170,7 +173,7 @@ fn write_quoted(text: &str, out: &mut String) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::source::build::{Builder, MergeKeys};
+    use crate::source::parse::build::{Builder, MergeKeys};
 
     fn yaml(text: &str) -> Tree {
         let builder = Builder::new(text.len(), MergeKeys::Apply);

@@ -1,6 +1,6 @@
 //! Where the example of a body stands that is given beside the body's schema.
 
-use super::super::{Api, reference};
+use crate::openapi::{Api, reference};
 use crate::source::{Position, Tree};
 
 /// Of one media type of 3.x: `example`, or that of `examples` whose name comes first.

@@ -1,9 +1,9 @@
 //! An operation of any dialect in 3.0's form, as JSON for `openapiv3`.
 
-use super::super::{Api, Dialect, Written, reference};
-use super::{example, style, twice};
+use super::{duplicate, example, style};
 use crate::diagnostic::Sink;
 use crate::model::Style;
+use crate::openapi::{Api, Dialect, Written, reference};
 use crate::source::{Position, Tree};
 use serde_json::{Map, Value, json};
 use std::collections::BTreeMap;
@@ -56,7 +56,7 @@ pub fn operation(
             }
         }
     }
-    let mut seen: Vec<(String, String, twice::Declared)> = Vec::new();
+    let mut seen: Vec<(String, String, duplicate::Declared)> = Vec::new();
     let mut kept = Vec::new();
     let mut body = Value::Null;
     let mut body_at: Option<Position> = None;
@@ -70,7 +70,7 @@ pub fn operation(
         let name = text(parameter, "name");
         let location = text(parameter, "in");
         // The operation's parameters come first, so they win over the path's.
-        let own = twice::Declared {
+        let own = duplicate::Declared {
             list: written.pointer.parent(),
             place: place.clone(),
         };

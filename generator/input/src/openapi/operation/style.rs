@@ -1,8 +1,8 @@
 //! How parameters are written: `style` and `explode`, or 2.0's `collectionFormat`.
 
-use super::super::{Api, Dialect, Property, Shape, Written, extension};
 use crate::diagnostic::{Code, Diagnostic};
 use crate::model::Style;
+use crate::openapi::{Api, Dialect, Property, Shape, Written, extension};
 use crate::source::{Position, Tree};
 
 /// How a parameter is written, by where it stands.

@@ -1,0 +1,70 @@
+//! Which changes of an attribute replace the object: `replace`.
+
+use crate::mapping::read::Reader;
+use crate::mapping::{AttributeMapping, keys};
+use crate::model::Change;
+use crate::source::{Position, Tree};
+
+const CHANGE: &str = "`shrinks`, `grows`, `set`, `unset` or `{from: [VALUES], to: [VALUES]}`";
+
+impl Reader<'_> {
+    /// `true`, `false`, or `{when: [shrinks, {from: gold}]}`
+    pub(crate) fn replace(&mut self, tree: &Tree, at: &Position, attribute: &mut AttributeMapping) {
+        attribute.replace = Some(tree.as_bool() == Some(true));
+        if tree.as_bool().is_some() {
+            return;
+        }
+        if tree.members().is_empty() {
+            return self.wrong(at, tree, "`true`, `false` or `{when: CHANGES}`");
+        }
+        for (_, value, place) in self.members(tree, at, &keys::REPLACE) {
+            for (one, place) in one_or_more(value, &place) {
+                attribute.replace_when.extend(self.change(one, &place));
+            }
+        }
+    }
+
+    fn change(&mut self, tree: &Tree, at: &Position) -> Option<Change> {
+        match tree.as_str() {
+            Some("shrinks") => Some(Change::Shrinks),
+            Some("grows") => Some(Change::Grows),
+            Some("set") => Some(Change::Set),
+            Some("unset") => Some(Change::Unset),
+            _ if !tree.members().is_empty() => Some(self.between(tree, at)),
+            _ => {
+                self.wrong(at, tree, CHANGE);
+                None
+            }
+        }
+    }
+
+    fn between(&mut self, tree: &Tree, at: &Position) -> Change {
+        let (mut from, mut to) = (Vec::new(), Vec::new());
+        for (key, value, place) in self.members(tree, at, &keys::TRANSITION) {
+            if value.as_str() == Some("any") {
+                continue;
+            }
+            let values = if key == "from" { &mut from } else { &mut to };
+            for (one, place) in one_or_more(value, &place) {
+                match one {
+                    Tree::String(text) | Tree::Number(text) => values.push(text.to_string()),
+                    Tree::Boolean(flag) => values.push(flag.to_string()),
+                    _ => self.wrong(&place, one, "a text, a number, a boolean or `any`"),
+                }
+            }
+        }
+        Change::Between { from, to }
+    }
+}
+
+/// The elements of a list that has some, else the value itself.
+fn one_or_more<'t>(tree: &'t Tree, at: &Position) -> Vec<(&'t Tree, Position)> {
+    match tree.elements() {
+        [] => vec![(tree, at.clone())],
+        all => all
+            .iter()
+            .enumerate()
+            .map(|(index, one)| (one, at.child(&index.to_string())))
+            .collect(),
+    }
+}

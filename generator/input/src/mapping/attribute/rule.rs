@@ -1,0 +1,157 @@
+//! `rules`: attribute settings by pattern, and how they combine with an attribute's own entry.
+
+use crate::diagnostic::Sink;
+use crate::mapping::read::Reader;
+use crate::mapping::read::contradiction::is_consistent;
+use crate::mapping::{AttributeMapping, keys};
+use crate::model::Reason;
+use crate::source::{Position, Text, Tree, glob};
+
+/// One entry of `rules`.
+#[derive(Clone, Debug)]
+pub struct Rule {
+    pub position: Position,
+    /// The text of `match`.
+    pub selector: String,
+    /// The keywords of `where`.
+    pub conditions: Vec<(Text, Tree)>,
+    pub settings: AttributeMapping,
+    resources: Vec<String>,
+    attributes: Vec<String>,
+}
+
+impl Rule {
+    pub fn matches_resource(&self, name: &str) -> bool {
+        self.resources
+            .iter()
+            .any(|pattern| glob::text(pattern, name))
+    }
+
+    pub fn matches_attribute(&self, address: &str) -> bool {
+        self.attributes
+            .iter()
+            .any(|pattern| glob::segments(pattern, address, '.'))
+    }
+
+    /// The record that this rule set `keys`.
+    pub fn reason(&self, keys: &[&str]) -> Reason {
+        Reason {
+            rule: "mapping.rule".to_owned(),
+            because: format!("the rule `{}` sets `{}`", self.selector, keys.join("`, `")),
+        }
+    }
+}
+
+/// Keys that decide the same thing: one of them overrides all of them.
+const RIVALS: [&[&str]; 3] = [
+    &[
+        "required", "optional", "computed", "default", "const", "hide",
+    ],
+    &["stable", "volatile"],
+    &["equal", "order"],
+];
+
+/// An attribute's own entry, completed by the given keys of `rules`, which are in file order. A key is
+/// dropped if something of higher precedence decides the same thing or contradicts it.
+pub fn combine(
+    own: Option<&AttributeMapping>,
+    rules: &[(&Rule, Vec<&str>)],
+) -> Option<AttributeMapping> {
+    let mut written = own.map(|own| own.written.clone()).unwrap_or_default();
+    let mut reasons = own.map(|own| own.reasons.clone()).unwrap_or_default();
+    for (rule, keys) in rules.iter().rev() {
+        let higher = written.len();
+        let mut taken = Vec::new();
+        // In the table's order, where `optional` precedes the keys that depend on it.
+        for key in keys::SETTINGS
+            .names()
+            .into_iter()
+            .filter(|key| keys.contains(key))
+        {
+            let overridden = written[..higher].iter().any(|(other, _)| {
+                **other == *key
+                    || RIVALS
+                        .iter()
+                        .any(|all| all.contains(&key) && all.contains(&&**other))
+            });
+            let mut with = written.clone();
+            with.extend(
+                rule.settings
+                    .written
+                    .iter()
+                    .find(|(name, _)| **name == *key)
+                    .cloned(),
+            );
+            if !overridden && is_consistent(&Tree::Object(with.clone())) {
+                written = with;
+                taken.push(key);
+            }
+        }
+        if !taken.is_empty() {
+            reasons.insert(0, rule.reason(&taken));
+        }
+    }
+    let last = rules.iter().rfind(|(_, keys)| !keys.is_empty())?;
+    let position = own.map_or(&last.0.position, |own| &own.position);
+    // Every part was checked where it was written.
+    let mut reader = Reader {
+        sink: &mut Sink::default(),
+    };
+    Some(AttributeMapping {
+        reasons,
+        typed_by_rule: own.is_none_or(|own| own.of.is_none()),
+        ..reader.attribute(&Tree::Object(written), position)
+    })
+}
+
+impl Reader<'_> {
+    pub(crate) fn rules(&mut self, tree: &Tree, at: &Position) -> Vec<Rule> {
+        let all = self
+            .elements_of(tree, at, "a list of rules")
+            .iter()
+            .enumerate();
+        all.filter_map(|(index, one)| self.rule(one, at.child(&index.to_string())))
+            .collect()
+    }
+
+    fn rule(&mut self, tree: &Tree, position: Position) -> Option<Rule> {
+        let known = self.members(tree, &position, &keys::RULE).len();
+        let settings = self.attribute(
+            &crate::mapping::read::shape::part(tree, &keys::SETTINGS),
+            &position,
+        );
+        let Some(pattern) = tree.get("match").filter(|_| !settings.written.is_empty()) else {
+            if known == tree.members().len() {
+                self.wrong(
+                    &position,
+                    tree,
+                    "a rule with `match` and at least one setting",
+                );
+            }
+            return None;
+        };
+        let selector = pattern.as_str().unwrap_or_default();
+        let halves = selector.split_once(':').and_then(|(resource, attribute)| {
+            glob::alternatives(resource.trim()).zip(glob::alternatives(attribute.trim()))
+        });
+        let Some((resources, attributes)) = halves else {
+            let wanted = "`RESOURCE:ATTRIBUTE`, such as `\"*:**.{created_at,updated_at}\"`";
+            self.wrong(&position.child("match"), pattern, wanted);
+            return None;
+        };
+        let conditions = tree.get("where").unwrap_or(&Tree::Null);
+        let conditions = self.entries_of(
+            conditions,
+            &position.child("where"),
+            "an object of schema keywords",
+        );
+        Some(Rule {
+            position,
+            selector: selector.to_owned(),
+            conditions: conditions.to_vec(),
+            settings,
+            resources,
+            attributes,
+        })
+    }
+}

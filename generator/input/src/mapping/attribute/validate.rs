@@ -1,0 +1,178 @@
+//! What a configuration must satisfy: `validate` of an attribute, `relations` of a resource.
+
+use crate::diagnostic::{Code, Diagnostic};
+use crate::mapping::read::Reader;
+use crate::mapping::{Placed, keys};
+use crate::model::Validator;
+use crate::source::{Position, Tree};
+use std::collections::BTreeSet;
+
+/// One constraint of `relations`.
+#[derive(Clone, Debug)]
+pub struct RelationMapping {
+    pub kind: Related,
+    /// At least two attributes, by their final addresses.
+    pub names: Vec<Placed<String>>,
+}
+
+/// How attributes go together.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Related {
+    ExactlyOne,
+    AtLeastOne,
+    Conflicts,
+    /// The first requires the others.
+    Requires,
+}
+
+const NAME: &str = "the name of an attribute";
+
+impl Reader<'_> {
+    /// `{min: 1, max: 9}`
+    pub(crate) fn validate(&mut self, tree: &Tree, at: &Position) -> Vec<Validator> {
+        for (low, high) in [
+            ("min", "max"),
+            ("min_length", "max_length"),
+            ("min_items", "max_items"),
+        ] {
+            let number = |key| tree.get(key)?.to_value().as_f64();
+            if number(low)
+                .zip(number(high))
+                .is_some_and(|(low, high)| low > high)
+            {
+                self.contradiction((low, high), "no value is between them", at);
+            }
+        }
+        let members = self.members(tree, at, &keys::VALIDATE).into_iter();
+        members
+            .filter_map(|(key, value, place)| self.validator(key, value, &place))
+            .collect()
+    }
+
+    fn validator(&mut self, key: &str, tree: &Tree, at: &Position) -> Option<Validator> {
+        Some(match (key, tree) {
+            ("min", Tree::Number(digits)) => Validator::AtLeast(digits.to_string()),
+            ("max", Tree::Number(digits)) => Validator::AtMost(digits.to_string()),
+            ("min_length", _) => Validator::LengthAtLeast(self.whole_number(tree, at)?),
+            ("max_length", _) => Validator::LengthAtMost(self.whole_number(tree, at)?),
+            ("min_items", _) => Validator::SizeAtLeast(self.whole_number(tree, at)?),
+            ("max_items", _) => Validator::SizeAtMost(self.whole_number(tree, at)?),
+            ("pattern", _) => Validator::Pattern(self.text(tree, at)?),
+            ("one_of", Tree::Array(all)) if !all.is_empty() => {
+                Validator::OneOf(self.states(tree, at))
+            }
+            _ => {
+                self.wrong(
+                    at,
+                    tree,
+                    if key == "one_of" {
+                        "a list of values"
+                    } else {
+                        "a number"
+                    },
+                );
+                return None;
+            }
+        })
+    }
+
+    /// `[{exactly_one: [name, prefix]}, {requires: {tls: [cert]}}]`
+    pub(crate) fn relations(&mut self, tree: &Tree, at: &Position) -> Vec<RelationMapping> {
+        let mut all = Vec::new();
+        for (index, one) in self
+            .elements_of(tree, at, "a list of relations")
+            .iter()
+            .enumerate()
+        {
+            for (key, value, place) in
+                self.members(one, &at.child(&index.to_string()), &keys::RELATION)
+            {
+                let kind = match key {
+                    "exactly_one" => Related::ExactlyOne,
+                    "at_least_one" => Related::AtLeastOne,
+                    "conflicts" => Related::Conflicts,
+                    _ => Related::Requires,
+                };
+                if kind != Related::Requires {
+                    all.extend(self.relation(kind, None, value, &place));
+                    continue;
+                }
+                for (first, others) in self.entries_of(value, &place, "`{ATTRIBUTE: [OTHERS]}`") {
+                    all.extend(self.relation(kind, Some(first), others, &place.child(first)));
+                }
+            }
+        }
+        for rule in all.iter().filter(|one| one.kind == Related::Requires) {
+            if let Some(error) = unsatisfiable(&rule.names[0], &all) {
+                self.sink.push(error);
+            }
+        }
+        all
+    }
+
+    fn relation(
+        &mut self,
+        kind: Related,
+        first: Option<&str>,
+        tree: &Tree,
+        at: &Position,
+    ) -> Option<RelationMapping> {
+        let first = first.map(|name| Placed {
+            value: name.to_owned(),
+            position: at.clone(),
+        });
+        let names: Vec<_> = first
+            .into_iter()
+            .chain(self.places(tree, at, NAME))
+            .collect();
+        let parent = |name: &Placed<String>| {
+            name.value
+                .rsplit_once('.')
+                .map(|(parent, _)| parent.to_owned())
+        };
+        let fits = |(index, name): (usize, &Placed<String>)| {
+            names[..index]
+                .iter()
+                .all(|other| other.value != name.value && parent(other) == parent(name))
+        };
+        if names.len() < 2 || !names.iter().enumerate().all(fits) {
+            self.wrong(
+                at,
+                tree,
+                "a relation between two or more different attributes of one object",
+            );
+            return None;
+        }
+        Some(RelationMapping { kind, names })
+    }
+}
+
+/// The error for an attribute that needs, directly or not, two attributes that exclude each other.
+fn unsatisfiable(name: &Placed<String>, all: &[RelationMapping]) -> Option<Diagnostic> {
+    let (mut needed, mut pending) = (BTreeSet::new(), vec![&name.value]);
+    while let Some(next) = pending.pop() {
+        if needed.insert(next) {
+            let rules = all
+                .iter()
+                .filter(|one| one.kind == Related::Requires && one.names[0].value == *next);
+            pending.extend(rules.flat_map(|one| &one.names).map(|one| &one.value));
+        }
+    }
+    let mut exclusions = all
+        .iter()
+        .filter(|one| matches!(one.kind, Related::Conflicts | Related::ExactlyOne));
+    exclusions.find_map(|rule| {
+        let mut both = rule.names.iter().filter(|one| needed.contains(&one.value));
+        let (first, second) = both.next().zip(both.next())?;
+        let message = format!("no configuration can set `{}`", name.value);
+        Some(
+            Diagnostic::error(Code::MappingContradiction, message)
+                .at(
+                    &name.position,
+                    format!("this needs both `{}` and `{}`", first.value, second.value),
+                )
+                .at_value(&second.position, "but they exclude each other")
+                .help("remove one of these relations"),
+        )
+    })
+}

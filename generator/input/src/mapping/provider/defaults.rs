@@ -1,0 +1,105 @@
+//! What holds for all resources that say nothing else: `defaults`.
+
+use crate::mapping::read::Reader;
+use crate::mapping::{EnvelopeMapping, Mapping, Placed, keys};
+use crate::model::{Gone, LifeStep};
+use crate::source::{Position, Tree};
+use std::collections::BTreeMap;
+
+/// The whole block.
+#[derive(Clone, Debug, Default)]
+pub struct Defaults {
+    /// In seconds.
+    pub timeouts: BTreeMap<LifeStep, Placed<u64>>,
+    /// Answers that say that an object does not exist.
+    pub gone: Vec<Gone>,
+    pub server_defaults: ServerDefaults,
+    pub envelope: Option<EnvelopeMapping>,
+    pub collections: Collections,
+}
+
+/// What arrays become: `order`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Collections {
+    /// Those without `uniqueItems`.
+    pub arrays: Collection,
+    /// Those with it.
+    pub unique: Collection,
+}
+
+impl Default for Collections {
+    fn default() -> Self {
+        Self {
+            arrays: Collection::List,
+            unique: Collection::Set,
+        }
+    }
+}
+
+/// What an array becomes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Collection {
+    List,
+    Set,
+    /// A list that is compared without its order.
+    Unordered,
+}
+
+/// Which optional attributes have a value of the server's where none is configured.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum ServerDefaults {
+    /// Those that have a default in the document.
+    Never,
+    /// Those that answers show as well, unless null stands for nothing.
+    #[default]
+    OptionalInResponse,
+    /// All that answers show.
+    AllOptional,
+}
+
+impl Reader<'_> {
+    /// `{arrays: list, unique: set}`
+    fn collections(&mut self, tree: &Tree, at: &Position) -> Collections {
+        let mut collections = Collections::default();
+        for (key, value, place) in self.members(tree, at, &keys::COLLECTIONS) {
+            let slot = match key {
+                "arrays" => &mut collections.arrays,
+                _ => &mut collections.unique,
+            };
+            match value.as_str() {
+                Some("list") => *slot = Collection::List,
+                Some("set") => *slot = Collection::Set,
+                Some("ignore") => *slot = Collection::Unordered,
+                _ => self.wrong(&place, value, "`list`, `set` or `ignore`"),
+            }
+        }
+        collections
+    }
+
+    /// `defaults: {timeouts: {create: 20m}, gone: [404], server_defaults: never}`
+    pub(crate) fn defaults(&mut self, tree: &Tree, at: &Position, mapping: &mut Mapping) {
+        let defaults = &mut mapping.defaults;
+        defaults.envelope = self.envelope(tree, at);
+        for (key, value, place) in self.members(tree, at, &keys::DEFAULTS) {
+            match key {
+                "timeouts" => defaults.timeouts = self.timeouts(value, &place),
+                "unwrap" | "undocumented" => {}
+                "order" => defaults.collections = self.collections(value, &place),
+                "gone" => defaults.gone = self.gone(value, &place),
+                _ => match value.as_str() {
+                    Some("never") => defaults.server_defaults = ServerDefaults::Never,
+                    Some("optional_in_response") => {
+                        defaults.server_defaults = ServerDefaults::OptionalInResponse;
+                    }
+                    Some("all_optional") => {
+                        defaults.server_defaults = ServerDefaults::AllOptional;
+                    }
+                    _ => {
+                        let wanted = "`never`, `optional_in_response` or `all_optional`";
+                        self.wrong(&place, value, wanted);
+                    }
+                },
+            }
+        }
+    }
+}

@@ -1,0 +1,48 @@
+//! What the mapping says of the whole provider: what is generated of it.
+
+use crate::mapping::read::Reader;
+use crate::mapping::{Extent, Mapping, keys};
+use crate::model::Confidence;
+use crate::source::{Position, Tree};
+
+impl Reader<'_> {
+    /// `generate: {resources: listed, data_sources: none, actions: auto}`
+    pub(crate) fn generate(&mut self, tree: &Tree, at: &Position, mapping: &mut Mapping) {
+        for (key, value, place) in self.members(tree, at, &keys::GENERATE) {
+            let generate = &mut mapping.generate;
+            match key {
+                "confidence" => {
+                    let mut levels =
+                        [Confidence::High, Confidence::Medium, Confidence::Low].into_iter();
+                    match levels.find(|level| value.as_str() == Some(level.as_str())) {
+                        Some(level) => generate.confidence = level,
+                        None => self.wrong(&place, value, "`high`, `medium` or `low`"),
+                    }
+                }
+                "resources" => generate.resources = self.extent(value, &place),
+                "data_sources" => generate.data_sources = self.extent(value, &place),
+                "list" => generate.list = self.extent(value, &place),
+                "actions" => generate.actions = self.extent(value, &place),
+                "ephemeral" => generate.ephemeral = self.extent(value, &place),
+                "docs" => generate.docs = self.flag(value, &place),
+                "tests" => match value.as_str() {
+                    Some(word @ ("mock" | "none")) => generate.tests = word == "mock",
+                    _ => self.wrong(&place, value, "`mock` or `none`"),
+                },
+                _ => {}
+            }
+        }
+    }
+
+    fn extent(&mut self, tree: &Tree, at: &Position) -> Extent {
+        match tree.as_str() {
+            Some("auto") => Extent::Auto,
+            Some("listed") => Extent::Listed,
+            Some("none") => Extent::None,
+            _ => {
+                self.wrong(at, tree, "`auto`, `listed` or `none`");
+                Extent::Auto
+            }
+        }
+    }
+}

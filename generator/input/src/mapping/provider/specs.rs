@@ -1,0 +1,126 @@
+//! The documents and overlays that a mapping names.
+
+use crate::diagnostic::{Code, Diagnostic, Sink};
+use crate::mapping::read::Reader;
+use crate::mapping::{Mapping, Placed, keys};
+use crate::source::{Destination, Position, Sources, Tree, destination, normal};
+use std::collections::BTreeMap;
+use std::path::Path;
+
+/// One entry of `provider.specs`.
+#[derive(Clone, Debug)]
+pub struct Spec {
+    pub file: Placed<String>,
+    /// Goes before each of its paths; may be empty.
+    pub prefix: String,
+}
+
+impl Reader<'_> {
+    pub(crate) fn specs(&mut self, tree: &Tree, at: &Position) -> Vec<Spec> {
+        let all = self
+            .elements_of(tree, at, "a list of documents")
+            .iter()
+            .enumerate();
+        all.filter_map(|(index, one)| self.spec(one, at.child(&index.to_string())))
+            .collect()
+    }
+
+    fn spec(&mut self, tree: &Tree, at: Position) -> Option<Spec> {
+        let (mut file, mut prefix) = (None, String::new());
+        if tree.as_str().is_some() {
+            return self.placed(tree, at).map(|file| Spec { file, prefix });
+        }
+        if tree.get("file").is_none() {
+            self.wrong(&at, tree, "a path, or an object with `file`");
+            return None;
+        }
+        for (key, value, place) in self.members(tree, &at, &keys::SPEC) {
+            let is_plain = |c: char| c.is_ascii_alphanumeric() || "/-_.~".contains(c);
+            match (key, value.as_str()) {
+                ("file", _) => file = self.placed(value, place),
+                (_, Some(text)) if text.starts_with('/') && text.chars().all(is_plain) => {
+                    text.trim_end_matches('/').clone_into(&mut prefix);
+                }
+                _ => self.wrong(&place, value, "a path without parameters, such as `/admin`"),
+            }
+        }
+        file.map(|file| Spec { file, prefix })
+    }
+}
+
+/// Reads the overlays that the mapping names.
+pub fn overlays(sources: &Sources, mapping: &Mapping, sink: &mut Sink) -> Vec<usize> {
+    mapping
+        .overlays
+        .iter()
+        .filter_map(|one| open(sources, one, &[], sink))
+        .collect()
+}
+
+/// Adds the documents of `provider.specs` that `documents` lacks. Returns path prefixes by document.
+pub fn add_specs(
+    sources: &Sources,
+    mapping: &Mapping,
+    documents: &mut Vec<usize>,
+    sink: &mut Sink,
+) -> BTreeMap<usize, String> {
+    let mut prefixes = BTreeMap::new();
+    for spec in &mapping.provider.specs {
+        let Some(number) = open(sources, &spec.file, documents, sink) else {
+            continue;
+        };
+        if !documents.contains(&number) {
+            documents.push(number);
+        }
+        if prefixes.insert(number, spec.prefix.clone()).is_some() {
+            sink.push(
+                Diagnostic::error(
+                    Code::MappingFile,
+                    format!("`{}` is listed twice", spec.file.value),
+                )
+                .at_value(&spec.file.position, "")
+                .help("list each document once"),
+            );
+        }
+    }
+    prefixes
+}
+
+/// The first document of the mapping in the file `number`, for a run without `--spec`.
+pub fn first_spec(sources: &Sources, number: usize, sink: &mut Sink) -> Option<usize> {
+    let mapping = crate::mapping::read(sources, number, sink);
+    if mapping.provider.specs.is_empty() && !sink.has_errors() {
+        sink.push(
+            Diagnostic::error(Code::MappingFile, "the mapping names no OpenAPI document")
+                .help("pass `--spec FILE`, or add `provider: {specs: [FILE]}` to the mapping"),
+        );
+    }
+    open(sources, &mapping.provider.specs.first()?.file, &[], sink)
+}
+
+/// Reads a file, unless it is one of `known`.
+fn open(
+    sources: &Sources,
+    name: &Placed<String>,
+    known: &[usize],
+    sink: &mut Sink,
+) -> Option<usize> {
+    let file = sources.file(name.position.file);
+    let folder = file.path.parent().unwrap_or(Path::new(""));
+    let found = match destination(&file, &name.value) {
+        Destination::Remote(url) => sources.fetch(&url, Some(name.position.file)),
+        _ => {
+            let path = normal(&folder.join(&name.value));
+            let same = known.iter().copied().find(|one| sources.is_at(*one, &path));
+            same.map_or_else(|| sources.read(&path), Ok)
+        }
+    };
+    match found {
+        Ok(number) => return Some(number),
+        Err(error) if error.labels.is_empty() => {
+            sink.push(error.at_value(&name.position, "named here"))
+        }
+        Err(error) => sink.push(*error),
+    }
+    None
+}

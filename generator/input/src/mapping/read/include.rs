@@ -1,0 +1,155 @@
+//! A mapping in several files: `include`, and the files of `examples`.
+
+use super::Reader;
+use crate::diagnostic::{Code, Diagnostic, Sink};
+use crate::mapping::{Mapping, Placed};
+use crate::source::{Position, Sources, Tree};
+use std::collections::BTreeMap;
+use std::path::PathBuf;
+
+/// Top-level keys to which each file may add named entries.
+const NAMED: [&str; 4] = ["resources", "data_sources", "actions", "ephemeral"];
+/// Top-level keys that only one file may have. Lists are joined.
+const SINGLE: [&str; 5] = ["provider", "generate", "defaults", "custom", "lint"];
+
+/// Reads the mapping in the file `number`, with the files that it includes.
+pub fn read(sources: &Sources, number: usize, sink: &mut Sink) -> Mapping {
+    let mut files = Files {
+        sources,
+        root: number,
+        open: Vec::new(),
+        done: Vec::new(),
+        defined: BTreeMap::new(),
+        reader: Reader { sink },
+    };
+    let mut mapping = Mapping::default();
+    files.read(number, &mut mapping);
+    for entry in mapping
+        .resources
+        .values_mut()
+        .chain(mapping.data_sources.values_mut())
+    {
+        for pattern in &entry.page.example_files {
+            for path in files.matching(pattern) {
+                match sources.plain_text(&path) {
+                    Ok(text) => entry.page.content.examples.push(text),
+                    Err(why) => files.refuse(pattern, why, "name a Terraform file in UTF-8"),
+                }
+            }
+        }
+    }
+    mapping
+}
+
+struct Files<'a> {
+    sources: &'a Sources,
+    root: usize,
+    /// The chain of includes that leads to the current file.
+    open: Vec<usize>,
+    done: Vec<usize>,
+    defined: BTreeMap<String, Position>,
+    reader: Reader<'a>,
+}
+
+impl Files<'_> {
+    /// Included files come first, so that the rules of the including file override theirs.
+    fn read(&mut self, number: usize, mapping: &mut Mapping) {
+        let file = self.sources.file(number);
+        let at = Position {
+            file: number,
+            ..Position::default()
+        };
+        for message in self.sources.repeated(number, |key| {
+            Diagnostic::error(
+                Code::MappingKey,
+                format!("the key `{key}` stands twice in one object of the mapping"),
+            )
+            .help("put both entries together, or remove one")
+        }) {
+            self.reader.tell(message);
+        }
+        self.open.push(number);
+        let patterns = file.tree.get("include").unwrap_or(&Tree::Null);
+        for pattern in self
+            .reader
+            .places(patterns, &at.child("include"), "the path of a file")
+        {
+            self.include(&pattern, mapping);
+        }
+        self.done.extend(self.open.pop());
+        for (key, value) in file.tree.members() {
+            if SINGLE.contains(&&**key) {
+                self.define(key.to_string(), &at.child(key));
+            } else if NAMED.contains(&&**key) {
+                for (name, _) in value.members() {
+                    self.define(format!("{key}.{name}"), &at.child(key).child(name));
+                }
+            }
+        }
+        self.reader.mapping(&file.tree, &at, mapping);
+    }
+
+    fn include(&mut self, pattern: &Placed<String>, mapping: &mut Mapping) {
+        let sources = self.sources;
+        for path in self.matching(pattern) {
+            let is_it = |number: &usize| sources.is_at(*number, &path);
+            let shown = path.display();
+            if pattern.value.contains('*') && is_it(&pattern.position.file) {
+                continue;
+            }
+            if self.open.iter().any(is_it) {
+                self.refuse(
+                    pattern,
+                    format!("`{shown}` includes itself"),
+                    "remove this entry to break the cycle",
+                );
+            } else if self.done.iter().any(is_it) {
+                self.refuse(
+                    pattern,
+                    format!("`{shown}` is included twice"),
+                    "include each file once",
+                );
+            } else {
+                match sources.read(&path) {
+                    Ok(number) => self.read(number, mapping),
+                    Err(error) if error.labels.is_empty() => {
+                        self.refuse(pattern, error.message, "name a mapping file")
+                    }
+                    Err(error) => self.reader.tell(*error),
+                }
+            }
+        }
+    }
+
+    fn define(&mut self, name: String, at: &Position) {
+        let message = format!("`{name}` is defined in two files");
+        if let Some(first) = self.defined.insert(name, at.clone()) {
+            self.reader.tell(
+                Diagnostic::error(Code::MappingFile, message)
+                    .at(at, "here")
+                    .at(&first, "and here")
+                    .help("merge both into one file"),
+            );
+        }
+    }
+
+    fn matching(&mut self, pattern: &Placed<String>) -> Vec<PathBuf> {
+        let found = self
+            .sources
+            .neighbours(self.root, pattern.position.file, &pattern.value);
+        found.unwrap_or_else(|why| {
+            self.refuse(
+                pattern,
+                why,
+                "paths start at this file and must stay inside the main mapping's folder",
+            );
+            Vec::new()
+        })
+    }
+
+    fn refuse(&mut self, pattern: &Placed<String>, message: String, help: &str) {
+        let error = Diagnostic::error(Code::MappingFile, message);
+        self.reader
+            .tell(error.at_value(&pattern.position, "").help(help));
+    }
+}

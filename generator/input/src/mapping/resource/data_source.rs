@@ -1,0 +1,103 @@
+//! The data sources of a resource, as the mapping wants them.
+
+use crate::mapping::read::{Reader, shape};
+use crate::mapping::{Placed, ResourceMapping, keys};
+use crate::source::{Position, Tree};
+
+/// Those of one object and of all.
+#[derive(Clone, Debug, Default)]
+pub struct DataSourcesMapping {
+    /// By what one is found.
+    pub one: Lookups,
+    /// What all are asked for.
+    pub many: Lookups,
+}
+
+/// Whether there is a data source, and what it takes.
+#[derive(Clone, Debug, Default)]
+pub enum Lookups {
+    #[default]
+    Auto,
+    None,
+    By(Vec<Placed<String>>),
+}
+
+impl Reader<'_> {
+    /// An entry of the top-level `data_sources`. The document decides whether its call is a list.
+    pub(crate) fn data_source(&mut self, tree: &Tree, at: &Position) -> ResourceMapping {
+        let mut source = ResourceMapping::at(at);
+        source.is_data_source = true;
+        let call = if tree.as_str().is_some() {
+            self.operation(tree, at)
+        } else {
+            self.members(tree, at, &keys::DATA_SOURCE);
+            self.operation(&shape::part(tree, &keys::CALL), at)
+        };
+        if call.call.is_none() {
+            self.wrong(
+                at,
+                tree,
+                "a call such as `GET /weather`, or an object with `call`",
+            );
+        }
+        if let Some(attributes) = tree.get("attributes") {
+            source.attributes = self.attributes(attributes, &at.child("attributes"));
+        }
+        source.page = self.page(tree, at);
+        (source.read, source.list) = (Some(call.clone()), Some(call));
+        source
+    }
+
+    /// `false`, or `{one: {by: [id, name]}, many: {filters: [kind]}}` with `false` for either.
+    pub(crate) fn data_sources(&mut self, tree: &Tree, at: &Position) -> DataSourcesMapping {
+        let mut sources = DataSourcesMapping::default();
+        if tree.as_str() == Some("auto") {
+            return sources;
+        }
+        if *tree == Tree::Boolean(false) {
+            (sources.one, sources.many) = (Lookups::None, Lookups::None);
+            return sources;
+        }
+        for (key, value, place) in self.members(tree, at, &keys::LOOKUPS) {
+            match key {
+                "one" => sources.one = self.lookups(value, &place, &keys::ONE),
+                _ => sources.many = self.lookups(value, &place, &keys::MANY),
+            }
+        }
+        sources
+    }
+
+    fn lookups(&mut self, tree: &Tree, at: &Position, block: &keys::Block) -> Lookups {
+        if *tree == Tree::Boolean(false) {
+            return Lookups::None;
+        }
+        let mut lookups = Lookups::Auto;
+        for (key, value, place) in self.members(tree, at, block) {
+            let mut names = Vec::new();
+            let elements = self.elements_of(value, &place, "a list of names");
+            for (index, element) in elements.iter().enumerate() {
+                let position = place.child(&index.to_string());
+                if let Some(value) = self.text(element, &position) {
+                    names.push(Placed { value, position });
+                }
+            }
+            for (index, name) in names.iter().enumerate() {
+                if names[..index].iter().any(|other| other.value == name.value) {
+                    let found = Tree::String(name.value.as_str().into());
+                    self.wrong(
+                        &name.position,
+                        &found,
+                        "a name that the list does not have yet",
+                    );
+                }
+            }
+            let empty = names.is_empty() && key == "by";
+            if !matches!(value, Tree::Array(_)) || empty {
+                self.wrong(&place, value, "a list of names of attributes");
+                continue;
+            }
+            lookups = Lookups::By(names);
+        }
+        lookups
+    }
+}

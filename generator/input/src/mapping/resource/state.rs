@@ -1,0 +1,130 @@
+//! The keys of a resource about its state: `import`, `identity`, `schema_version`, `upgrades` and
+//! `moved_from`.
+
+use crate::mapping::Placed;
+use crate::mapping::read::Reader;
+use crate::model::{LAST_VERSION, Migration};
+use crate::naming;
+use crate::source::{Position, Tree};
+use std::collections::BTreeMap;
+
+/// What the mapping says about the state of one resource.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct StateMapping {
+    pub import: Vec<String>,
+    pub identity: Vec<String>,
+    /// The lowest version; derived upgrades count on from it.
+    pub schema_version: i64,
+    /// By the version that they lead to, in the order in which they are written.
+    pub upgrades: BTreeMap<i64, Vec<Placed<Migration>>>,
+    /// Former names, without the provider's prefix.
+    pub moved_from: Vec<String>,
+}
+
+const PATH: &str = "the path of an attribute, such as `recipe.steps` or `prices.*.net`";
+
+impl Reader<'_> {
+    pub(crate) fn state(
+        &mut self,
+        key: &str,
+        tree: &Tree,
+        at: &Position,
+        state: &mut StateMapping,
+    ) {
+        match key {
+            "import" => {
+                state.import = self.one_or_more(tree, at, "a format in quotes: `\"{stand}/{id}\"`");
+            }
+            "identity" => state.identity = self.one_or_more(tree, at, "the name of an attribute"),
+            "moved_from" => {
+                state.moved_from = self.one_or_more(tree, at, "a resource's former name")
+            }
+            "schema_version" => state.schema_version = self.schema_version(tree, at),
+            _ => {
+                for (key, steps) in self.entries_of(tree, at, "an object with steps by version") {
+                    let at = at.child(key);
+                    // The key is the version of the stored state, as in the plugin framework.
+                    let version = self.schema_version(&Tree::String(key.clone()), &at) + 1;
+                    state.upgrades.insert(version, self.migrations(steps, &at));
+                }
+            }
+        }
+    }
+
+    fn one_or_more(&mut self, tree: &Tree, at: &Position, wanted: &str) -> Vec<String> {
+        match tree.as_str() {
+            Some(one) => vec![one.to_owned()],
+            None => self
+                .places(tree, at, wanted)
+                .into_iter()
+                .map(|one| one.value)
+                .collect(),
+        }
+    }
+
+    fn schema_version(&mut self, tree: &Tree, at: &Position) -> i64 {
+        if let Tree::Number(digits) | Tree::String(digits) = tree
+            && let Ok(version) = digits.parse()
+            && (0..=LAST_VERSION).contains(&version)
+        {
+            return version;
+        }
+        self.wrong(
+            at,
+            tree,
+            &format!("a schema version from 0 to {LAST_VERSION}"),
+        );
+        0
+    }
+
+    fn migrations(&mut self, tree: &Tree, at: &Position) -> Vec<Placed<Migration>> {
+        let mut steps = Vec::new();
+        for (key, value, place) in self.members(tree, at, &crate::mapping::keys::UPGRADE) {
+            let step: fn(String) -> Migration = match key {
+                "drop" => Migration::Drop,
+                "wrap" => Migration::Wrap,
+                "unwrap" => Migration::Unwrap,
+                _ => {
+                    for (path, to) in self.entries_of(value, &place, "an object with paths as keys")
+                    {
+                        let position = place.child(path);
+                        match paired(key, path, to.as_str().unwrap_or_default()) {
+                            Ok(value) => steps.push(Placed { value, position }),
+                            Err(wanted) => self.wrong(&position, to, wanted),
+                        }
+                    }
+                    continue;
+                }
+            };
+            for Placed { value, position } in self.places(value, &place, PATH) {
+                let value = step(value);
+                steps.push(Placed { value, position });
+            }
+        }
+        steps
+    }
+}
+
+/// The step for `path: to` under `key`, or what `to` should have been.
+fn paired(key: &str, path: &str, to: &str) -> Result<Migration, &'static str> {
+    let from = path.to_owned();
+    let to = match (key, path.rsplit_once('.')) {
+        ("convert", _) => {
+            let is_type = |name| ["string", "int", "number", "bool"].contains(&name);
+            return match to.split_once("_to_").filter(|(source, _)| is_type(*source)) {
+                Some((_, "string")) => Ok(Migration::ToString(from)),
+                Some((_, "int")) => Ok(Migration::ToInteger(from)),
+                Some((_, "number")) => Ok(Migration::ToNumber(from)),
+                Some((_, "bool")) => Ok(Migration::ToBoolean(from)),
+                _ => {
+                    Err("a conversion among `string`, `int`, `number` and `bool`: `string_to_int`")
+                }
+            };
+        }
+        ("rename", _) if !naming::is_legal(to) => return Err("one name; `move` takes a path"),
+        ("rename", Some((parent, _))) => format!("{parent}.{to}"),
+        _ if to.is_empty() => return Err(PATH),
+        _ => to.to_owned(),
+    };
+    Ok(Migration::Move { from, to })
+}

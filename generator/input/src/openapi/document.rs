@@ -1,0 +1,7 @@
+//! The top level of a document: its version, servers and security schemes.
+
+pub(super) mod combine;
+pub(super) mod dialect;
+pub(super) mod security;
+pub(super) mod server;
+pub(super) mod unsupported;

@@ -1,0 +1,44 @@
+//! Schemas that no document has: one of the document's without a property, or an object around one.
+
+use super::cache::Keep;
+use crate::openapi::{Api, Object, Property, Schema, Shape};
+use crate::source::Position;
+
+impl Api {
+    /// `schema` without the property that `path` leads to, and without objects that had nothing else.
+    pub fn without(&self, schema: &Schema, path: &[String]) -> Schema {
+        let mut schema = schema.clone();
+        let (Shape::Object(object), [name, rest @ ..]) = (&mut schema.shape, path) else {
+            return schema;
+        };
+        object.properties.retain_mut(|property| {
+            if property.name != *name || rest.is_empty() {
+                return property.name != *name;
+            }
+            let whole = self.schema(&property.schema);
+            let left = self.without(&whole, rest);
+            if left == *whole {
+                return true;
+            }
+            let stays = !left.properties().is_empty();
+            property.schema = property.schema.child(&format!("without {rest:?}"));
+            self.remember(&property.schema, left, Keep::Always);
+            stays
+        });
+        schema
+    }
+}
+
+impl Schema {
+    /// An object that has this property alone.
+    pub fn around(property: Property, position: &Position) -> Self {
+        Self {
+            position: position.clone(),
+            shape: Shape::Object(Object {
+                properties: vec![property],
+                ..Object::default()
+            }),
+            ..Self::default()
+        }
+    }
+}
