@@ -12,7 +12,7 @@ mod tests;
 pub use noun::{plural, singular};
 pub use reserved::is_reserved;
 pub use rust::{identifier, package};
-pub use words::{fold, words};
+pub use words::{fold, transliterated, words};
 
 /// A spelling of which no Terraform name can be made.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -37,6 +37,19 @@ pub fn attribute(wire: &str) -> Result<String, Unnameable> {
         Some(first) if first.is_ascii_digit() => Ok(format!("n{name}")),
         Some(_) => Ok(name),
     }
+}
+
+/// Like [`attribute`], for any script: `размер` → `razmer`.
+///
+/// Names with a fallback of their own (types, variants, credentials) use [`attribute`], because
+/// released providers have the fallback.
+pub fn property(wire: &str) -> Result<String, Unnameable> {
+    attribute(wire).or_else(|error| attribute(&transliterated(wire)).map_err(|_| error))
+}
+
+/// Like [`root_attribute`], for any script.
+pub fn root_property(wire: &str, noun: &str) -> Result<RootName, Unnameable> {
+    root_attribute(wire, noun).or_else(|_| root_attribute(&property(wire)?, noun))
 }
 
 /// The name of an attribute at the root of a resource, where Terraform keeps some names for itself.
@@ -71,6 +84,30 @@ pub fn is_legal(name: &str) -> bool {
         && characters.all(|character| {
             character.is_ascii_lowercase() || character.is_ascii_digit() || character == '_'
         })
+}
+
+/// Whether `name` is legal as a type name or as its prefix, where hyphens are allowed:
+/// `big-widget_gear`.
+pub fn is_type_name(name: &str) -> bool {
+    let (provider, rest) = name.split_at(name.find('_').unwrap_or(name.len()));
+    is_legal(name) || is_provider_name(provider) && (rest.is_empty() || is_legal(rest))
+}
+
+/// What [`is_provider_name`] accepts, for messages.
+pub const PROVIDER_NAME: &str = "a name of lower-case letters and digits that begins with a letter; single hyphens may join words";
+
+/// Whether Terraform accepts `name` in a `provider` block and in a source address.
+pub fn is_provider_name(name: &str) -> bool {
+    let is_allowed = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit();
+    name.starts_with(|first: char| first.is_ascii_lowercase())
+        && name
+            .split('-')
+            .all(|word| !word.is_empty() && word.bytes().all(is_allowed))
+}
+
+/// The environment variable for a name: `big-widget_token` → `BIG_WIDGET_TOKEN`.
+pub fn environment_variable(name: &str) -> String {
+    name.to_ascii_uppercase().replace('-', "_")
 }
 
 /// The longest name that is made of a title.

@@ -121,7 +121,48 @@ fn provider_names() {
     }
 }
 
+#[test]
+fn properties_in_other_scripts_are_transliterated() {
+    for (wire, expected) in [
+        ("размер", "razmer"),
+        ("размерДиска", "razmer_diska"),
+        ("ШИРИНА", "shirina"),
+        ("фильтр", "filtr"),
+        ("用户ID", "yong_hu_id"),
+        ("x名", "x_ming"),
+        ("όνομα", "onoma"),
+        ("サイズ", "saizu"),
+        ("größe", "groesse"),
+    ] {
+        assert_eq!(property(wire).as_deref(), Ok(expected), "{wire}");
+    }
+    assert_eq!(property("***"), Err(Unnameable("***".to_owned())));
+}
+
+#[test]
+fn provider_names_follow_terraforms_rule() {
+    for name in ["a", "big-widget", "k8s-2"] {
+        assert!(
+            is_provider_name(name) && is_type_name(&format!("{name}_gear")),
+            "{name}"
+        );
+    }
+    for name in ["", "-a", "a-", "a--b", "1a", "Big", "a/b", "a_b-c"] {
+        assert!(!is_provider_name(name) && !is_type_name(name), "{name}");
+    }
+    assert!(!is_provider_name("big_widget") && is_type_name("big_widget"));
+    assert_eq!(environment_variable("big-widget_token"), "BIG_WIDGET_TOKEN");
+}
+
 proptest! {
+    #[test]
+    fn transliteration_only_adds_legal_names(wire in "\\PC{0,6}") {
+        match attribute(&wire) {
+            Ok(name) => prop_assert_eq!(property(&wire), Ok(name)),
+            Err(_) => prop_assert!(property(&wire).iter().all(|name| is_legal(name))),
+        }
+    }
+
     #[test]
     fn every_name_is_legal(wire in "\\PC*") {
         if let Ok(name) = attribute(&wire) {

@@ -2,6 +2,7 @@
 
 use super::one_word::inside;
 use unicode_normalization::UnicodeNormalization;
+use unicode_normalization::char::is_combining_mark;
 
 /// The words of a spelling: `IPv4Address` → `ipv4`, `address`. `None` when it has letters that have
 /// no accepted Latin spelling.
@@ -84,6 +85,33 @@ fn ascii(text: &str) -> Option<String> {
         }
     }
     Some(plain)
+}
+
+/// The text with the letters of other scripts in Latin ones. Word boundaries are preserved, and each
+/// Chinese character is a word.
+pub fn transliterated(text: &str) -> String {
+    let has_lowercase = text.chars().any(char::is_lowercase);
+    let mut latin = String::with_capacity(text.len());
+    for character in text.nfc() {
+        let is_letter = character.is_alphanumeric() || is_combining_mark(character);
+        if character.is_ascii() || !is_letter || spelled(character).is_some() {
+            latin.push(character);
+            continue;
+        }
+        // Apostrophes for soft signs and the like would split the word.
+        let mut letters = deunicode::deunicode_char(character)
+            .unwrap_or(" ")
+            .to_owned();
+        letters.retain(|letter| letter.is_ascii_alphanumeric() || letter == ' ');
+        if letters.ends_with(' ') {
+            latin.push(' ');
+        }
+        if !(character.is_uppercase() && has_lowercase) {
+            letters.make_ascii_lowercase();
+        }
+        latin.push_str(&letters);
+    }
+    latin
 }
 
 fn spelled(character: char) -> Option<&'static str> {

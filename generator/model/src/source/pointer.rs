@@ -29,11 +29,24 @@ impl Pointer {
         let mut text = String::with_capacity(self.0.len() + 1 + segment.len());
         text.push_str(&self.0);
         text.push('/');
-        match segment.bytes().any(|byte| matches!(byte, b'~' | b'/')) {
-            true => text.push_str(&segment.replace('~', "~0").replace('/', "~1")),
-            false => text.push_str(segment),
-        }
+        text.push_str(&Self::escape(segment));
         Self(text.into())
+    }
+
+    /// A key as a segment of a pointer: `a/b` → `a~1b`.
+    pub fn escape(key: &str) -> Cow<'_, str> {
+        match key.bytes().any(|byte| matches!(byte, b'~' | b'/')) {
+            true => Cow::Owned(key.replace('~', "~0").replace('/', "~1")),
+            false => Cow::Borrowed(key),
+        }
+    }
+
+    /// The key that a segment names: `a~1b` → `a/b`.
+    pub fn unescape(segment: &str) -> Cow<'_, str> {
+        match segment.as_bytes().contains(&b'~') {
+            true => Cow::Owned(segment.replace("~1", "/").replace("~0", "~")),
+            false => Cow::Borrowed(segment),
+        }
     }
 
     /// The segments from the root, unescaped.
@@ -55,12 +68,7 @@ impl Pointer {
             let start = end;
             end = start + bytes.len() + 1;
             let above = &self.0[..start.checked_sub(1)?];
-            let raw = &self.0[start..end - 1];
-            let segment = match bytes.contains(&b'~') {
-                true => Cow::Owned(raw.replace("~1", "/").replace("~0", "~")),
-                false => Cow::Borrowed(raw),
-            };
-            Some((above, segment))
+            Some((above, Self::unescape(&self.0[start..end - 1])))
         })
     }
 
