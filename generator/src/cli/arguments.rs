@@ -52,7 +52,7 @@ pub enum Command {
 
 #[derive(Debug, Args)]
 pub struct InputArguments {
-    /// The OpenAPI document, 2.0 to 3.2, YAML or JSON; several make one provider [default: `provider.specs` of the mapping]
+    /// The OpenAPI document, 2.0 to 3.2, YAML or JSON, or `-` for standard input; several make one provider [default: `provider.specs` of the mapping]
     #[arg(long, value_name = "FILE", required_unless_present = "mapping")]
     pub spec: Vec<PathBuf>,
 
@@ -203,12 +203,9 @@ pub struct CompletionArguments {
 }
 
 fn legal_name(text: &str) -> Result<String, String> {
-    if crate::naming::is_legal(text) {
-        Ok(text.to_owned())
-    } else {
-        Err(
-            "a name has lower-case letters, digits and underscores, and begins with a letter"
-                .to_owned(),
-        )
+    // Existing crates may have underscores; new ones are refused later.
+    match crate::naming::is_provider_name(text) || crate::naming::is_legal(text) {
+        true => Ok(text.to_owned()),
+        false => Err(format!("expected {}", crate::naming::PROVIDER_NAME)),
     }
 }

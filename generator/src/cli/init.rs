@@ -8,7 +8,7 @@ use crate::diagnostic::{Code, Diagnostic, Severity, Sink};
 use crate::draft::{self, Draft, Origin, SCHEMA_FILE};
 use crate::files::Problem;
 use crate::report::{Analysis, one_line};
-use crate::source::Sources;
+use crate::source::{Sources, stream_name};
 use std::path::{Path, PathBuf};
 
 const EXAMPLES: &str = "\
@@ -48,11 +48,20 @@ pub fn run(arguments: &Arguments) -> u8 {
 
 fn init(arguments: &Arguments) -> Result<u8, Problem> {
     let input = &arguments.input;
+    input::check_new_name(input)?;
+    if input.mapping.as_deref().and_then(stream_name).is_some() && !arguments.print {
+        return Err(Problem {
+            sentence: "`--mapping` must name the file to write".to_owned(),
+            help: "`--print` writes the draft to standard output".to_owned(),
+        });
+    }
     let Some((sources, inputs)) = input::open(input, None, &mut Vec::new()) else {
         return Ok(WRONG);
     };
     let path = input::mapping_path(input).unwrap_or_else(|| match input.spec.first() {
-        Some(document) if document.is_file() => document.with_file_name("mapping.yaml"),
+        Some(document) if document.is_file() && stream_name(document).is_none() => {
+            document.with_file_name("mapping.yaml")
+        }
         _ => "mapping.yaml".into(),
     });
     if !arguments.print && !arguments.force && path.symlink_metadata().is_ok() {
@@ -195,7 +204,7 @@ fn conclude(arguments: &Arguments, draft: &Draft, analysis: &Analysis, path: &Pa
         report::err(&format!("note: not carried over: {}\n", one_line(note)));
     }
     report::out(&format!(
-        "{}: {}, {} to check, {} more commented out\nnext: gen provider {}{} --no-lock\n\
+        "{}: {}, {} to check, {} more commented out\nnext: gen provider {} --no-lock\n\
          after the first release leave out `--no-lock`, so that names stay and states are upgraded\n",
         path.display(),
         report::count(model.resources.len(), "resource"),
@@ -206,6 +215,5 @@ fn conclude(arguments: &Arguments, draft: &Draft, analysis: &Analysis, path: &Pa
             .count(),
         model.candidates.len(),
         input.spelled().join(" "),
-        super::sdk::known().map_or(" --sdk PATH/TO/provider-gen", |_| ""),
     ));
 }

@@ -3,11 +3,12 @@
 use super::arguments::InputArguments;
 use super::progress::Progress;
 use super::report;
-use crate::diagnostic::Sink;
+use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::evolve::Lock;
+use crate::files::Problem;
 use crate::model::Provider;
 use crate::report::Analysis;
-use crate::source::{Limits, Remote, Sources};
+use crate::source::{Limits, Remote, STDIN, Sources, stream_name};
 use crate::{Inputs, mapping, naming, view};
 use std::path::{Path, PathBuf};
 
@@ -42,11 +43,50 @@ pub fn understand(
     lock: &Lock,
     read: &mut Vec<PathBuf>,
 ) -> Option<Understood> {
-    understand_with(input, lock, read, |_, _| {})
+    run(input, lock, read, |_, _| {})
 }
 
-/// The same, showing the API to `inspect` on the way.
+/// The same for generating a crate, showing the API to `inspect` on the way.
 pub fn understand_with(
+    input: &InputArguments,
+    lock: &Lock,
+    read: &mut Vec<PathBuf>,
+    inspect: impl FnOnce(&crate::openapi::Api, &mapping::Mapping),
+) -> Option<Understood> {
+    let understood = run(input, lock, read, inspect)?;
+    let exists = lock
+        .previous()
+        .is_some_and(|previous| previous.name == understood.model.name);
+    if let (false, Err(problem)) = (exists, check_new_name(input)) {
+        report::problem(&problem, input.format);
+        return None;
+    }
+    Some(understood)
+}
+
+/// Refuses a `--name` that Terraform would reject.
+pub fn check_new_name(input: &InputArguments) -> Result<(), Problem> {
+    match &input.name {
+        Some(name) if !naming::is_provider_name(name) => Err(Problem {
+            sentence: format!("`{name}` cannot be the name of a new provider"),
+            help: "replace each underscore with a hyphen, or remove it".to_owned(),
+        }),
+        _ => Ok(()),
+    }
+}
+
+/// A note, so that existing providers still generate with `--strict`.
+fn underscore_note(name: &str) -> Option<Diagnostic> {
+    let (local, _) = name.split_once('_')?;
+    let message = format!("Terraform does not allow underscores in a provider's name: `{name}`");
+    Some(Diagnostic::note(Code::Unnamed, message).help(format!(
+        "use `{}`; a released provider keeps its type names if configurations call it `{local}` and \
+         `provider.registry` has no underscore",
+        name.replace('_', "-")
+    )))
+}
+
+fn run(
     input: &InputArguments,
     lock: &Lock,
     read: &mut Vec<PathBuf>,
@@ -58,6 +98,13 @@ pub fn understand_with(
     let progress = Progress::start("inferring resources");
     let (sources, model) = crate::understand_with(sources, &inputs, &mut sink, inspect);
     drop(progress);
+    if let Some(note) = model
+        .as_ref()
+        .ok()
+        .and_then(|model| underscore_note(&model.name))
+    {
+        sink.push(note);
+    }
     read.extend(sources.paths());
     report::hosts(&sources, input);
     report::diagnostics(&sink, &sources, input);
@@ -105,6 +152,20 @@ pub fn open(
     mapping_path: Option<PathBuf>,
     read: &mut Vec<PathBuf>,
 ) -> Option<(Sources, Inputs)> {
+    let paths = input.spec.iter().chain(&input.overlay).chain(&mapping_path);
+    if paths
+        .filter_map(|path| stream_name(path))
+        .filter(|name| name == Path::new(STDIN))
+        .count()
+        > 1
+    {
+        let problem = Problem {
+            sentence: "standard input is named more than once".to_owned(),
+            help: "pass the other inputs as files, or as `<(command)`".to_owned(),
+        };
+        report::problem(&problem, input.format);
+        return None;
+    }
     let mut sources = Sources::default().with_reference_root(input.ref_root.clone());
     if input.allow_remote {
         match Remote::new(Limits::default()) {
@@ -166,6 +227,7 @@ pub fn open(
 
 /// `mapping.yaml` or `<stem>.mapping.yaml` in the folder of the document.
 fn mapping_beside(document: &Path) -> Option<PathBuf> {
+    let document = stream_name(document).unwrap_or_else(|| document.to_owned());
     let stem = document.file_stem()?.to_str()?;
     [format!("{stem}.mapping.yaml"), "mapping.yaml".to_owned()]
         .into_iter()
@@ -181,6 +243,10 @@ fn fallback_name(document: &Path) -> String {
             .to_owned()
     };
     let stem = name(document.file_stem());
+    // `<stdin>` and `<pipe 63>` do not describe the API.
+    if stem.starts_with('<') {
+        return String::new();
+    }
     if !["openapi", "swagger", "api", "spec", "schema"].contains(&stem.as_str()) {
         return stem;
     }

@@ -97,7 +97,11 @@ impl Stamp {
     }
 
     fn of(path: &Path) -> Option<Self> {
-        let metadata = path.metadata().ok()?;
+        // A pipe is read only once.
+        let metadata = path
+            .metadata()
+            .ok()
+            .filter(|found| found.is_file() || found.is_dir())?;
         if !metadata.is_dir() {
             return Some(Self::File(metadata.modified().ok()?, metadata.len()));
         }

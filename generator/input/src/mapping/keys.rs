@@ -1,5 +1,6 @@
 //! The mapping language as one table. The reader accepts exactly these keys; the JSON Schema and the
-//! reference page are printed from them.
+//! reference page are printed from them. Serde is not used: the reader keeps positions and collects
+//! all errors.
 
 use Value::{Any, Either, Flag, List, Map, Number, Object, Scalar, Text, Whole, Words};
 
@@ -18,6 +19,7 @@ pub enum Value {
     Duration,
     /// Lower-case letters, digits and underscores.
     Name,
+    ProviderName,
     Words(&'static [&'static str]),
     List(&'static Value),
     /// An object whose keys the user chooses.
@@ -127,7 +129,7 @@ blocks! {
         "lint": Object(&LINT) => "Findings that should warn or fail the run.";
     }
     PROVIDER: "The provider as a whole." {
-        "name": Value::Name => "The prefix of all type names. Default: derived from the document's title.";
+        "name": Value::ProviderName => "The prefix of all type names. Default: derived from the document's title.";
         "registry": Text => "The source address, such as `acme/kiosk`.";
         "specs": List(&Either(&[Text, Object(&SPEC)])) => "OpenAPI documents, relative to this file. They are added to those of `--spec`, which becomes optional.";
         "overlays": TEXTS => "OpenAPI Overlays 1.0, relative to this file, applied to the documents first.";

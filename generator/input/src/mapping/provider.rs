@@ -43,13 +43,15 @@ impl Reader<'_> {
             }
         }
         if let Some(name) = &provider.name
-            && !crate::naming::is_legal(name)
+            && !crate::naming::is_provider_name(name)
+// Existing mappings may have underscores.
+&& !crate::naming::is_legal(name)
         {
             let place = at.child("name");
             self.wrong(
                 &place,
                 &Tree::String(name.as_str().into()),
-                "a name of lower-case letters, digits and underscores",
+                crate::naming::PROVIDER_NAME,
             );
         }
     }

@@ -48,6 +48,9 @@ fn of_value(value: &Value) -> serde_json::Value {
         Value::Scalar => json!({"type": ["string", "number", "boolean"]}),
         Value::Duration => json!({"type": "string", "pattern": "^([0-9]+(h|ms|m|s))+$"}),
         Value::Name => json!({"type": "string", "pattern": "^[a-z_][a-z0-9_]*$"}),
+        Value::ProviderName => {
+            json!({"type": "string", "pattern": "^([a-z][a-z0-9]*(-[a-z0-9]+)+|[a-z_][a-z0-9_]*)$"})
+        }
         Value::Words(words) => json!({"enum": words}),
         // A block whose entries are all commented out is null.
         Value::List(element) => json!({"type": ["array", "null"], "items": of_value(element)}),
@@ -64,7 +67,7 @@ pub fn reference() -> String {
     let mut page = String::from(
         "# Mapping reference\n\nEvery key of `mapping.yaml`; [the guide](mapping.md) is the place to start. \
          This page and\n[the JSON Schema](mapping.schema.json) are generated from \
-         `generator/src/mapping/keys.rs`.\nA duration is written like `500ms`, `30s` or `1h30m`.\n",
+         `generator/input/src/mapping/keys.rs`.\nA duration is written like `500ms`, `30s` or `1h30m`.\n",
     );
     for block in BLOCKS {
         page += &format!(
@@ -110,7 +113,7 @@ fn in_words(value: &Value) -> String {
         Value::Whole(least, most) => format!("{least} to {most}"),
         Value::Scalar => "scalar".to_owned(),
         Value::Duration => "duration".to_owned(),
-        Value::Name => "name".to_owned(),
+        Value::Name | Value::ProviderName => "name".to_owned(),
         Value::Words(words) => format!("`{}`", words.join("`, `")),
         Value::List(element) => format!("list of {}", inner(element)),
         Value::Map(entry) => format!("map of {}", inner(entry)),

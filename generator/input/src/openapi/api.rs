@@ -251,7 +251,7 @@ impl Api {
     /// Hands over what was found wrong while schemas were converted.
     pub fn report(&self, sink: &mut Sink) {
         for file in self.given_files..self.sources.count() {
-            super::repeated(&self.sources, file, sink);
+            super::lint_syntax(&self.sources, file, sink);
         }
         for diagnostic in self.found.borrow_mut().drain(..) {
             sink.push(diagnostic);

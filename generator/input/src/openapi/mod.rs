@@ -65,7 +65,7 @@ pub fn load_prefixed(
     let mut dialects = Vec::new();
     for file in files {
         dialects.push((*file, document::dialect::recognise(&sources, *file, sink)?));
-        repeated(&sources, *file, sink);
+        lint_syntax(&sources, *file, sink);
         document::unsupported::tell(&sources, *file, sink);
     }
     extension::tell(&sources, files, &families, sink);
@@ -96,8 +96,11 @@ pub fn load_prefixed(
     Some(api)
 }
 
-/// Tells of keys that stand twice in one object of a file.
-fn repeated(sources: &Sources, file: usize, sink: &mut Sink) {
+/// Reports duplicate keys and replaced spaces.
+fn lint_syntax(sources: &Sources, file: usize, sink: &mut Sink) {
+    if let Some(note) = sources.replaced_spaces(file) {
+        sink.push(note);
+    }
     for message in sources.repeated(file, |key| {
         Diagnostic::warning(
             Code::Malformed,

@@ -61,12 +61,10 @@ pub fn read(api: &mut Api, sink: &mut Sink) {
             );
             continue;
         }
-        let item = match reference::resolve(api, &paths.child(path)) {
-            Ok(item) => item,
-            Err(diagnostic) => {
-                sink.push(*diagnostic);
-                continue;
-            }
+        let Some(item) =
+            reference::resolve_or_report(api, &paths.child(path), "this path is left out", sink)
+        else {
+            continue;
         };
         let mut items = vec![item];
         // What stands beside the reference is added to what it leads to.
@@ -98,12 +96,13 @@ pub fn read(api: &mut Api, sink: &mut Sink) {
                 sink.push(twice(owner, other, key));
             }
             // Some documents keep each operation in a file of its own.
-            let position = match reference::resolve(api, &owner.child(key)) {
-                Ok(position) => position,
-                Err(diagnostic) => {
-                    sink.push(*diagnostic);
-                    continue;
-                }
+            let Some(position) = reference::resolve_or_report(
+                api,
+                &owner.child(key),
+                "this operation is left out",
+                sink,
+            ) else {
+                continue;
             };
             let file = api.sources.file(position.file);
             let Some(node) = file.at(&position.pointer) else {

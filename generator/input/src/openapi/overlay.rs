@@ -3,7 +3,7 @@
 mod cost;
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
-use crate::source::{Pointer, Position, Sources, Tree};
+use crate::source::{FileType, Pointer, Position, Sources, Tree};
 use serde_json::Value;
 use serde_json_path::JsonPath;
 use std::cmp::Ordering;
@@ -54,10 +54,20 @@ fn one(sources: &Sources, documents: &mut [Document], overlay: usize, sink: &mut
         Some(Tree::String(text) | Tree::Number(text)) => text.as_ref(),
         _ => "",
     };
-    if !version.starts_with("1.") {
+    if let Some(note) = sources.replaced_spaces(overlay) {
+        sink.push(note);
+    }
+    // Without quotes, `1.0` is the number 1.
+    if version.split('.').next() != Some("1") {
+        let other = FileType::of(&source).filter(|found| *found != FileType::OVERLAY);
         sink.push(
             Diagnostic::error(Code::Overlay, "this is not an OpenAPI Overlay 1.x")
-                .at_value(&root, "")
+                .at_value(
+                    &root,
+                    other
+                        .map(|other| format!("found {}", other.name))
+                        .unwrap_or_default(),
+                )
                 .help("its first line should say `overlay: 1.0.0`"),
         );
         return;
@@ -94,7 +104,7 @@ fn act(
         return Err(problem(
             &place,
             message,
-            "use fewer brackets within brackets",
+            &format!("nest at most {} brackets", cost::DEEPEST),
         ));
     }
     let path = JsonPath::parse(target).map_err(|error| {
@@ -119,8 +129,10 @@ fn act(
     let whole = Pointer::root();
     for document in documents {
         if reach.is_too_wide(&document.tree) {
-            let message =
-                "this JSONPath would look at millions of values again and again".to_owned();
+            let message = format!(
+                "this JSONPath would look at millions of values again and again: the limit is {}",
+                cost::MOST
+            );
             let help = "name more of the way, as `$.paths.*.get` does, or use fewer `..` and `*`";
             return Err(problem(&place, message, help));
         }

@@ -1,13 +1,19 @@
 //! Follows `$ref`: within a file, into others beside it, and to other machines where that is allowed.
+//!
+//! A reference without a target is a warning, and costs only what it stands for. A target that exists
+//! but cannot be read or fetched is an error: a network failure must not change a provider.
 
 pub(super) mod anchor;
 
 use super::Api;
-use crate::diagnostic::{Code, Diagnostic, surely};
-use crate::source::{Destination, Pointer, Position, Tree, destination};
+use crate::diagnostic::{Code, Diagnostic, Severity, Sink, surely};
+use crate::source::{Destination, Pointer, Position, Sources, Tree, destination};
 
 /// Nobody refers further than this on purpose.
 const LONGEST_CHAIN: usize = 256;
+
+/// The consequence of a dangling reference to a schema.
+pub const ANY_VALUE: &str = "read as any JSON value";
 
 /// Where `$ref` of the node at `position` leads, one step; `None` when there is none.
 ///
@@ -132,7 +138,7 @@ pub fn named(api: &Api, place: &Position, name: &str) -> Option<Position> {
 
 fn endless(position: &Position, message: &str, help: &str) -> Box<Diagnostic> {
     Box::new(
-        Diagnostic::error(Code::UnresolvedReference, message)
+        Diagnostic::warning(Code::UnresolvedReference, message)
             .at_value(&position.child("$ref"), "starts here")
             .help(help),
     )
@@ -144,6 +150,32 @@ fn problem(position: &Position, code: Code, message: String, help: &str) -> Box<
             .at_value(&position.child("$ref"), "referred to here")
             .help(help),
     )
+}
+
+fn dangling(position: &Position, message: String, help: &str) -> Box<Diagnostic> {
+    let mut warning = problem(position, Code::UnresolvedReference, message, help);
+    warning.severity = Severity::Warning;
+    warning
+}
+
+/// Labels the warning about a dangling reference with its consequence.
+pub fn with_consequence(mut diagnostic: Diagnostic, consequence: &str) -> Diagnostic {
+    if let (Severity::Warning, Some(label)) = (diagnostic.severity, diagnostic.labels.first_mut()) {
+        consequence.clone_into(&mut label.text);
+    }
+    diagnostic
+}
+
+/// Like [`resolve`], and reports a failure with its consequence.
+pub fn resolve_or_report(
+    api: &Api,
+    position: &Position,
+    consequence: &str,
+    sink: &mut Sink,
+) -> Option<Position> {
+    resolve(api, position)
+        .map_err(|failure| sink.push(with_consequence(*failure, consequence)))
+        .ok()
 }
 
 /// The document that calls itself so: `$self` of 3.2.
@@ -194,7 +226,7 @@ fn elsewhere(api: &Api, position: &Position, name: &str) -> Result<usize, Box<Di
                     "put the file below that folder, or allow a folder above both with `--ref-root FOLDER`",
                 ));
             }
-            api.sources.read(&path)
+            api.sources.read_file(&path)
         }
     };
     read.map_err(|error| match error.code {
@@ -205,13 +237,18 @@ fn elsewhere(api: &Api, position: &Position, name: &str) -> Result<usize, Box<Di
             error.message.clone(),
             error.help.as_deref().unwrap_or_default(),
         ),
-        _ => {
-            let help = match destination(&base, name) {
-                Destination::Remote(_) => error.help.as_deref().unwrap_or_default(),
-                _ => "check the reference, or put the file there",
-            };
-            problem(Code::UnresolvedReference, error.message.clone(), help)
-        }
+        _ => match destination(&base, name) {
+            Destination::File(path) if Sources::is_missing(&path) => dangling(
+                position,
+                error.message.clone(),
+                "check the reference, or put the file there",
+            ),
+            _ => problem(
+                Code::UnresolvedReference,
+                error.message.clone(),
+                error.help.as_deref().unwrap_or_default(),
+            ),
+        },
     })
 }
 
@@ -240,9 +277,8 @@ fn target(api: &Api, position: &Position, reference: &str) -> Result<Position, B
         match api.anchor(file, pointer.as_str()) {
             Some(place) => pointer = place,
             None => {
-                return Err(problem(
+                return Err(dangling(
                     position,
-                    Code::UnresolvedReference,
                     format!("`{reference}` leads nowhere"),
                     "write `#/` and the way to a schema, or give one this `$anchor`",
                 ));
@@ -250,9 +286,8 @@ fn target(api: &Api, position: &Position, reference: &str) -> Result<Position, B
         }
     }
     if found.at(&pointer).is_none() {
-        return Err(problem(
+        return Err(dangling(
             position,
-            Code::UnresolvedReference,
             format!("`{reference}` leads nowhere"),
             &nearest(&found.tree, &pointer),
         ));

@@ -169,7 +169,7 @@ pub fn read(api: &Api, position: &Position, open: &mut Vec<Position>) -> Schema 
                 "the combinations of this schema nest too deep, so the innermost are left out",
             )
             .at(open.first().unwrap_or(position), "read from here")
-            .help("use fewer levels of `allOf`, `oneOf` and `anyOf`"),
+            .help(format!("use at most {DEEPEST} levels of `allOf`, `oneOf` and `anyOf`, with {LONGEST} schemas in all")),
         );
         return Schema {
             position: position.clone(),
@@ -222,11 +222,15 @@ fn convert(api: &Api, position: &Position, open: &mut Vec<Position>) -> Schema {
                 }
             }
             Err(diagnostic) => {
-                api.found.borrow_mut().push(*diagnostic);
-                Schema {
+                let diagnostic = reference::with_consequence(*diagnostic, reference::ANY_VALUE);
+                api.found.borrow_mut().push(diagnostic);
+                let mut schema = Schema {
                     position: position.clone(),
                     ..Schema::default()
-                }
+                };
+                ref_siblings::read(api, &mut schema, position, node, open);
+                extension::translate(&api.families, &mut schema, node);
+                schema
             }
         };
     }

@@ -1,5 +1,7 @@
 //! Patterns: `*` stands for any characters of a name or of one segment of a path, `**` for
 //! any number of segments.
+//!
+//! Not `globset`: here `{`, `[` and `?` are literals, `/a/**` matches `/a`, and the separator may be a dot.
 
 /// Whether a name is as the pattern says.
 pub fn text(pattern: &str, name: &str) -> bool {

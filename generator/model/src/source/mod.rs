@@ -1,6 +1,8 @@
 //! Where input comes from: files, their text, the tree in it, and the place of each node.
 
+mod file_type;
 pub mod glob;
+mod limits;
 mod locate;
 mod parse;
 mod pointer;
@@ -11,8 +13,13 @@ mod tree;
 mod visible;
 mod yaml;
 
+#[cfg(test)]
+mod tests;
+
+pub use file_type::FileType;
 pub use locate::Place;
 pub use pointer::{Pointer, percent_decoded};
+pub use read::bytes::{STDIN, stream_name};
 pub use read::within::normal;
 pub use read::{SourceFile, Sources};
 pub use remote::{Destination, destination};
@@ -62,6 +69,10 @@ pub fn from_yaml<T: serde::de::DeserializeOwned>(text: &str) -> Result<T, String
 pub fn typed<T: serde::de::DeserializeOwned>(
     file: &SourceFile,
 ) -> Result<T, (String, std::ops::Range<usize>)> {
+    // In a file that `gen` wrote, Unicode spaces are content.
+    if let Some(Ok(value)) = file.verbatim.as_deref().map(from_yaml) {
+        return Ok(value);
+    }
     // The tree is there already; the much slower YAML parser is only needed for positions.
     if let Ok(value) = serde_json::from_str(&file.tree.to_json()) {
         return Ok(value);

@@ -1,16 +1,18 @@
 //! Reads files, once each, and parses them.
 
+pub(super) mod bytes;
+mod encoding;
 mod neighbours;
 pub(super) mod within;
 
 use super::locate::duplicates::repetitions;
 use super::locate::origin::Grafts;
-use super::parse::error::SyntaxError;
-use super::parse::{decode, parse, surrogates};
+use super::parse::{Parsed, parse};
 use super::remote::Fetch;
 use super::tree::index::Crowds;
-use super::{Place, Pointer, Position, Tree, locate, remote};
+use super::{FileType, Place, Pointer, Position, Tree, limits, locate, remote};
 use crate::diagnostic::{Code, Diagnostic};
+use encoding::decode;
 use std::cell::RefCell;
 use std::collections::{BTreeMap, HashMap};
 use std::ffi::{OsStr, OsString};
@@ -20,7 +22,6 @@ use std::rc::Rc;
 use url::Url;
 use within::is_within;
 
-const LARGEST: u64 = 256 << 20;
 const EMPTY: &str = "give an OpenAPI document";
 
 /// One input file.
@@ -35,6 +36,8 @@ pub struct SourceFile {
     /// Keys that stand twice in one object. The last one counts.
     pub repeated: Vec<Box<str>>,
     pub(super) crowds: Crowds,
+    /// The original text, if Unicode spaces were replaced in `text`.
+    pub(super) verbatim: Option<String>,
 }
 
 impl SourceFile {
@@ -210,7 +213,10 @@ impl Sources {
         if file.repeated.is_empty() {
             return Vec::new();
         }
-        let found = repetitions(&file.text);
+        let found = match limits::excess_yaml_entry(&file.text) {
+            None => repetitions(&file.text),
+            Some(_) => Vec::new(),
+        };
         if found.is_empty() {
             return file.repeated.iter().map(|key| message(key)).collect();
         }
@@ -224,6 +230,23 @@ impl Sources {
             .collect()
     }
 
+    /// A note that points at the first Unicode space that was read as an ordinary one.
+    pub fn replaced_spaces(&self, number: usize) -> Option<Diagnostic> {
+        let file = self.file(number);
+        let pairs = file.text.chars().zip(file.verbatim.as_ref()?.chars());
+        let offset: usize = pairs
+            .take_while(|(a, b)| a == b)
+            .map(|(a, _)| a.len_utf8())
+            .sum();
+        let message =
+            "no-break, wide or zero-width spaces around keys and values are read as whitespace";
+        Some(
+            Diagnostic::note(Code::Syntax, message)
+                .at_bytes(number, offset..offset, "the first one")
+                .help("replace them with ordinary spaces, or quote the value that they belong to"),
+        )
+    }
+
     /// The file and its bytes where a node stands written.
     pub fn locate(&self, position: &Position, place: Place) -> (usize, Range<usize>) {
         let wanted = (self.origin(position), place);
@@ -235,16 +258,36 @@ impl Sources {
         (file, range.unwrap_or(0..0))
     }
 
-    /// The number of the file at `path`, read now unless it was before. An address is fetched.
+    /// The number of the input that the user named: a file, a URL, a pipe, or `-` for standard input.
+    /// Each is read once.
     ///
     /// # Errors
-    /// A file that is missing, is no regular file, is empty, is too large, is not UTF-8, or is
-    /// neither YAML nor JSON.
+    /// An input that is missing, empty, beyond a limit, not Unicode, or neither YAML nor JSON.
     pub fn read(&self, path: &Path) -> Result<usize, Box<Diagnostic>> {
         if let Some(url) = remote::of_path(path) {
             return self.fetch(&url, None);
         }
-        self.once(path.as_os_str(), || self.open(path))
+        match bytes::stream_name(path) {
+            Some(name) => self.once(name.as_os_str(), || {
+                self.add_bytes(&name, bytes::of_stream(path, &name)?)
+            }),
+            None => self.read_file(path),
+        }
+    }
+
+    /// Like [`Self::read`], for a path that another file names. A pipe there could block for ever.
+    ///
+    /// # Errors
+    /// Also anything but a regular file.
+    pub fn read_file(&self, path: &Path) -> Result<usize, Box<Diagnostic>> {
+        self.once(path.as_os_str(), || {
+            self.add_bytes(path, bytes::of_file(path)?)
+        })
+    }
+
+    /// Whether there is certainly nothing at `path`.
+    pub fn is_missing(path: &Path) -> bool {
+        matches!(path.try_exists(), Ok(false))
     }
 
     /// The number of the document at `url`, to which the file `from` refers, fetched now unless it
@@ -262,9 +305,7 @@ impl Sources {
             let from = from.and_then(|number| self.file(number).url.clone());
             let fetched = remote.fetch(&url, from.as_ref())?;
             let shown = remote::shown(&url);
-            let text = decode(fetched.bytes, &shown).map_err(|(message, help)| {
-                Box::new(Diagnostic::error(Code::UnreadableFile, message).help(help))
-            })?;
+            let text = decode(fetched.bytes, &shown)?;
             self.insert(PathBuf::from(shown), Some(fetched.url), text)
         })
     }
@@ -283,43 +324,8 @@ impl Sources {
         made
     }
 
-    fn open(&self, path: &Path) -> Result<usize, Box<Diagnostic>> {
-        let shown = path.display();
-        let problem = |message: String, help: &str| {
-            Box::new(Diagnostic::error(Code::UnreadableFile, message).help(help))
-        };
-        let metadata = std::fs::metadata(path).map_err(|error| {
-            problem(
-                format!("cannot read `{shown}`: {}", plain(&error)),
-                "check the path",
-            )
-        })?;
-        if !metadata.is_file() {
-            let what = if metadata.is_dir() {
-                "a folder"
-            } else {
-                "not a regular file"
-            };
-            return Err(problem(
-                format!("`{shown}` is {what}"),
-                "give the path of the document itself",
-            ));
-        }
-        if metadata.len() > LARGEST {
-            return Err(problem(
-                format!("`{shown}` is larger than 256 MB"),
-                "split the document, or remove its examples",
-            ));
-        }
-        let bytes = std::fs::read(path).map_err(|error| {
-            problem(
-                format!("cannot read `{shown}`: {}", plain(&error)),
-                "check the permissions of the file",
-            )
-        })?;
-        let text =
-            decode(bytes, &shown.to_string()).map_err(|(message, help)| problem(message, help))?;
-        self.insert(path.to_owned(), None, text)
+    fn add_bytes(&self, path: &Path, bytes: Vec<u8>) -> Result<usize, Box<Diagnostic>> {
+        self.add(path, decode(bytes, &path.to_string_lossy())?)
     }
 
     /// Takes a text as if it stood in the file `path`.
@@ -339,60 +345,41 @@ impl Sources {
         &self,
         path: PathBuf,
         url: Option<Url>,
-        text: String,
+        mut text: String,
     ) -> Result<usize, Box<Diagnostic>> {
-        let text = match text.strip_prefix('\u{feff}') {
-            Some(rest) => rest.to_owned(),
-            None => text,
-        };
-        let number = self.files.borrow().len();
-        let shown = path.display().to_string();
+        text.drain(..text.len() - text.trim_start_matches('\u{feff}').len());
         if text.trim().is_empty() {
-            return Err(Box::new(
-                Diagnostic::error(Code::UnreadableFile, format!("`{shown}` is empty")).help(EMPTY),
+            return Err(unreadable(format!("`{}` is empty", path.display()), EMPTY));
+        }
+        let (parsed, error) = match parse(&mut text) {
+            Ok(parsed) => (parsed, None),
+            Err(error) => (Parsed::default(), Some(error)),
+        };
+        // Almost any text is a YAML string.
+        if (error.is_some() || parsed.tree.as_str().is_some())
+            && let Some(found) = FileType::of_text(&text)
+        {
+            return Err(unreadable(
+                format!("`{}` is {}", path.display(), found.name),
+                found.help,
             ));
         }
-        let mut text = text;
-        let mut parsed = parse(&text);
-        if parsed.as_ref().is_err_and(SyntaxError::is_of_an_escape)
-            && let Some(joined) = surrogates::joined(&text)
-        {
-            text = joined;
-            parsed = parse(&text);
-        }
-        let ((tree, repeated), error) = match parsed {
-            Ok(parsed) => (parsed, None),
-            Err(error) => (Default::default(), Some(error)),
-        };
+        let number = self.count();
         self.files.borrow_mut().push(Rc::new(SourceFile {
             path,
             url,
             text,
-            tree,
-            repeated,
+            tree: parsed.tree,
+            repeated: parsed.repeated,
             crowds: Crowds::default(),
+            verbatim: parsed.verbatim,
         }));
-        match error {
-            None => Ok(number),
-            Some(error) => Err(Box::new(
-                error
-                    .labels
-                    .into_iter()
-                    .fold(
-                        Diagnostic::error(Code::Syntax, error.message),
-                        |message, (offset, text)| message.at_bytes(number, offset..offset, text),
-                    )
-                    .help(error.help),
-            )),
-        }
+        error.map_or(Ok(number), |error| {
+            Err(Box::new(error.into_diagnostic(number)))
+        })
     }
 }
 
-/// The operating system's word without Rust's decoration.
-fn plain(error: &std::io::Error) -> String {
-    match error.kind() {
-        std::io::ErrorKind::NotFound => "there is no such file".to_owned(),
-        std::io::ErrorKind::PermissionDenied => "permission denied".to_owned(),
-        _ => error.to_string(),
-    }
+fn unreadable(message: String, help: &str) -> Box<Diagnostic> {
+    Box::new(Diagnostic::error(Code::UnreadableFile, message).help(help))
 }

@@ -112,7 +112,7 @@ fn open(
         _ => {
             let path = normal(&folder.join(&name.value));
             let same = known.iter().copied().find(|one| sources.is_at(*one, &path));
-            same.map_or_else(|| sources.read(&path), Ok)
+            same.map_or_else(|| sources.read_file(&path), Ok)
         }
     };
     match found {

@@ -1,4 +1,4 @@
-//! Words of the mapping that cannot both be meant, by the object that they stand in.
+//! Mapping keys that exclude each other. They are errors, because an ignored key looks effective.
 
 use super::Reader;
 use crate::diagnostic::{Code, Diagnostic};

@@ -3,7 +3,7 @@
 use super::Reader;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::mapping::{Mapping, Placed};
-use crate::source::{Position, Sources, Tree};
+use crate::source::{FileType, Position, Sources, Tree};
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 
@@ -59,6 +59,16 @@ impl Files<'_> {
             file: number,
             ..Position::default()
         };
+        if let Some(other @ (FileType::OPENAPI | FileType::OVERLAY)) = FileType::of(&file) {
+            let error = Diagnostic::error(
+                Code::MappingFile,
+                format!("this is {}, not a mapping", other.name),
+            );
+            return self.reader.tell(error.at_value(&at, "").help(other.help));
+        }
+        if let Some(note) = self.sources.replaced_spaces(number) {
+            self.reader.tell(note);
+        }
         for message in self.sources.repeated(number, |key| {
             Diagnostic::error(
                 Code::MappingKey,
@@ -110,7 +120,7 @@ impl Files<'_> {
                     "include each file once",
                 );
             } else {
-                match sources.read(&path) {
+                match sources.read_file(&path) {
                     Ok(number) => self.read(number, mapping),
                     Err(error) if error.labels.is_empty() => {
                         self.refuse(pattern, error.message, "name a mapping file")

@@ -1,4 +1,4 @@
-//! What has entries or elements in the mapping, and what should have.
+//! Expects a list or an object. Anything else is an error, even where it would have no effect.
 
 use super::Reader;
 use crate::mapping::Placed;

@@ -1,7 +1,7 @@
 //! Which OpenAPI a document speaks.
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
-use crate::source::{Position, Sources, Tree};
+use crate::source::{FileType, Position, SourceFile, Sources, Tree};
 
 /// The versions of OpenAPI, as far as they differ here.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -19,7 +19,7 @@ pub fn recognise(sources: &Sources, file: usize, sink: &mut Sink) -> Option<Dial
     let source = sources.file(file);
     let version = |key: &str| {
         source.tree.get(key).map(|value| match value {
-            Tree::String(text) | Tree::Number(text) => text.to_string(),
+            Tree::String(text) | Tree::Number(text) => text.trim().to_owned(),
             other => other.kind().to_owned(),
         })
     };
@@ -31,28 +31,16 @@ pub fn recognise(sources: &Sources, file: usize, sink: &mut Sink) -> Option<Dial
         (Some(version), _) => ("openapi", version),
         (None, Some(version)) => ("swagger", version),
         (None, None) => {
-            let found = match &source.tree {
-                Tree::Object(members) => {
-                    let names: Vec<&str> = members
-                        .iter()
-                        .take(4)
-                        .map(|(name, _)| name.as_ref())
-                        .collect();
-                    format!("an object with the keys `{}`", names.join("`, `"))
-                }
-                other => other.kind().to_owned(),
-            };
-            sink.push(
-                Diagnostic::error(Code::NotOpenApi, "this is not an OpenAPI document")
-                    .at_value(&root, format!("found {found}"))
-                    .help("the first lines should say `openapi: 3.1.0` or `swagger: \"2.0\"`"),
-            );
+            sink.push(not_openapi(&source, &root));
             return None;
         }
     };
     let dialect = match key {
         "swagger" if version.starts_with('2') => Some(Dialect::V2),
-        "openapi" if version == "3.0" || version.starts_with("3.0.") => Some(Dialect::V3),
+        // Without quotes, `3.0` is the number 3.
+        "openapi" if version == "3" || version == "3.0" || version.starts_with("3.0.") => {
+            Some(Dialect::V3)
+        }
         "openapi" if version.starts_with("3.1") || version.starts_with("3.2") => Some(Dialect::V31),
         _ => None,
     };
@@ -67,4 +55,33 @@ pub fn recognise(sources: &Sources, file: usize, sink: &mut Sink) -> Option<Dial
         );
     }
     dialect
+}
+
+fn not_openapi(source: &SourceFile, root: &Position) -> Diagnostic {
+    let keys: Vec<&str> = source
+        .tree
+        .members()
+        .iter()
+        .take(4)
+        .map(|(key, _)| &**key)
+        .collect();
+    let found = match keys.is_empty() {
+        true => source.tree.kind().to_owned(),
+        false => format!("an object with the keys `{}`", keys.join("`, `")),
+    };
+    // With `paths`, only the version is missing.
+    let (message, help) = match FileType::of(source).filter(|_| source.tree.get("paths").is_none())
+    {
+        Some(other) => (
+            format!("this is {}, not an OpenAPI document", other.name),
+            other.help,
+        ),
+        None => (
+            "this is not an OpenAPI document".to_owned(),
+            "the first lines should say `openapi: 3.1.0` or `swagger: \"2.0\"`",
+        ),
+    };
+    Diagnostic::error(Code::NotOpenApi, message)
+        .at_value(root, format!("found {found}"))
+        .help(help)
 }

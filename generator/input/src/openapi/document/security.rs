@@ -78,12 +78,13 @@ pub fn read(api: &Api, sink: &mut Sink) -> Schemes {
             file: api.file,
             pointer: pointer.child(name),
         };
-        let resolved = match crate::openapi::reference::resolve(api, &position) {
-            Ok(resolved) => resolved,
-            Err(diagnostic) => {
-                sink.push(*diagnostic);
-                continue;
-            }
+        let Some(resolved) = crate::openapi::reference::resolve_or_report(
+            api,
+            &position,
+            "this security scheme is left out",
+            sink,
+        ) else {
+            continue;
         };
         let file = api.sources.file(resolved.file);
         let Some(node) = file.at(&resolved.pointer) else {

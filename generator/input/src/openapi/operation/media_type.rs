@@ -1,4 +1,7 @@
 //! Which of several media types a request or an answer has.
+//!
+//! A body that is a single value becomes an object with the property `content`, so that later stages
+//! handle only objects.
 
 use crate::openapi::schema::cache::Keep;
 use crate::openapi::schema::{Object, Property, Schema, Shape};

@@ -50,10 +50,9 @@ pub fn operation(
             .unwrap_or_default();
         for index in 0..list.len() {
             let written = owner.child("parameters").child(&index.to_string());
-            match reference::resolve(api, &written) {
-                Ok(resolved) => parameters.push((written, resolved)),
-                Err(diagnostic) => sink.push(*diagnostic),
-            }
+            let resolved =
+                reference::resolve_or_report(api, &written, "this parameter is left out", sink);
+            parameters.extend(resolved.map(|resolved| (written, resolved)));
         }
     }
     let mut seen: Vec<(String, String, duplicate::Declared)> = Vec::new();
@@ -182,12 +181,14 @@ fn request(
     sink: &mut Sink,
 ) -> Option<Value> {
     node.get("requestBody")?;
-    let place = match reference::resolve(api, &position.child("requestBody")) {
-        Ok(place) => place,
-        Err(diagnostic) => {
-            sink.push(*diagnostic);
-            return None;
-        }
+    let Some(place) = reference::resolve_or_report(
+        api,
+        &position.child("requestBody"),
+        reference::ANY_VALUE,
+        sink,
+    ) else {
+        let schema = places.schema(position.child("requestBody"));
+        return Some(json!({ "content": { "application/json": { "schema": schema } } }));
     };
     let file = api.sources.file(place.file);
     let body = file.at(&place.pointer)?;
@@ -252,12 +253,11 @@ fn responses(
             continue;
         }
         let written = position.child("responses").child(status);
-        let place = match reference::resolve(api, &written) {
-            Ok(place) => place,
-            Err(diagnostic) => {
-                sink.push(*diagnostic);
-                continue;
-            }
+        let Some(place) =
+            reference::resolve_or_report(api, &written, "read as a response without a body", sink)
+        else {
+            responses.insert(status_code, json!({ "description": "" }));
+            continue;
         };
         let file = api.sources.file(place.file);
         let Some(response) = file.at(&place.pointer) else {

@@ -5,9 +5,9 @@ use crate::source::Tree;
 use std::collections::HashMap;
 
 /// Brackets within brackets. Reading takes several times longer with each.
-const DEEPEST: usize = 8;
+pub const DEEPEST: usize = 8;
 /// Values of a document that one path may look at. Going through a document once is always allowed.
-const MOST: u64 = 5_000_000;
+pub const MOST: u64 = 5_000_000;
 
 /// What a JSONPath does again and again.
 #[derive(Debug, Default, PartialEq, Eq)]

@@ -1,4 +1,6 @@
 //! Finds the text of nodes of a JSON document. What no wanted node is in is skipped unread.
+//!
+//! A YAML parser would buffer all tokens of the outermost object.
 
 use super::Found;
 use crate::source::Pointer;

@@ -1,6 +1,7 @@
 //! YAML or JSON → `Tree`, whatever the text tries.
 
 use super::digits::Digits;
+use crate::source::limits::{self, Limit};
 use crate::source::tree::{Text, Tree};
 use serde::de::{
     DeserializeSeed, Deserializer, EnumAccess, Error, MapAccess, SeqAccess, VariantAccess, Visitor,
@@ -19,8 +20,8 @@ pub enum MergeKeys {
 /// Longer texts are not looked for among those that were read before.
 const SHORT: usize = 64;
 
-/// What the message about a document that aliases blow up says.
-pub const TOO_MUCH: &str = "its aliases stand for far more than the text itself";
+/// The table of shared strings stops growing here.
+const MOST_SHARED: usize = 400_000;
 
 /// What the trees of one document share while they are built.
 pub struct Builder<'t> {
@@ -29,6 +30,8 @@ pub struct Builder<'t> {
     digits: Option<Digits<'t>>,
     /// Bytes that may still be built: aliases let a short text stand for an endless document.
     budget: Cell<usize>,
+    values: Cell<usize>,
+    exceeded: Cell<Option<Limit>>,
     /// Keys that stand twice in one object.
     repeated: RefCell<Vec<Box<str>>>,
     /// Short ones that were read before.
@@ -40,7 +43,9 @@ impl<'t> Builder<'t> {
         Self {
             merge_keys,
             digits: None,
-            budget: Cell::new(text_length.saturating_mul(24).saturating_add(4 << 20)),
+            budget: Cell::new(limits::expanded_bytes(text_length)),
+            values: Cell::new(0),
+            exceeded: Cell::new(None),
             repeated: RefCell::default(),
             texts: RefCell::default(),
         }
@@ -77,15 +82,26 @@ impl<'t> Builder<'t> {
             return Text::clone(known);
         }
         let new = Text::from(text);
-        if text.len() <= SHORT {
+        if text.len() <= SHORT && texts.len() < MOST_SHARED {
             texts.insert(Text::clone(&new));
         }
         new
     }
 
+    /// The limit that stopped the builder.
+    pub fn exceeded(&self) -> Option<Limit> {
+        self.exceeded.get()
+    }
+
+    fn refuse<E: Error>(&self, limit: Limit) -> E {
+        self.exceeded.set(Some(limit));
+        E::custom(limit.problem())
+    }
+
     fn spend<E: Error>(&self, bytes: usize) -> Result<(), E> {
         let rest = self.budget.get().checked_sub(bytes + 8);
-        self.budget.set(rest.ok_or_else(|| E::custom(TOO_MUCH))?);
+        self.budget
+            .set(rest.ok_or_else(|| self.refuse::<E>(Limit::AliasBytes))?);
         Ok(())
     }
 
@@ -98,6 +114,7 @@ impl<'t> Builder<'t> {
     fn merge<E: Error>(&self, members: Vec<Member>) -> Result<Vec<Member>, E> {
         let (merged, mut own): (Vec<_>, Vec<_>) =
             members.into_iter().partition(|(key, _)| &**key == "<<");
+        let mut keys: HashSet<Text> = own.iter().map(|(key, _)| key.clone()).collect();
         for (_, value) in &merged {
             let sources = match value {
                 Tree::Array(elements) => &elements[..],
@@ -108,7 +125,7 @@ impl<'t> Builder<'t> {
                     return Err(E::custom("`<<` takes an object or a list of objects"));
                 };
                 for (key, value) in members {
-                    if own.iter().all(|(name, _)| name != key) {
+                    if keys.insert(key.clone()) {
                         self.spend(weight(value) + key.len())?;
                         own.push((key.clone(), value.clone()));
                     }
@@ -170,6 +187,10 @@ impl<'de> DeserializeSeed<'de> for &Builder<'_> {
     type Value = Tree;
 
     fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<Tree, D::Error> {
+        self.values.set(self.values.get() + 1);
+        if self.values.get() > limits::VALUES {
+            return Err(self.refuse(Limit::Values));
+        }
         deserializer.deserialize_any(self)
     }
 }

@@ -7,7 +7,7 @@
 //! whole text.
 
 use super::build::{Builder, Member};
-use crate::source::Tree;
+use crate::source::{Tree, limits};
 use serde::de::DeserializeSeed as _;
 
 /// Entries are put together until they are so long.
@@ -77,7 +77,7 @@ fn starts(text: &str) -> Option<Vec<usize>> {
             '"' | '\'' if may_merge(&line[indent + 1..]) => return None,
             '.' if line.starts_with("...") => return None,
             '"' | '\'' | '/' | '_' | '$' | '.' => starts.push(start),
-            letter if letter.is_ascii_alphanumeric() => starts.push(start),
+            letter if letter.is_alphanumeric() => starts.push(start),
             _ => return None,
         }
     }
@@ -123,6 +123,9 @@ fn deeper(head: &str, body: &str) -> bool {
 fn piece(builder: &Builder<'_>, text: &str) -> Option<Vec<Member>> {
     if text.is_empty() {
         return Some(Vec::new());
+    }
+    if builder.exceeded().is_some() || limits::excess_yaml_entry(text).is_some() {
+        return None;
     }
     match builder.deserialize(serde_yaml::Deserializer::from_str(text)) {
         Ok(Tree::Object(members)) => Some(members),

@@ -68,7 +68,7 @@ impl<'t> Digits<'t> {
     }
 }
 
-fn after_string(bytes: &[u8], mut place: usize) -> usize {
+pub(super) fn after_string(bytes: &[u8], mut place: usize) -> usize {
     while let Some(byte) = bytes.get(place) {
         place += match byte {
             b'"' => return place + 1,

@@ -1,7 +1,8 @@
-//! Why a text is no YAML, in the words of somebody who wrote it.
+//! Syntax errors, described by their cause rather than by the state of the parser.
 
-use super::build::TOO_MUCH;
 use super::surrogates;
+use crate::diagnostic::{Code, Diagnostic};
+use crate::source::limits::Limit;
 
 /// The YAML standard's limit for keys without a `?`.
 const LONGEST_KEY: usize = 1_024;
@@ -11,32 +12,95 @@ pub(crate) struct SyntaxError {
     /// Where, the most telling place first, and what there is to say of it.
     pub labels: Vec<(usize, &'static str)>,
     pub help: String,
+    /// The text may be valid, but exceeds a limit.
+    pub is_limit: bool,
 }
 
 const ESCAPE: &str = "invalid Unicode character escape";
 
 impl SyntaxError {
+    fn new(message: impl Into<String>, offset: usize, help: &str) -> Self {
+        Self {
+            message: message.into(),
+            labels: vec![(offset, "")],
+            help: help.to_owned(),
+            is_limit: false,
+        }
+    }
+
+    pub fn limit(language: &str, limit: Limit, offset: usize) -> Self {
+        Self {
+            is_limit: true,
+            ..Self::new(
+                format!("this {language} {}", limit.problem()),
+                offset,
+                limit.help(),
+            )
+        }
+    }
+
+    pub fn json(text: &str, error: &serde_json::Error) -> Self {
+        let words = error.to_string();
+        let place = offset(text, error.line(), error.column());
+        if let Some(known) = Self::in_any_language("JSON", text, &words, place) {
+            return known;
+        }
+        let (what, help) = match text[place..].chars().next() {
+            _ if error.is_eof() => (
+                "the text ends inside a value",
+                "the document ends too early: is the file complete?",
+            ),
+            Some('“' | '”' | '„' | '‘' | '\'') => (
+                "a string has typographic or single quotes",
+                "replace them with `\"`",
+            ),
+            _ => (without_place(&words), "correct the JSON at this place"),
+        };
+        Self::new(format!("this is not JSON: {what}"), place, help)
+    }
+
+    fn in_any_language(language: &str, text: &str, words: &str, place: usize) -> Option<Self> {
+        if let Some(limit) = Limit::of_error(words) {
+            return Some(Self::limit(language, limit, place));
+        }
+        let help = "keep one side and remove the markers";
+        Some(Self::new(
+            "this file has an unresolved merge conflict",
+            text.find("<<<<<<< ")?,
+            help,
+        ))
+    }
+
     pub fn yaml(text: &str, error: &serde_yaml::Error) -> Self {
         let (line, column) = error
             .location()
             .map_or((1, 1), |place| (place.line(), place.column()));
         let words = error.to_string();
         let place = offset(text, line, column);
+        if let Some(known) = Self::in_any_language("YAML", text, &words, place) {
+            return known;
+        }
+        if words.contains("more than one document") {
+            let separator = text.rfind("\n---").map_or(0, |offset| offset + 1);
+            let help = "remove the separator, or save each document as its own file";
+            return Self::new("this file has several YAML documents", separator, help);
+        }
         if is_long_key(text, place) {
             return Self {
                 message: "this is not YAML: a key has more than 1,024 characters".to_owned(),
                 labels: vec![(place, "it ends here")],
+                is_limit: false,
                 help: "shorten the key, or write `? ` before it and the `:` on the next line, or \
                        save the document as JSON"
                     .to_owned(),
             };
         }
         if let Some(what) = unquoted(text, place, &words) {
-            return Self {
-                message: format!("this is not YAML: {what}"),
-                labels: vec![(place, "")],
-                help: "put the whole value between double quotes".to_owned(),
-            };
+            return Self::new(
+                format!("this is not YAML: {what}"),
+                place,
+                "put the whole value between double quotes",
+            );
         }
         let opened = opened(text, &words);
         let first = text[place..].chars().next().unwrap_or_default();
@@ -60,9 +124,6 @@ impl SyntaxError {
                 Some("this escape is half of a character"),
                 "write the character itself, or the escapes of both halves",
             ),
-            () if words.contains(TOO_MUCH) || words.contains("repetition limit") => {
-                (None, "write the repeated parts out, or use `$ref`")
-            }
             () if words.contains("mapping values are not allowed") => (
                 None,
                 "a key has a value or entries, not both: quote a value that contains `: `, and in a mapping \
@@ -79,7 +140,17 @@ impl SyntaxError {
                 None => vec![(place, "")],
             },
             help: help.to_owned(),
+            is_limit: false,
         }
+    }
+
+    pub fn into_diagnostic(self, file: usize) -> Diagnostic {
+        let error = Diagnostic::error(Code::Syntax, self.message).help(self.help);
+        self.labels
+            .into_iter()
+            .fold(error, |error, (offset, text)| {
+                error.at_bytes(file, offset..offset, text)
+            })
     }
 
     /// Whether the text may be YAML but for escapes that only JSON has.
@@ -127,7 +198,7 @@ fn is_too_long(key: &str) -> bool {
     key.trim().chars().nth(LONGEST_KEY).is_some()
 }
 
-pub(crate) fn without_place(message: &str) -> &str {
+fn without_place(message: &str) -> &str {
     message.split(" at line ").next().unwrap_or(message)
 }
 
@@ -145,7 +216,7 @@ fn opened(text: &str, words: &str) -> Option<usize> {
 }
 
 /// A place that the parser counted from one. Past the end means after the last character.
-pub(crate) fn offset(text: &str, line: usize, column: usize) -> usize {
+fn offset(text: &str, line: usize, column: usize) -> usize {
     let lines = text.split_inclusive('\n').take(line.saturating_sub(1));
     let start: usize = lines.map(str::len).sum();
     let mut end = (start + column.saturating_sub(1)).min(text.trim_end().len());

@@ -1,6 +1,7 @@
 //! Files that a mapping names and that must stay inside its folder.
 
 use super::within::is_within;
+use super::{bytes, encoding};
 use crate::source::{Sources, glob, normal};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -60,10 +61,11 @@ impl Sources {
         if path.metadata().is_ok_and(|file| file.len() > LARGEST_TEXT) {
             return Err(format!("`{}` is larger than 1 MB", path.display()));
         }
-        let text = std::fs::read_to_string(path)
-            .map_err(|error| format!("cannot read `{}`: {error}", path.display()))?;
+        let text = bytes::of_file(path)
+            .and_then(|bytes| encoding::decode(bytes, &path.to_string_lossy()))
+            .map_err(|error| error.message)?;
         self.list(path);
-        Ok(text)
+        Ok(text.trim_start_matches('\u{feff}').replace("\r\n", "\n"))
     }
 }
 

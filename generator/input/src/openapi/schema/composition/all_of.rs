@@ -1,4 +1,7 @@
 //! `allOf`: every member applies, so their keywords come together in one schema.
+//!
+//! Bounds are narrowed, enums intersected and all patterns kept. Against the specification, `nullable`
+//! in one member is enough: documents write it beside a lone reference and mean it.
 
 use super::union;
 use crate::diagnostic::{Code, Diagnostic};

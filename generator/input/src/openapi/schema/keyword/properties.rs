@@ -1,5 +1,6 @@
 //! The keyword `properties`.
 
+use crate::diagnostic::Severity;
 use crate::openapi::{Api, Property, Schema, Shape, reference};
 use crate::source::{Position, Tree};
 use std::collections::HashSet;
@@ -22,10 +23,19 @@ pub fn read(place: &Position, node: Option<&Tree>, required: &[String]) -> Vec<P
 
 /// Follows `properties: {$ref: …}`, which OpenAPI does not allow but bundlers resolve.
 pub fn follow(api: &Api, schema: &mut Schema, node: &Tree) {
-    if let Shape::Object(object) = &mut schema.shape
-        && let Some((place, target)) = referenced(api, &schema.position, node)
-    {
+    let Shape::Object(object) = &mut schema.shape else {
+        return;
+    };
+    if let Some((place, target)) = referenced(api, &schema.position, node) {
         object.properties = read(&place, Some(&target), &object.required);
+    } else if matches!(&object.properties[..], [only] if only.name == "$ref")
+        && let Err(failure) = reference::resolve(api, &schema.position.child("properties"))
+        && failure.severity == Severity::Warning
+    {
+        object.properties.clear();
+        let warning =
+            reference::with_consequence(*failure, "read as an object with any properties");
+        api.found.borrow_mut().push(warning);
     }
 }
 
