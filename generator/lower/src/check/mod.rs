@@ -38,7 +38,7 @@ pub fn check_file(provider: &Provider, number: usize, tree: &Tree, sink: &mut Si
 }
 
 fn check_all(provider: &Provider, mut findings: Findings) {
-    if !naming::is_legal(&provider.name) {
+    if !naming::is_type_name(&provider.name) {
         findings.add(
             &provider.name,
             "name",
@@ -60,7 +60,7 @@ fn check_all(provider: &Provider, mut findings: Findings) {
 }
 
 fn type_name(provider: &Provider, name: &str, findings: &mut Findings) {
-    if !naming::is_legal(name) {
+    if !naming::is_type_name(name) {
         findings.add(name, "at", "this is no legal name");
     }
     let own = name

@@ -51,7 +51,7 @@ pub(super) fn check(name: &str, resource: &Resource, findings: &mut Findings) {
         }
     }
     for former in &state.moved_from {
-        if former == name || !naming::is_legal(former) {
+        if former == name || !naming::is_type_name(former) {
             findings.add(
                 name,
                 "moved_from",

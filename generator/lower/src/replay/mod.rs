@@ -67,6 +67,12 @@ impl Faults<'_> {
         self.sink.push(error.at(&position, "").help(help));
     }
 
+    fn type_name(&mut self, at: &Pointer, name: &str) {
+        if !naming::is_type_name(name) {
+            self.name(at, name);
+        }
+    }
+
     fn name(&mut self, at: &Pointer, name: &str) {
         if !naming::is_legal(name) {
             let help = "use lower-case letters, digits and underscores, and begin with a letter";

@@ -61,7 +61,7 @@ pub(super) fn object_in(kind: &Kind, at: Pointer) -> Option<(&Attributes, Pointe
 }
 
 pub(super) fn check(model: &Provider, faults: &mut Faults) {
-    faults.name(&Pointer::root().child("name"), &model.name);
+    faults.type_name(&Pointer::root().child("name"), &model.name);
     let resources = model
         .resources
         .iter()
@@ -79,7 +79,10 @@ pub(super) fn check(model: &Provider, faults: &mut Faults) {
         .iter()
         .map(|(name, one)| ("objects", name, one));
     for (section, name, attributes) in resources.chain(actions).chain(ephemeral).chain(objects) {
-        faults.name(&entry(section, name), name);
+        match section {
+            "objects" => faults.name(&entry(section, name), name),
+            _ => faults.type_name(&entry(section, name), name),
+        }
         if attributes.shared().is_some() {
             let message = format!("`{name}` has a name in the place of its attributes");
             faults.add(&entry(section, name), message, "write the attributes out");
@@ -87,7 +90,7 @@ pub(super) fn check(model: &Provider, faults: &mut Faults) {
     }
     for (name, source) in &model.data_sources {
         let at = entry("data_sources", name);
-        faults.name(&at, name);
+        faults.type_name(&at, name);
         if let Some(owner) = source.attributes.shared() {
             faults.among(
                 &at.child("attributes"),

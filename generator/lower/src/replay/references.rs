@@ -111,7 +111,7 @@ fn provider(model: &Provider, faults: &mut Faults) {
     ] {
         let at = entry("custom", key);
         for name in names {
-            faults.name(&at, name);
+            faults.type_name(&at, name);
             if key != "functions" && !name.starts_with(&format!("{}_", model.name)) {
                 faults.add(
                     &at,
