@@ -5,8 +5,8 @@ mod sweep;
 
 pub use attribute::attribute_cases;
 
+use super::examples::sample::{self, Sample};
 use super::name;
-use super::sample::{self, Sample};
 use crate::model::{
     AttributeMap, Authentication, Flow, Kind, Literal, NEEDED, OnDestroy, Operation, Presence,
     Provider, Resource, Returned, Sent,

@@ -1,6 +1,7 @@
 //! What the crate depends on, and which fields of its manifest a workspace around it has.
 
-use super::{ManifestView, name, prose};
+use super::docs::prose;
+use super::{ManifestView, name};
 use crate::model;
 
 const RUNTIME: &str = "tfsdk-rest";

@@ -1,59 +1,30 @@
 //! model → view: finished strings in Rust's, Cargo's and the registry's words. Templates print them.
 
-mod action;
-pub mod addition;
-mod attribute;
-mod authentication;
 mod cases;
-mod connection;
-mod custom;
-mod data_source;
-mod destroy;
-mod documentation;
-mod ephemeral;
-mod example;
-mod example_files;
-mod expression;
-mod fence;
-mod guide;
-pub mod hcl;
-mod hooks;
-mod identity;
-mod import;
+mod docs;
+mod examples;
 #[cfg(test)]
 mod kitchen_sink;
-mod layout;
-mod listed;
-mod literal;
 mod manifest;
 mod name;
-mod operation;
-mod paging;
-mod parents;
-mod path_parameter;
-mod prose;
 mod provider;
-mod resource;
-mod sample;
-mod schema;
-mod state;
+mod rust;
 #[cfg(test)]
 mod tests;
-mod usage;
-mod wait_note;
-mod waiting;
 
 use serde::Serialize;
 
 pub use cases::{attribute_cases, cases, lifecycle};
-pub use custom::custom_pages;
-pub use example::required_provider;
-pub use guide::authentication_guide;
+pub use docs::addition;
+pub use docs::custom_page::custom_pages;
+pub use docs::guide::authentication_guide;
+pub use docs::prose::plain;
+pub use examples::example::required_provider;
+pub use examples::hcl;
+pub use examples::sample::configuration;
 pub use manifest::{Inherited, Sdk};
 pub use name::package;
-pub use prose::plain;
 pub use provider::Crate;
-pub use sample::configuration;
 
 /// A provider crate, without the files that there are many of.
 #[derive(Clone, Debug, Serialize)]

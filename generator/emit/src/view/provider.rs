@@ -1,19 +1,18 @@
 //! `model::Provider` → the whole crate.
 
-use super::attribute::Speller;
-use super::expression::{Expression, atom, call, reference, slice, string, tuple};
-use super::layout::right_side;
-use super::literal;
-use super::usage::Usage;
+use super::docs::{example_files, listed, page, prose};
+use super::examples::usage::Usage;
+use super::rust::attribute::Speller;
+use super::rust::expression::{atom, reference, slice};
+use super::rust::layout::right_side;
+use super::rust::literal;
+use super::rust::{action, custom, data_source, ephemeral, hooks, resource, settings};
 use super::{
     ActionView, CustomStubView, DataSourceView, EphemeralView, ExampleView, HookView, KeysView,
     ListView, ObjectsView, PageView, ProviderView, ResourceView,
 };
 use super::{Sdk, SharedView};
-use super::{
-    action, authentication, connection, custom, data_source, documentation, ephemeral, hooks,
-    listed, manifest, name, path_parameter, prose, resource,
-};
+use super::{manifest, name};
 use crate::model;
 use std::collections::BTreeMap;
 
@@ -83,7 +82,10 @@ impl<'a> Crate<'a> {
             name: model.name.clone(),
             title: prose::line(manifest::title(model)),
             manifest: manifest::manifest(model, self.sdk),
-            declaration: right_side("pub static PROVIDER: Provider =", &declaration(model)),
+            declaration: right_side(
+                "pub static PROVIDER: Provider =",
+                &settings::declaration(model),
+            ),
             endpoint: field(&model.endpoint.default),
             endpoint_environment: field(&model.endpoint.environment),
             resource_lists: list(
@@ -113,7 +115,7 @@ impl<'a> Crate<'a> {
             object_lists: self.object_lists(),
             custom_lists: custom::list(model),
             hook_lists: hooks::lists(self.hooks().map(|hook| hook.module).collect()),
-            index: documentation::index(model),
+            index: page::index(model),
         }
     }
 
@@ -228,7 +230,7 @@ impl<'a> Crate<'a> {
     }
 
     pub fn examples(&self) -> impl Iterator<Item = ExampleView> {
-        super::example_files::files(self.model, &self.usage).into_iter()
+        example_files::files(self.model, &self.usage).into_iter()
     }
 
     fn object_lists(&self) -> Vec<ObjectsView> {
@@ -257,81 +259,4 @@ fn sorted(modules: &[&String]) -> Vec<String> {
 /// A literal in a field of a struct.
 fn field(text: &str) -> String {
     literal::lines(text).join("\n        ")
-}
-
-fn declaration(model: &model::Provider) -> Expression {
-    let mut words = call(
-        "Provider::new",
-        [string(&model.name), atom("VERSION"), atom("ENDPOINT")],
-    );
-    if !model.registry.is_empty() {
-        words = words.method("address", [string(&model.registry)]);
-    }
-    if !model.description.is_empty() {
-        words = words.method("doc", [string(&model.description)]);
-    }
-    if !model.variables.is_empty() {
-        let variables = model.variables.iter();
-        let variables = variables.map(|(name, known)| variable(name, known));
-        words = words.method("variables", [slice(variables.collect())]);
-    }
-    words = path_parameter::declared(words, &model.parameters);
-    if !model.servers.is_empty() {
-        let servers = model.servers.iter().map(|(name, server)| {
-            let environment = string(&server.environment);
-            call(
-                "server",
-                [string(name), environment, string(&server.default)],
-            )
-        });
-        words = words.method("servers", [slice(servers.collect())]);
-    }
-    if !model.authentication.is_empty() {
-        let schemes = model.authentication.iter();
-        let schemes = schemes.map(authentication::scheme).collect();
-        words = words.method("authentication", [slice(schemes)]);
-    }
-    if !model.signing.is_empty() {
-        words = words.method("signing", [authentication::signing(&model.signing)]);
-    }
-    if let Some(connection) = &model.connection {
-        words = words.method("connection", [connection::connection(connection)]);
-    }
-    if !model.headers.is_empty() {
-        let headers = model.headers.iter();
-        let headers = headers.map(|(name, value)| tuple([string(name), string(value)]));
-        words = words.method("headers", [slice(headers.collect())]);
-    }
-    if !model.resources.is_empty() {
-        words = words.method("resources", [atom("crate::resources::RESOURCES")]);
-    }
-    if !model.data_sources.is_empty() {
-        words = words.method("data_sources", [atom("crate::data_sources::DATA_SOURCES")]);
-    }
-    if !model.actions.is_empty() {
-        words = words.method("actions", [atom("crate::actions::ACTIONS")]);
-    }
-    if !model.ephemeral.is_empty() {
-        let all = atom("crate::ephemeral_resources::EPHEMERALS");
-        words = words.method("ephemeral_resources", [all]);
-    }
-    if !model.custom.is_empty() {
-        words = words.method("custom", [reference(atom("crate::custom::CUSTOM"))]);
-    }
-    words
-}
-
-fn variable(name: &str, variable: &model::Variable) -> Expression {
-    let mut words = call("variable", [string(name), string(&variable.environment)]);
-    if let Some(default) = &variable.default {
-        words = words.method("otherwise", [string(default)]);
-    }
-    if !variable.values.is_empty() {
-        let values = variable.values.iter().map(|value| string(value));
-        words = words.method("among", [slice(values.collect())]);
-    }
-    if !variable.description.is_empty() {
-        words = words.method("describe", [string(&variable.description)]);
-    }
-    words
 }

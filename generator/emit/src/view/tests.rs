@@ -1,7 +1,8 @@
 //! Any text of a document becomes text again, and nothing else.
 
 use super::kitchen_sink::{attribute, provider};
-use super::{Sdk, literal, name};
+use super::rust::literal;
+use super::{Sdk, name};
 use crate::files::FileSet;
 use crate::model::{AttributeMap, Kind, Presence};
 use proptest::prelude::*;

@@ -1,10 +1,10 @@
 //! The page about listing the objects of a resource that exist, for `list` blocks.
 
-use super::PageView;
-use super::documentation::page;
-use super::example;
+use super::page::page;
 use super::schema::{self, Shown};
 use crate::model::{self, Argument, Attribute, AttributeMap, PlanRule, Presence};
+use crate::view::PageView;
+use crate::view::examples::example;
 
 /// The page; nothing where the objects cannot be listed.
 pub fn listed(

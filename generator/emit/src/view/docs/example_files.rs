@@ -1,8 +1,10 @@
 //! The files of `examples/`, under the names that `tfplugindocs` uses.
 
-use super::usage::Usage;
-use super::{ExampleView, example, import, listed, name};
+use super::{import, listed};
 use crate::model::Provider;
+use crate::view::examples::example;
+use crate::view::examples::usage::Usage;
+use crate::view::{ExampleView, name};
 use std::collections::BTreeMap;
 
 /// A type, with the names of its folder of examples and of its page.

@@ -1,6 +1,5 @@
-//! Connections, as words of the declaration and on the page of the provider.
+//! `model::Connection` → the TLS, retry and rate-limit settings of the declaration.
 
-use super::authentication::{Argument, SECRET, argument};
 use super::expression::{Expression, atom, call, reference, slice, string, tuple};
 use super::waiting::digits;
 use crate::model::{Connection, Source};
@@ -40,41 +39,4 @@ pub fn connection(connection: &Connection) -> Expression {
         words = words.method("concurrency", [digits(most.into())]);
     }
     reference(words)
-}
-
-/// The attributes of the provider block.
-pub fn arguments(connection: &Connection) -> Vec<Argument<'_>> {
-    let all = [
-        (
-            &connection.authority,
-            "String",
-            "CA certificates to trust in addition to the system's, as PEM or a file path.",
-        ),
-        (
-            &connection.certificate,
-            "String",
-            "The client certificate for mutual TLS, as PEM or a file path.",
-        ),
-        (
-            &connection.certificate_key,
-            SECRET,
-            "The private key of the client certificate, as PEM or a file path.",
-        ),
-        (
-            &connection.insecure,
-            "Boolean",
-            "Skips TLS certificate verification, which lets others read and alter requests.",
-        ),
-        (
-            &connection.extra_headers,
-            "Map of String, Sensitive",
-            "Headers to add to every request. The environment variable takes one `Name: value` per line.",
-        ),
-    ];
-    let given = all.into_iter().filter_map(|(source, options, text)| {
-        let source = source.as_ref()?;
-        let names = (source.attribute.as_str(), source.environment.as_str());
-        Some(argument(names, options, text))
-    });
-    given.collect()
 }

@@ -1,10 +1,10 @@
 //! `model::Attribute` → one element of an `ATTRIBUTES` slice, and the statics of nested objects.
 
-use super::ObjectView;
 use super::expression::{Expression, atom, call, reference, slice, string};
 use super::layout::right_side;
-use super::name;
 use crate::model;
+use crate::view::ObjectView;
+use crate::view::name;
 use std::collections::BTreeMap;
 
 /// A tree of attributes: the right side of its root, and its nested objects.

@@ -1,7 +1,7 @@
 //! Text of the document in places where people read it: terminal, Markdown, TOML, YAML.
 
 use super::fence::Fence;
-use super::literal::is_invisible;
+use crate::source::is_invisible;
 
 /// One line without characters that a reader cannot see.
 pub fn plain(text: &str) -> String {
@@ -42,7 +42,7 @@ fn is_plain(text: &str) -> bool {
 }
 
 /// One line of Markdown, without HTML.
-pub(super) fn line(text: &str) -> String {
+pub fn line(text: &str) -> String {
     match text.contains('<') {
         true => without_html(plain(&broken(text, ' '))),
         false => without_html(plain(text)),
@@ -77,7 +77,7 @@ fn is_break(tag: &str) -> bool {
 }
 
 /// Paragraphs of Markdown, without HTML. Headings are below those of the page.
-pub(super) fn block(text: &str) -> String {
+pub fn block(text: &str) -> String {
     let broken = broken(&text.replace("\r\n", "\n"), '\n');
     let mut fence: Option<Fence> = None;
     let mut lines: Vec<String> = Vec::new();
@@ -200,7 +200,7 @@ fn is_script(target: &str) -> bool {
 }
 
 /// Code in a line of Markdown.
-pub(super) fn code(text: &str) -> String {
+pub fn code(text: &str) -> String {
     let mut code = plain(text);
     if code.contains('`') {
         code = code.replace('`', "'");
@@ -209,7 +209,7 @@ pub(super) fn code(text: &str) -> String {
 }
 
 /// A string of YAML or TOML.
-pub(super) fn quoted(text: &str) -> String {
+pub fn quoted(text: &str) -> String {
     let mut quoted = String::from("\"");
     for letter in plain(text).chars() {
         if matches!(letter, '"' | '\\') {

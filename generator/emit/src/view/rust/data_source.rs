@@ -3,8 +3,10 @@
 use super::attribute::Speller;
 use super::expression::{Expression, atom, call, reference, slice, string};
 use super::layout::right_side;
-use super::{DataSourceView, documentation, operation, path_parameter};
+use super::{operation, path_parameter};
 use crate::model;
+use crate::view::DataSourceView;
+use crate::view::docs::page;
 
 /// Spells a data source. `owner` is the module of the resource that has the same attributes, `hooked` of
 /// the one whose hooks step in.
@@ -65,7 +67,7 @@ pub fn data_source(
         arguments: arguments.into_iter().collect(),
         attributes,
         objects,
-        page: documentation::data_source(provider, type_name, file, data_source),
+        page: page::data_source(provider, type_name, file, data_source),
     }
 }
 

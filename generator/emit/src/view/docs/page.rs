@@ -2,10 +2,10 @@
 
 use super::prose::{block, code, line, plain, quoted};
 use super::schema::{self, Shown};
-use super::{
-    IndexView, PageView, authentication, connection, example, import, manifest, wait_note, waiting,
-};
+use super::{import, provider_block, timeouts, wait_note};
 use crate::model;
+use crate::view::examples::example;
+use crate::view::{IndexView, PageView, manifest};
 use std::collections::BTreeSet;
 
 /// The page of a resource.
@@ -15,14 +15,14 @@ pub fn resource(
     file: &str,
     resource: &model::Resource,
 ) -> PageView {
-    let all = waiting::shown(resource);
+    let all = timeouts::shown(resource);
     let all = schema::shelf(&all, Shown::Configured);
     let mut description = block(&resource.description);
     if !resource.deprecated.is_empty() {
         let note = line(&resource.deprecated);
         description = format!("~> **Deprecated** {note}\n\n{description}");
     }
-    description.push_str(&super::destroy::note(resource));
+    description.push_str(&super::destroy_note::note(resource));
     let page = page(provider, type_name, file, "Resource", &resource.description);
     let mut page = PageView {
         descriptions: descriptions(description.trim()),
@@ -48,7 +48,7 @@ fn with_additions(mut page: PageView, additions: Option<&model::Page>) -> PageVi
 
 impl PageView {
     /// Sets the example, in a fence that nothing in it can close.
-    pub(super) fn show(&mut self, example: String) {
+    pub(in crate::view) fn show(&mut self, example: String) {
         self.fence = super::fence::around(&example);
         self.example = example;
     }
@@ -99,7 +99,7 @@ pub fn action(
     file: &str,
     action: &model::Action,
 ) -> PageView {
-    let shown = waiting::shown_in_action(action);
+    let shown = timeouts::shown_in_action(action);
     let page = page(provider, type_name, file, "Action", &action.description);
     let mut descriptions = descriptions(&warned(&action.deprecated, &action.description));
     descriptions.extend(wait_note::action(action));
@@ -274,14 +274,18 @@ pub fn index(provider: &model::Provider) -> IndexView {
     for argument in provider
         .authentication
         .iter()
-        .flat_map(authentication::arguments)
+        .flat_map(provider_block::authentication)
     {
         let (name, environment) = argument.source;
         if seen.insert(name) {
             arguments.push(item(name, argument.options, &argument.text, environment));
         }
     }
-    for argument in provider.connection.iter().flat_map(connection::arguments) {
+    for argument in provider
+        .connection
+        .iter()
+        .flat_map(provider_block::connection)
+    {
         let (name, environment) = argument.source;
         arguments.push(item(name, argument.options, &argument.text, environment));
     }

@@ -1,6 +1,6 @@
 //! The Terraform language, laid out as `terraform fmt` does, for examples and for `gen import`.
 
-use super::literal::is_invisible;
+use crate::source::is_invisible;
 
 /// A longer list gets a line for each element.
 const LIST_WIDTH: usize = 72;

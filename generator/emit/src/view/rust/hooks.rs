@@ -3,8 +3,8 @@
 
 use super::expression::{call, string};
 use super::layout::right_side;
-use super::{HookView, KeyView, KeysView, ObjectsView, name};
 use crate::model;
+use crate::view::{HookView, KeyView, KeysView, ObjectsView, name};
 
 /// Attributes of which `of` (`encode`, `decode`) is called.
 fn split<'a>(resource: &'a model::Resource, of: &str) -> Vec<&'a str> {

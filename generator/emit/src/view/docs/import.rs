@@ -1,9 +1,10 @@
 //! The three ways to import a resource: by command, by block, and by identity.
 
-use super::hcl::{self, quoted};
 use super::prose::plain;
-use super::{IdentityView, ImportView, schema};
+use super::schema;
 use crate::model::{Attribute, Kind, Resource, import_names};
+use crate::view::examples::hcl::{self, quoted};
+use crate::view::{IdentityView, ImportView};
 
 /// An attribute of the identity.
 struct Part<'a> {

@@ -1,7 +1,7 @@
 //! The note on a page that says what Terraform waits for.
 
 use super::prose::code;
-use super::waiting::step_name;
+use super::timeouts::step_name;
 use crate::model::{Action, LifeStep, Sign, Wait, Waiting};
 
 const OPERATION: &str = "the API's asynchronous operation has finished";

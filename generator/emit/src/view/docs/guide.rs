@@ -1,9 +1,9 @@
 //! The authentication guide.
 
-use super::hcl::{assignments, block, quoted};
 use super::prose::code;
-use super::{authentication, documentation};
+use super::{page, provider_block};
 use crate::model::{Authentication, Flow, Provider};
+use crate::view::examples::hcl::{assignments, block, quoted};
 use serde::Serialize;
 
 /// `docs/guides/authentication.md`.
@@ -64,7 +64,7 @@ fn method(provider: &str, scheme: &Authentication) -> MethodView {
             Flow::File => ("Token from a file", 1),
         },
     };
-    let arguments = authentication::arguments(scheme);
+    let arguments = provider_block::authentication(scheme);
     let names: Vec<_> = arguments
         .iter()
         .take(needed)
@@ -80,7 +80,7 @@ fn method(provider: &str, scheme: &Authentication) -> MethodView {
     );
     let items = arguments
         .iter()
-        .map(|one| documentation::item(one.source.0, one.options, &one.text, one.source.1));
+        .map(|one| page::item(one.source.0, one.options, &one.text, one.source.1));
     MethodView {
         heading: format!("{title} ({})", code(names[0])),
         arguments: items.collect(),

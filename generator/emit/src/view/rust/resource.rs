@@ -3,8 +3,10 @@
 use super::attribute::{Speller, texts};
 use super::expression::{Expression, atom, call, reference, slice, string, tuple};
 use super::layout::right_side;
-use super::{ResourceView, documentation, hooks, identity, operation, path_parameter, waiting};
+use super::{hooks, identity, operation, path_parameter, waiting};
 use crate::model;
+use crate::view::ResourceView;
+use crate::view::docs::page;
 
 /// Spells a resource.
 pub fn resource(
@@ -31,7 +33,7 @@ pub fn resource(
         objects: tree.objects,
         binding: right_side("static BINDING: Binding =", &binding(resource)),
         hooks: hooks::hooks(module, resource).into_iter().collect(),
-        page: documentation::resource(provider, type_name, file, resource),
+        page: page::resource(provider, type_name, file, resource),
     }
 }
 

@@ -4,8 +4,10 @@ use super::action::described;
 use super::attribute::Speller;
 use super::expression::{Expression, atom, call, string};
 use super::layout::right_side;
-use super::{EphemeralView, documentation, operation};
+use super::operation;
 use crate::model::{self, Expires};
+use crate::view::EphemeralView;
+use crate::view::docs::page;
 
 /// Spells an ephemeral resource.
 pub fn ephemeral(
@@ -26,7 +28,7 @@ pub fn ephemeral(
         ),
         attributes: tree.attributes,
         objects: tree.objects,
-        page: documentation::ephemeral(provider, type_name, file, one),
+        page: page::ephemeral(provider, type_name, file, one),
     }
 }
 

@@ -3,8 +3,10 @@
 use super::attribute::Speller;
 use super::expression::{Expression, atom, call, slice, string};
 use super::layout::right_side;
-use super::{ActionView, documentation, operation, waiting};
+use super::{operation, waiting};
 use crate::model;
+use crate::view::ActionView;
+use crate::view::docs::page;
 
 /// Spells an action.
 pub fn action(
@@ -33,7 +35,7 @@ pub fn action(
         ),
         arguments,
         objects,
-        page: documentation::action(provider, type_name, file, action),
+        page: page::action(provider, type_name, file, action),
     }
 }
 

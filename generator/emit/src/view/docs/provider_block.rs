@@ -1,0 +1,156 @@
+//! Descriptions of the arguments of the provider block.
+
+use super::prose::code;
+use crate::model::{Authentication, Connection, Flow, Grant, KeyLocation};
+
+/// An attribute of the provider block, for its page.
+pub struct Argument<'a> {
+    pub source: (&'a str, &'a str),
+    pub options: &'static str,
+    pub text: String,
+}
+
+const SECRET: &str = "String, Sensitive";
+const OPEN: &str = "String";
+
+/// The attributes of one authentication scheme.
+pub fn authentication(scheme: &Authentication) -> Vec<Argument<'_>> {
+    match scheme {
+        Authentication::ApiKey {
+            attribute,
+            environment,
+            location,
+            name,
+            ..
+        } => {
+            let place = match location {
+                KeyLocation::Header => "header",
+                KeyLocation::Query => "query parameter",
+                KeyLocation::Cookie => "cookie",
+            };
+            let text = format!("The API key, sent in the {} {place}.", code(name));
+            vec![argument((attribute, environment), SECRET, text)]
+        }
+        Authentication::Bearer {
+            attribute,
+            environment,
+        } => vec![argument(
+            (attribute, environment),
+            SECRET,
+            "The bearer token.",
+        )],
+        Authentication::Basic {
+            username,
+            username_environment,
+            password,
+            password_environment,
+        } => vec![
+            argument((username, username_environment), OPEN, USER),
+            argument((password, password_environment), SECRET, PASSWORD),
+        ],
+        Authentication::Granted(grant) => of_grant(grant),
+    }
+}
+
+const USER: &str = "The username.";
+const PASSWORD: &str = "The user's password.";
+const ID: &str = "The OAuth client ID.";
+const CLIENT_SECRET: &str = "The OAuth client secret.";
+const PROGRAM: &str = "A command that prints the token: the program and its arguments. It runs \
+                       without a shell and with Terraform's privileges, so use only a trusted one. \
+                       The environment variable takes space-separated words or a JSON list.";
+
+fn argument<'a>(
+    source: (&'a str, &'a str),
+    options: &'static str,
+    text: impl Into<String>,
+) -> Argument<'a> {
+    Argument {
+        source,
+        options,
+        text: text.into(),
+    }
+}
+
+fn of_grant(grant: &Grant) -> Vec<Argument<'_>> {
+    let first = (
+        grant.first.attribute.as_str(),
+        grant.first.environment.as_str(),
+    );
+    let mut arguments = vec![match grant.flow {
+        Flow::ClientCredentials => argument(first, OPEN, ID),
+        Flow::Password | Flow::Login => argument(first, OPEN, USER),
+        Flow::RefreshToken => argument(first, SECRET, "The OAuth refresh token."),
+        Flow::Command => argument(first, "List of String", PROGRAM),
+        Flow::File => argument(first, OPEN, "The path of a file that holds the token."),
+    }];
+    let second = match grant.flow {
+        Flow::ClientCredentials => CLIENT_SECRET,
+        _ => PASSWORD,
+    };
+    let client = grant.client.as_ref();
+    let optional = [
+        (grant.second.as_ref(), SECRET, second),
+        (client.map(|client| &client.id), OPEN, ID),
+        (client.map(|client| &client.secret), SECRET, CLIENT_SECRET),
+    ];
+    for (source, options, text) in optional {
+        if let Some(source) = source {
+            let source = (source.attribute.as_str(), source.environment.as_str());
+            arguments.push(argument(source, options, text));
+        }
+    }
+    if let Some(address) = &grant.address {
+        let source = (address.attribute.as_str(), address.environment.as_str());
+        let default = match grant.default_address.as_str() {
+            "" => String::new(),
+            path if path.starts_with('/') => {
+                format!(" Defaults to {} on the host of `endpoint`.", code(path))
+            }
+            default => format!(" Defaults to {}.", code(default)),
+        };
+        arguments.push(argument(
+            source,
+            OPEN,
+            format!("The URL of the token endpoint.{default}"),
+        ));
+    }
+    arguments
+}
+
+/// The TLS and header attributes.
+pub fn connection(connection: &Connection) -> Vec<Argument<'_>> {
+    let all = [
+        (
+            &connection.authority,
+            "String",
+            "CA certificates to trust in addition to the system's, as PEM or a file path.",
+        ),
+        (
+            &connection.certificate,
+            "String",
+            "The client certificate for mutual TLS, as PEM or a file path.",
+        ),
+        (
+            &connection.certificate_key,
+            SECRET,
+            "The private key of the client certificate, as PEM or a file path.",
+        ),
+        (
+            &connection.insecure,
+            "Boolean",
+            "Skips TLS certificate verification, which lets others read and alter requests.",
+        ),
+        (
+            &connection.extra_headers,
+            "Map of String, Sensitive",
+            "Headers to add to every request. The environment variable takes one `Name: value` per line.",
+        ),
+    ];
+    let given = all.into_iter().filter_map(|(source, options, text)| {
+        let source = source.as_ref()?;
+        let names = (source.attribute.as_str(), source.environment.as_str());
+        Some(argument(names, options, text))
+    });
+    given.collect()
+}

@@ -1,0 +1,84 @@
+//! The `timeouts` attribute, which pages show and the model does not have.
+
+use crate::model::{self, Attribute, Attributes, LifeStep};
+
+const TIMEOUTS: &str = "Time limits, set as an attribute (`timeouts = { ... }`), not as a block.";
+
+/// The attributes as the page of a resource shows them: with `timeouts`, which is none of the API's.
+pub fn shown(resource: &model::Resource) -> Attributes {
+    let mut all = resource.attributes.clone();
+    let limits = &resource.waiting.timeouts;
+    if limits.is_empty() {
+        return all;
+    }
+    let members = limits.iter().map(|(step, seconds)| {
+        let name = step_name(step);
+        let default = spelled(*seconds);
+        let text = format!(
+            "Time limit for the {name} operation, such as `1h30m`. Defaults to `{default}`."
+        );
+        (name.to_owned(), optional(model::Kind::String, text))
+    });
+    let members = model::Kind::Object(members.collect());
+    let text = TIMEOUTS.to_owned();
+    all.insert("timeouts".to_owned(), optional(members, text));
+    all
+}
+
+pub fn step_name(step: &LifeStep) -> &'static str {
+    match step {
+        LifeStep::Create => "create",
+        LifeStep::Read => "read",
+        LifeStep::Update => "update",
+        LifeStep::Delete => "delete",
+    }
+}
+
+/// The arguments as the page of an action shows them.
+pub fn shown_in_action(action: &model::Action) -> Attributes {
+    let mut all = action.arguments.clone();
+    if let Some(seconds) = action.limit {
+        let text = format!(
+            "Time limit for the action, such as `1h30m`. Defaults to `{}`.",
+            spelled(seconds)
+        );
+        let limit = ("invoke".to_owned(), optional(model::Kind::String, text));
+        let members = model::Kind::Object([limit].into_iter().collect());
+        let text = TIMEOUTS.to_owned();
+        all.insert("timeouts".to_owned(), optional(members, text));
+    }
+    all
+}
+
+fn spelled(seconds: u64) -> String {
+    match seconds % 60 {
+        0 => format!("{}m", seconds / 60),
+        _ => format!("{seconds}s"),
+    }
+}
+
+fn optional(kind: model::Kind, description: String) -> Attribute {
+    Attribute {
+        wire: String::new(),
+        kind,
+        presence: model::Presence::Optional,
+        plan: model::PlanRule::AsConfigured,
+        replaces: false,
+        sent: model::Sent::Never,
+        returned: model::Returned::Never,
+        sensitive: false,
+        write_only: false,
+        inline: false,
+        clear: model::Clear::ByBody,
+        whole: false,
+        sent_at: String::new(),
+        replaces_when: Vec::new(),
+        equality: model::Equality::Exact,
+        default: None,
+        validators: Vec::new(),
+        example: None,
+        description,
+        deprecated: String::new(),
+        reasons: Default::default(),
+    }
+}
