@@ -97,13 +97,8 @@ fn attribute(
     } else if attribute.inline {
         made = made.inline();
     }
-    made.clear = match attribute.clear {
-        model::Clear::ByBody => declared::Clear::ByBody,
-        model::Clear::Null => declared::Clear::Null,
-        model::Clear::AlwaysNull => declared::Clear::AlwaysNull,
-        model::Clear::Empty => declared::Clear::Empty,
-        model::Clear::Omit => declared::Clear::Omit,
-    };
+    made.clear = same_variant!(attribute.clear, Clear => Clear:
+        ByBody Null AlwaysNull Empty Omit);
     let named = attribute.inline || attribute.wire == name || attribute.wire.is_empty();
     made = match attribute.sent_at.as_str() {
         "" if named => made,
@@ -127,12 +122,8 @@ fn kind(kind: &Kind, objects: &mut Objects) -> declared::Kind {
         Kind::Boolean => declared::Kind::Boolean,
         Kind::Json => declared::Kind::Json,
         Kind::Dynamic => declared::Kind::Dynamic,
-        Kind::Scalar(of) => declared::Kind::Scalar(match of {
-            model::Scalar::TextOrNumber => declared::Scalar::TextOrNumber,
-            model::Scalar::TextOrBoolean => declared::Scalar::TextOrBoolean,
-            model::Scalar::NumberOrBoolean => declared::Scalar::NumberOrBoolean,
-            model::Scalar::Any => declared::Scalar::Any,
-        }),
+        Kind::Scalar(of) => declared::Kind::Scalar(same_variant!(of, Scalar => Scalar:
+            TextOrNumber TextOrBoolean NumberOrBoolean Any)),
         Kind::List(of) => declared::Kind::List(element(of)),
         Kind::Set(of) => declared::Kind::Set(element(of)),
         Kind::Map(of) => declared::Kind::Map(element(of)),
@@ -150,28 +141,9 @@ pub(super) fn literal(literal: &Literal) -> declared::Literal {
 }
 
 fn form(form: model::Form) -> declared::Form {
-    match form {
-        model::Form::Timestamp => declared::Form::Timestamp,
-        model::Form::Date => declared::Form::Date,
-        model::Form::Duration => declared::Form::Duration,
-        model::Form::Uuid => declared::Form::Uuid,
-        model::Form::Ip => declared::Form::Ip,
-        model::Form::Ipv4 => declared::Form::Ipv4,
-        model::Form::Ipv6 => declared::Form::Ipv6,
-        model::Form::Cidr => declared::Form::Cidr,
-        model::Form::Ipv4Cidr => declared::Form::Ipv4Cidr,
-        model::Form::Ipv6Cidr => declared::Form::Ipv6Cidr,
-        model::Form::MacAddress => declared::Form::MacAddress,
-        model::Form::Base64 => declared::Form::Base64,
-        model::Form::Decimal => declared::Form::Decimal,
-        model::Form::Url => declared::Form::Url,
-        model::Form::Float32 => declared::Form::Float32,
-        model::Form::Float64 => declared::Form::Float64,
-        model::Form::Int32 => declared::Form::Int32,
-        model::Form::Int64 => declared::Form::Int64,
-        model::Form::Uint32 => declared::Form::Uint32,
-        model::Form::Uint64 => declared::Form::Uint64,
-    }
+    same_variant!(form, Form => Form:
+        Timestamp Date Duration Uuid Ip Ipv4 Ipv6 Cidr Ipv4Cidr Ipv6Cidr MacAddress Base64 Decimal
+        Url Float32 Float64 Int32 Int64 Uint32 Uint64)
 }
 
 fn validator(validator: &model::Validator) -> declared::Validator {

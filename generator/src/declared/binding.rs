@@ -2,7 +2,7 @@
 
 use super::attribute::literal;
 use super::operation::{operation, path_parameters};
-use super::{leak, pairs, text, texts, waiting};
+use super::{leak, pairs, slice, text, texts, waiting};
 use crate::model;
 use tfsdk_rest::declaration as declared;
 
@@ -25,16 +25,11 @@ pub(super) fn binding(resource: &model::Resource) -> declared::Binding {
         list: optional(&operations.list),
         then: {
             let then = operations.then.iter().map(|then| declared::Then {
-                when: match then.when {
-                    model::When::Create => declared::When::Create,
-                    model::When::Update => declared::When::Update,
-                    model::When::Either => declared::When::Either,
-                    model::When::BeforeDelete => declared::When::BeforeDelete,
-                    model::When::Delete => declared::When::Delete,
-                },
+                when: same_variant!(then.when, When => When:
+                    Create Update Either BeforeDelete Delete),
                 operation: operation(&then.call),
             });
-            leak(then.collect::<Vec<_>>())
+            slice(then)
         },
         path_parameters: path_parameters(all.flatten()),
         from_provider: pairs(&resource.from_provider),
@@ -56,17 +51,13 @@ pub(super) fn binding(resource: &model::Resource) -> declared::Binding {
                 let values = values
                     .iter()
                     .map(|(name, value)| (text(name), literal(value)));
-                declared::OnDestroy::Reset(leak(values.collect::<Vec<_>>()))
+                declared::OnDestroy::Reset(slice(values))
             }
         },
         protected_by: text(&resource.protected_by),
         replaced_when: {
             let changes = resource.attributes.replacing_changes().into_iter();
-            leak(
-                changes
-                    .map(|(name, own)| (text(&name), change(own)))
-                    .collect::<Vec<_>>(),
-            )
+            slice(changes.map(|(name, own)| (text(&name), change(own))))
         },
         owns_listed: texts(&resource.owns_listed),
         versions: pairs(&resource.versions),

@@ -3,6 +3,13 @@
 //! The runtime takes `&'static` data, so a declaration stays in memory until the program ends.
 //! `tests/declared/` compares it with the compiled declaration of each crate in `generated/`.
 
+/// Converts an enum of the model to the declaration's enum with the same variants.
+macro_rules! same_variant {
+    ($value:expr, $from:ident => $to:ident: $($variant:ident)+) => {
+        match $value { $(model::$from::$variant => declared::$to::$variant,)+ }
+    };
+}
+
 mod attribute;
 mod binding;
 mod operation;
@@ -71,10 +78,10 @@ fn text(text: &str) -> &'static str {
 }
 
 fn texts(values: &[String]) -> &'static [&'static str] {
-    leak(values.iter().map(|value| text(value)).collect::<Vec<_>>())
+    slice(values.iter().map(|value| text(value)))
 }
 
 fn pairs(all: &BTreeMap<String, String>) -> &'static [(&'static str, &'static str)] {
     let all = all.iter().map(|(from, to)| (text(from), text(to)));
-    leak(all.collect::<Vec<_>>())
+    slice(all)
 }

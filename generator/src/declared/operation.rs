@@ -46,13 +46,7 @@ pub(super) fn operation(operation: &model::Operation) -> declared::Operation {
             model::Mask::Repeated(name) => declared::Mask::Repeated(text(name)),
             model::Mask::Body(name) => declared::Mask::Body(text(name)),
         }),
-        always: leak(
-            operation
-                .always
-                .iter()
-                .map(|name| text(name))
-                .collect::<Vec<_>>(),
-        ),
+        always: slice(operation.always.iter().map(|name| text(name))),
         body: match &operation.body {
             model::Body::ByMethod => declared::Body::ByMethod,
             model::Body::Full => declared::Body::Full,
@@ -76,7 +70,7 @@ fn gone(all: &[model::Gone]) -> &'static [declared::Gone] {
         status: gone.status,
         body: text(&gone.body),
     });
-    leak(all.collect::<Vec<_>>())
+    slice(all)
 }
 
 fn arguments(
@@ -92,19 +86,12 @@ fn arguments(
         };
         (text(name), argument)
     });
-    leak(all.collect::<Vec<_>>())
+    slice(all)
 }
 
 fn style(style: model::Style) -> declared::Style {
-    match style {
-        model::Style::Commas => declared::Style::Commas,
-        model::Style::Spaces => declared::Style::Spaces,
-        model::Style::Pipes => declared::Style::Pipes,
-        model::Style::Tabs => declared::Style::Tabs,
-        model::Style::Members => declared::Style::Members,
-        model::Style::Json => declared::Style::Json,
-        model::Style::Reserved => declared::Style::Reserved,
-    }
+    same_variant!(style, Style => Style:
+        Commas Spaces Pipes Tabs Members Json Reserved)
 }
 
 fn parts(all: &BTreeMap<String, model::Part>) -> &'static [(&'static str, declared::Part)] {
@@ -116,7 +103,7 @@ fn parts(all: &BTreeMap<String, model::Part>) -> &'static [(&'static str, declar
         };
         (text(name), part)
     });
-    leak(all.collect::<Vec<_>>())
+    slice(all)
 }
 
 fn whole(whole: &model::Whole) -> declared::Whole {

@@ -1,6 +1,6 @@
 //! The version, upgrades and former names of a resource.
 
-use super::{leak, text, texts};
+use super::{leak, slice, text, texts};
 use crate::model::{Migration, Resource};
 use tfsdk_rest::declaration as declared;
 
@@ -10,7 +10,7 @@ pub(super) fn history(made: declared::Resource, resource: &Resource) -> declared
         (upgrade.version, leak(steps).as_slice())
     });
     made.schema_version(resource.schema_version)
-        .upgrades(leak(upgrades.collect::<Vec<_>>()))
+        .upgrades(slice(upgrades))
         .moved_from(texts(&resource.state.moved_from))
 }
 

@@ -49,10 +49,5 @@ pub(super) fn wait(wait: &model::Wait) -> declared::Wait {
 }
 
 fn step(step: model::LifeStep) -> declared::Step {
-    match step {
-        model::LifeStep::Create => declared::Step::Create,
-        model::LifeStep::Read => declared::Step::Read,
-        model::LifeStep::Update => declared::Step::Update,
-        model::LifeStep::Delete => declared::Step::Delete,
-    }
+    same_variant!(step, LifeStep => Step: Create Read Update Delete)
 }

@@ -1,46 +1,44 @@
 //! Merges hand-written Markdown and examples into a generated page.
 
-use super::fence::{self, Fence};
+use super::fence;
+use pulldown_cmark::{Event, Parser, Tag, TagEnd};
 
 /// A `##` heading and the text below it. The first section of a text has no heading.
-#[derive(Default)]
 struct Section<'a> {
     heading: &'a str,
     text: String,
 }
 
-/// The sections, and the line of a code fence that is left open.
-fn sections(markdown: &str) -> (Vec<Section<'_>>, Option<usize>) {
-    let (mut all, mut current) = (Vec::new(), Section::default());
-    let mut open: Option<(Fence, usize)> = None;
-    let mut in_comment = false;
-    for (line, number) in markdown.lines().zip(1..) {
-        match &open {
-            Some((fence, _)) if fence.is_closed_by(line) => open = None,
-            Some(_) => {}
-            None if in_comment || line.starts_with("<!--") => in_comment = !line.contains("-->"),
-            None if line.starts_with("## ") => {
-                all.push(std::mem::take(&mut current));
-                current.heading = line.trim_end();
-                continue;
-            }
-            None => open = Fence::opened_by(line).map(|fence| (fence, number)),
+fn sections(markdown: &str) -> Vec<Section<'_>> {
+    let (mut all, mut heading, mut start) = (Vec::new(), "", 0);
+    for (event, range) in Parser::new(markdown).into_offset_iter() {
+        let (before, source) = (&markdown[..range.start], &markdown[range.clone()]);
+        // A heading in a quote or list does not start its line.
+        if matches!(event, Event::Start(Tag::Heading { .. }))
+            && source.starts_with("## ")
+            && (before.is_empty() || before.ends_with('\n'))
+        {
+            let text = before[start..].to_owned();
+            all.push(Section { heading, text });
+            (heading, start) = (source.trim_end(), range.end);
         }
-        current.text.extend([line, "\n"]);
     }
-    all.push(current);
-    (all, open.map(|(_, number)| number))
+    let text = markdown[start..].to_owned();
+    all.push(Section { heading, text });
+    all
 }
 
 /// The line of a code fence that would swallow the rest of the page.
 pub fn unclosed_fence(markdown: &str) -> Option<usize> {
-    sections(markdown).1
+    let page = format!("{markdown}\n\nThe rest of the page.");
+    let (last, range) = Parser::new(&page).into_offset_iter().last()?;
+    (last == Event::End(TagEnd::CodeBlock)).then(|| page[..range.start].split('\n').count())
 }
 
 /// Appends each section of `addition` to the page's section with that heading, or else to the page.
 pub fn merge(page: &str, addition: &str) -> String {
-    let (mut all, _) = sections(page);
-    for added in sections(addition).0 {
+    let mut all = sections(page);
+    for added in sections(addition) {
         let same = all
             .iter_mut()
             .find(|one| one.heading.eq_ignore_ascii_case(added.heading));
@@ -69,6 +67,12 @@ pub fn replace_example(page: &str, generated: &str, own: &str) -> Option<String>
 
 #[cfg(test)]
 mod tests {
+    #[test]
+    fn a_fence_in_a_list_item_is_closed_by_an_indented_one() {
+        assert_eq!(super::unclosed_fence("- ```\n  a\n  ```\n"), None);
+        assert_eq!(super::unclosed_fence("a\n\n````\n```\n"), Some(3));
+    }
+
     #[test]
     fn a_heading_in_a_comment_starts_no_section() {
         let merged = super::merge("Top\n\n## Usage\n", "<!--\n## Usage\ndraft\n-->\n");

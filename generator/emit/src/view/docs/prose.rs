@@ -1,4 +1,6 @@
 //! Text of the document in places where people read it: terminal, Markdown, TOML, YAML.
+//!
+//! Markdown is escaped line by line and not parsed: escaping HTML changes how the text around it parses.
 
 use super::fence::Fence;
 use crate::source::is_invisible;

@@ -152,10 +152,7 @@ fn element(name: &str, attribute: &model::Attribute, object: String) -> Expressi
     }
     words = match attribute.clear {
         model::Clear::ByBody => words,
-        model::Clear::Null => words.method("clear", [atom("Clear::Null")]),
-        model::Clear::AlwaysNull => words.method("clear", [atom("Clear::AlwaysNull")]),
-        model::Clear::Empty => words.method("clear", [atom("Clear::Empty")]),
-        model::Clear::Omit => words.method("clear", [atom("Clear::Omit")]),
+        clear => words.method("clear", [atom(format!("Clear::{clear:?}"))]),
     };
     if let Some(equality) = equality(attribute) {
         words = words.method("equality", [equality]);

@@ -119,15 +119,7 @@ pub fn operation(operation: &model::Operation) -> Expression {
 }
 
 fn style(style: model::Style) -> Expression {
-    atom(match style {
-        model::Style::Commas => "Style::Commas",
-        model::Style::Spaces => "Style::Spaces",
-        model::Style::Pipes => "Style::Pipes",
-        model::Style::Tabs => "Style::Tabs",
-        model::Style::Members => "Style::Members",
-        model::Style::Json => "Style::Json",
-        model::Style::Reserved => "Style::Reserved",
-    })
+    atom(format!("Style::{style:?}"))
 }
 
 fn arguments(arguments: &BTreeMap<String, model::Argument>) -> Expression {

@@ -87,10 +87,5 @@ pub fn digits(number: u64) -> Expression {
 }
 
 fn step(step: LifeStep) -> Expression {
-    atom(match step {
-        LifeStep::Create => "Step::Create",
-        LifeStep::Read => "Step::Read",
-        LifeStep::Update => "Step::Update",
-        LifeStep::Delete => "Step::Delete",
-    })
+    atom(format!("Step::{step:?}"))
 }
