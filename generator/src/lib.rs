@@ -9,6 +9,7 @@ pub mod declared;
 pub mod draft;
 pub mod lifecycle;
 mod remote;
+mod vendor;
 
 pub use gen_emit::{files, generate, render, view};
 pub use gen_input::{mapping, openapi};

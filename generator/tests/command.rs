@@ -76,42 +76,6 @@ fn wrong_usage_and_wrong_input_have_their_codes() {
 }
 
 #[test]
-fn a_crate_elsewhere_finds_the_sdk_or_nothing_is_written() {
-    let folder = tempfile::tempdir().expect("a folder");
-    let out = folder.path().join("out").display().to_string();
-    let spec = spec();
-    let arguments = ["provider", "--spec", &spec, "--out", &out];
-    // A program that was copied away, in a folder of its own, knows no checkout.
-    let copy = folder.path().join("gen");
-    std::fs::copy(env!("CARGO_BIN_EXE_gen"), &copy).expect("copied");
-    let lost = Command::new(&copy)
-        .args(arguments)
-        .current_dir(folder.path())
-        .output()
-        .expect("gen runs");
-    assert_eq!(lost.status.code(), Some(1));
-    let message = text(&lost.stderr);
-    assert!(message.contains("--sdk PATH"), "{message}");
-    assert!(!folder.path().join("out").exists());
-    let found = run(&arguments, &root());
-    assert_eq!(found.status.code(), Some(0), "{}", text(&found.stderr));
-    let manifest = std::fs::read_to_string(folder.path().join("out/Cargo.toml")).expect("written");
-    let line = manifest.lines().find(|line| line.starts_with("tfsdk-rest"));
-    let path = line
-        .and_then(|line| line.split('"').nth(1))
-        .expect("a path");
-    assert!(path.starts_with("../"), "{manifest}");
-    assert!(
-        folder
-            .path()
-            .join("out")
-            .join(path)
-            .join("src/lib.rs")
-            .is_file()
-    );
-}
-
-#[test]
 fn the_name_that_a_title_gives_is_told() {
     let folder = tempfile::tempdir().expect("a folder");
     let document = "openapi: 3.0.3\ninfo: {title: \"; rm -rf / \\u202E`x`\", version: '1'}\npaths:\n  /a/{id}:\n    get: {responses: {'200': {description: ok, content: {application/json: {schema: {type: object, properties: {id: {type: string}}}}}}}}\n";

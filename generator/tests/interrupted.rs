@@ -48,6 +48,11 @@ fn files(folder: &Path) -> BTreeMap<PathBuf, String> {
     files
 }
 
+fn is_replaced(path: &Path, text: &str) -> bool {
+    let merged = ["Cargo.toml", "README.md", ".gitignore"];
+    generator::files::has_marker(text) && !merged.iter().any(|name| path.ends_with(name))
+}
+
 fn is_temporary(path: &Path) -> bool {
     let name = path.file_name().and_then(std::ffi::OsStr::to_str);
     name.is_some_and(|name| name.starts_with(".gen-"))
@@ -86,7 +91,7 @@ fn a_killed_run_leaves_each_file_old_or_new() {
     // What is written once belongs to the user then, and stays as it is.
     let old: BTreeMap<_, _> = new
         .iter()
-        .map(|(path, text)| match text.contains("@generated") {
+        .map(|(path, text)| match is_replaced(path, text) {
             true => (path.clone(), format!("{text}\n# old\n")),
             false => (path.clone(), text.clone()),
         })

@@ -4,6 +4,7 @@ set -euo pipefail
 
 usage='usage: bash scripts/release.sh COMMAND VERSION [ARGUMENT]
 
+  install [VERSION]         build for this machine, and copy to where terraform init and tofu init look
   dry-run VERSION [BINARY]  build for this machine (or take BINARY), package, and fill dist/mirror
   build VERSION OS_ARCH     compile into dist/VERSION/bin; linux, darwin or windows, amd64 or arm64
   sbom VERSION OS_ARCH      write a CycloneDX list of the dependencies into dist/VERSION/sbom
@@ -14,12 +15,17 @@ usage='usage: bash scripts/release.sh COMMAND VERSION [ARGUMENT]
 fail() { printf '%s\n' "$*" >&2; exit 1; }
 need() { command -v "$1" >/dev/null || fail "$1 is not on the PATH: install it and try again"; }
 
+crate=$(cd "$(dirname "$0")/.." && pwd)
+if [[ $* == install ]]; then
+  need cargo
+  version=$(cd "$crate" && cargo tree --depth 0 | awk 'NR == 1 { print $2 }')
+  set -- install "$version"
+fi
 [[ $# -ge 2 ]] || fail "$usage"
 version=${2#v}
 [[ $version =~ ^[0-9]+\.[0-9]+\.[0-9]+(-[0-9A-Za-z.-]+)?$ ]] || fail "not a version like 1.2.3: $2"
 
-crate=$(cd "$(dirname "$0")/.." && pwd)
-address=$(sed -n 's/^registry: //p' "$crate/model.yaml" | tr -d "\"'" | tr '[:upper:]' '[:lower:]')
+address=$(sed -n 's/^registry: //p' "$crate/model.yaml" | tr -d "\"'\r" | tr '[:upper:]' '[:lower:]')
 [[ $address =~ ^(([a-z0-9][a-z0-9.:-]*)/)?([a-z0-9-]+)/([a-z0-9-]+)$ ]] ||
   fail "set provider.registry in the mapping to NAMESPACE/NAME, in letters, digits and dashes"
 hosts=${BASH_REMATCH[2]:-registry.terraform.io registry.opentofu.org}
@@ -51,7 +57,9 @@ host_platform() {
 compile() (
   need jq
   cd "$crate"
-  PROVIDER_VERSION=$version cargo build --release --message-format json-render-diagnostics "$@" |
+  # --config defines the profile for a crate whose workspace lacks it.
+  PROVIDER_VERSION=$version cargo build --profile dist --config 'profile.dist.inherits="release"' \
+    --message-format json-render-diagnostics "$@" |
     jq -j '.executable // empty'
 )
 
@@ -146,7 +154,25 @@ mirror() {
   printf 'To install %s %s:\n  TF_CLI_CONFIG_FILE=%q terraform init\n' "$address" "$version" "$mirror.tfrc"
 }
 
+# Fills the implied local mirror, which needs no CLI configuration. PROVIDER_PROFILE names another Cargo profile.
+install_locally() {
+  local binary folder host platform suffix='' plugins=$HOME/.terraform.d/plugins
+  platform=$(host_platform)
+  if [[ $platform == windows_* ]]; then suffix=.exe plugins=$APPDATA/terraform.d/plugins; fi
+  cd "$crate"
+  binary=$(PROVIDER_VERSION=$version cargo build --profile "${PROVIDER_PROFILE:-release}" \
+    --message-format json-render-diagnostics | sed -n 's/.*"executable":"\([^"]*terraform-provider-[^"/\\]*\)".*/\1/p')
+  for host in $hosts; do
+    folder=$plugins/$host/$namespace/$name/$version/$platform
+    mkdir -p "$folder"
+    install "$binary" "$folder/${project}_v$version$suffix"
+  done
+  printf 'Installed %s %s in %s. Run terraform init or tofu init.\n' "$address" "$version" "$plugins"
+  printf 'If a configuration used an earlier build, first remove the provider from its .terraform.lock.hcl.\n'
+}
+
 case $1 in
+  install) install_locally ;;
   dry-run) dry_run "${3:-}" ;;
   build) build "${3:-}" ;;
   sbom) sbom "${3:-}" ;;

@@ -5,8 +5,10 @@ mod coverage;
 mod handwritten;
 mod lifecycle;
 mod publishing;
+mod unrecorded;
 
 pub use coverage::coverage_page;
+pub use unrecorded::paths_of_model;
 
 use crate::files::{Destination, Handwritten, Problem};
 use crate::model::Provider;

@@ -172,7 +172,8 @@ pub struct ProviderArguments {
     #[arg(long, value_name = "FOLDER")]
     pub out: Option<PathBuf>,
 
-    /// Where the crate finds the SDK: `auto`, `workspace`, a folder, a version or a git `URL#REVISION`
+    /// Where the crate finds the SDK: `vendored`, `workspace`, a folder, a version or a git `URL#REVISION`;
+    /// `auto` keeps the crate's choice, or else takes a workspace that has the SDK, or else vendors it
     #[arg(long, default_value = "auto")]
     pub sdk: String,
 

@@ -21,7 +21,7 @@ mod watch;
 
 pub use arguments::{Arguments, Command};
 
-use clap::Parser as _;
+use clap::{CommandFactory as _, FromArgMatches as _};
 use std::process::ExitCode;
 
 /// Everything was done.
@@ -33,7 +33,12 @@ const DIFFERS: u8 = 3;
 
 /// Runs the command of this process.
 pub fn main() -> ExitCode {
-    let arguments = match Arguments::try_parse() {
+    main_built_from(None)
+}
+
+/// The same, for a binary that knows its commit.
+pub fn main_built_from(commit: Option<&str>) -> ExitCode {
+    let arguments = match parse(commit) {
         Ok(arguments) => arguments,
         Err(error) => {
             // A closed pipe is no reason to panic.
@@ -42,7 +47,7 @@ pub fn main() -> ExitCode {
         }
     };
     let code = match arguments.command {
-        Command::Provider(arguments) => provider::run(&arguments),
+        Command::Provider(arguments) => provider::run(&arguments, commit),
         Command::Preview(arguments) => preview::run(arguments),
         Command::Import(arguments) => import::run(&arguments),
         Command::Init(arguments) => init::run(&arguments),
@@ -57,4 +62,12 @@ pub fn main() -> ExitCode {
         Command::Completions(arguments) => print::completions(&arguments),
     };
     ExitCode::from(code)
+}
+
+fn parse(commit: Option<&str>) -> Result<Arguments, clap::Error> {
+    let mut command = Arguments::command();
+    if let Some(commit) = commit {
+        command = command.version(&*format!("{} ({commit:.12})", env!("CARGO_PKG_VERSION")).leak());
+    }
+    Arguments::from_arg_matches(&command.try_get_matches()?)
 }

@@ -9,29 +9,30 @@ use crate::evolve::{Change, Lock, changelog};
 use crate::files::{self, Comparison, Destination, FileSet, Problem, Writing};
 use crate::model::Provider;
 use crate::openapi::test_document;
-use crate::render::render;
+use crate::render::{paths_of_model, render};
 use crate::view;
 use crate::view::Sdk;
 use std::path::{Path, PathBuf};
 
-pub fn run(arguments: &ProviderArguments) -> u8 {
+pub fn run(arguments: &ProviderArguments, commit: Option<&str>) -> u8 {
     // One baseline for all runs of `--watch`: what is tried and undone leaves no upgrade behind.
     let (lock, mut changelog) = (regenerate::lock(arguments), Changelog::default());
     if !arguments.watch {
-        return once(arguments, lock, &mut changelog, &mut Vec::new());
+        return once(arguments, commit, lock, &mut changelog, &mut Vec::new());
     }
     let output = arguments
         .out
         .as_deref()
         .unwrap_or(Path::new(regenerate::GENERATED));
     watch::repeat(arguments.input.format, |read| {
-        once(arguments, lock.clone(), &mut changelog, read);
+        once(arguments, commit, lock.clone(), &mut changelog, read);
         read.retain(|path| !(path.starts_with(output) && path.ends_with("model.yaml")));
     })
 }
 
 fn once(
     arguments: &ProviderArguments,
+    commit: Option<&str>,
     lock: Lock,
     changelog: &mut Changelog,
     read: &mut Vec<PathBuf>,
@@ -74,6 +75,9 @@ fn once(
         document = regenerate::test_document(path, &folder);
     }
     let result = sdk::choose(&arguments.sdk, &folder).and_then(|sdk| {
+        if let Some(note) = commit.and_then(|commit| sdk::other_revision(&sdk, commit)) {
+            report::message("note", &note, arguments.input.format);
+        }
         deliver(
             arguments, &model, document, &changes, changelog, &folder, &sdk,
         )
@@ -116,7 +120,7 @@ fn deliver(
         summary += &format!("{}: {}\n", changelog::FILE, regenerate::tally(changes));
     }
     if arguments.check {
-        let mut comparison = Comparison::new(folder)?;
+        let mut comparison = Comparison::new(folder)?.or_recorded(paths_of_model)?;
         render_all(arguments, folder, model, document, sdk, &mut comparison)?;
         if is_noted {
             comparison.amend(changelog::FILE, noted)?;
@@ -139,7 +143,8 @@ fn deliver(
             DIFFERS
         });
     }
-    let mut writing = Writing::new(folder)?;
+    let is_first_run = !folder.join("Cargo.toml").exists();
+    let mut writing = Writing::new(folder)?.or_recorded(paths_of_model)?;
     render_all(arguments, folder, model, document, sdk, &mut writing)?;
     if is_noted {
         writing.amend(changelog::FILE, noted)?;
@@ -159,6 +164,9 @@ fn deliver(
                 written.removed.len(),
                 written.unchanged
             ));
+            if is_first_run {
+                report::out(&next_steps(model, folder));
+            }
         }
         Format::Json => {
             let result = serde_json::json!({
@@ -180,6 +188,27 @@ fn deliver(
     Ok(DONE)
 }
 
+fn next_steps(model: &Provider, folder: &Path) -> String {
+    let mut folder = folder.display().to_string();
+    if !folder
+        .chars()
+        .all(|one| one.is_alphanumeric() || "/._-".contains(one))
+    {
+        folder = format!("'{}'", folder.replace('\'', r"'\''"));
+    }
+    let steps = [
+        (folder != ".", &*format!("cd {folder}")),
+        (model.tests, "cargo test                         # test each resource against a mock of the API"),
+        (true, "bash scripts/release.sh install    # build the provider for `terraform init` on this machine"),
+        (model.docs, "cat examples/provider/provider.tf  # the start of a configuration"),
+    ]
+    .map(|(applies, step)| applies.then(|| format!("  {step}\n")));
+    format!(
+        "\nNext steps:\n{}",
+        String::from_iter(steps.into_iter().flatten())
+    )
+}
+
 fn render_all(
     arguments: &ProviderArguments,
     folder: &Path,
@@ -192,6 +221,9 @@ fn render_all(
         destination.put(tfsdk_acceptance::DOCUMENT.to_owned(), text)?;
     }
     let warnings = render(model, sdk, &files::Handwritten::read(folder)?, destination)?;
+    if *sdk == Sdk::vendored() {
+        crate::vendor::write(model, destination)?;
+    }
     for warning in &warnings {
         report::message("warning", warning, arguments.input.format);
     }

@@ -1,29 +1,66 @@
 //! `--sdk`: how the generated crate depends on the SDK.
 
 use crate::files::Problem;
+use crate::vendor;
 use crate::view::{Inherited, Sdk};
 use std::path::{Component, Path, PathBuf};
+use toml_edit::{DocumentMut, Item};
 
 /// What `--sdk` means for a crate in `folder`.
 ///
 /// # Errors
-/// When the crate could not be built: the SDK is not in a registry yet.
+/// The SDK is not there, or is too old for the generated code.
 pub fn choose(option: &str, folder: &Path) -> Result<Sdk, Problem> {
-    let workspace = || workspace_around(folder).map(Sdk::Workspace);
+    let sdk = locate(option, folder)?;
+    let checkout = match &sdk {
+        Sdk::Path(path) if sdk != Sdk::vendored() => Some(resolve(folder, path)),
+        Sdk::Workspace(_) => workspace_around(folder).and_then(|(_, checkout)| checkout),
+        _ => None,
+    };
+    if let Some(checkout) = checkout {
+        refuse_outdated(&checkout)?;
+    }
+    Ok(sdk)
+}
+
+fn refuse_outdated(checkout: &Path) -> Result<(), Problem> {
+    let needed = api_level(&vendor::embedded("tfsdk-rest.toml")?);
+    match manifest(checkout).as_ref().and_then(api_level).zip(needed) {
+        Some((found, needed)) if found < needed => Err(Problem {
+            sentence: format!("the SDK in `{}` is too old: it has API level {found}, and the generated code needs {needed}", checkout.display()),
+            help: "update it to the commit that `gen --version` prints, or pass `--sdk vendored`; nothing was written".to_owned(),
+        }),
+        _ => Ok(()),
+    }
+}
+
+fn api_level(manifest: &DocumentMut) -> Option<i64> {
+    let metadata = manifest.get("package")?.get("metadata");
+    Some(
+        metadata
+            .and_then(|metadata| metadata.get("api-level")?.as_integer())
+            .unwrap_or(1),
+    )
+}
+
+/// `gen` fetches no SDK, so of a git revision it knows only whether that is its own commit.
+pub fn other_revision(sdk: &Sdk, commit: &str) -> Option<Problem> {
+    let Sdk::Git { revision, .. } = sdk else {
+        return None;
+    };
+    (!commit.starts_with(revision)).then(|| Problem {
+        sentence: format!("the SDK at revision `{revision}` may be too old: this `gen` was built from {commit:.12}"),
+        help: format!("if the crate does not compile, pass `--sdk URL#{commit:.12}` or `--sdk vendored`"),
+    })
+}
+
+fn locate(option: &str, folder: &Path) -> Result<Sdk, Problem> {
+    let workspace = || workspace_around(folder).map(|(inherited, _)| Sdk::Workspace(inherited));
     match option {
-        "auto" => pinned(folder)
+        "auto" => Ok(pinned(folder)
             .or_else(workspace)
-            .or_else(|| known().map(|sdk| Sdk::Path(relative(folder, &sdk))))
-            .ok_or_else(|| Problem {
-                sentence: format!(
-                    "the crate in `{}` would not find the SDK, which is not in a registry yet",
-                    folder.display()
-                ),
-                help:
-                    "say where your checkout of it is: `--sdk PATH/TO/provider-gen`, a git revision: \
-                     `--sdk URL#REVISION`, or a version that your registry has: `--sdk 0.1`"
-                        .to_owned(),
-            }),
+            .unwrap_or_else(Sdk::vendored)),
+        "vendored" if sdk_folder(Path::new(option)).is_none() => Ok(Sdk::vendored()),
         "workspace" => workspace().ok_or_else(|| Problem {
             sentence: format!(
                 "no workspace around `{}` has `tfsdk-rest` in `[workspace.dependencies]`",
@@ -61,28 +98,32 @@ fn git(option: &str) -> Result<Sdk, Problem> {
     }
 }
 
-/// The git revision, or the existing checkout, that the crate already depends on.
+/// The SDK that the crate already depends on, unless that is a checkout that no longer exists.
 fn pinned(folder: &Path) -> Option<Sdk> {
-    let text = std::fs::read_to_string(folder.join("Cargo.toml")).ok()?;
-    let manifest: toml::Table = text.parse().ok()?;
-    let sdk = manifest.get("dependencies")?.get("tfsdk-rest")?;
-    if let Some(path) = sdk.get("path").and_then(toml::Value::as_str) {
-        return sdk_folder(&folder.join(path)).map(|_| Sdk::Path(path.to_owned()));
+    let sdk = source(manifest(folder)?.get("dependencies")?.get("tfsdk-rest")?)?;
+    match &sdk {
+        Sdk::Path(path) if sdk != Sdk::vendored() => sdk_folder(&folder.join(path)).and(Some(sdk)),
+        _ => Some(sdk),
     }
-    Some(Sdk::Git {
-        url: sdk.get("git")?.as_str()?.to_owned(),
-        revision: sdk.get("rev")?.as_str()?.to_owned(),
-    })
 }
 
-/// The SDK of the checkout that the command runs in, or that this program was built in.
-pub fn known() -> Option<PathBuf> {
-    let program = std::env::current_exe().ok();
-    let here = std::env::current_dir().ok();
-    [here, program].into_iter().flatten().find_map(|place| {
-        let mut folders = place.ancestors();
-        folders.find_map(|folder| sdk_folder(&folder.join("sdk")))
-    })
+/// Where a dependency in a manifest comes from.
+fn source(dependency: &Item) -> Option<Sdk> {
+    let key = |key: &str| dependency.get(key)?.as_str().map(str::to_owned);
+    if let Some(url) = key("git") {
+        let branch = key("branch").map(|name| format!("refs/heads/{name}"));
+        let revision = key("rev").or(key("tag")).or(branch)?;
+        return Some(Sdk::Git { url, revision });
+    }
+    let version = key("version").or_else(|| dependency.as_str().map(str::to_owned));
+    key("path").map(Sdk::Path).or(version.map(Sdk::Version))
+}
+
+fn manifest(folder: &Path) -> Option<DocumentMut> {
+    std::fs::read_to_string(folder.join("Cargo.toml"))
+        .ok()?
+        .parse()
+        .ok()
 }
 
 fn sdk_folder(path: &Path) -> Option<PathBuf> {
@@ -126,33 +167,43 @@ fn relative(folder: &Path, target: &Path) -> String {
     up.chain(down).collect::<Vec<_>>().join("/")
 }
 
-/// What a member of the workspace around `folder` inherits, if that workspace has the SDK.
-fn workspace_around(folder: &Path) -> Option<Inherited> {
+/// Where `path` leads from `folder`, which need not exist yet.
+fn resolve(folder: &Path, path: &str) -> PathBuf {
+    let mut target = absolute(folder);
+    for part in Path::new(path).components() {
+        if part != Component::ParentDir || !target.pop() {
+            target.push(part);
+        }
+    }
+    target
+}
+
+/// If the workspace around `folder` has the SDK: what a member inherits, and the SDK's folder if it is local.
+fn workspace_around(folder: &Path) -> Option<(Inherited, Option<PathBuf>)> {
     let folder = absolute(folder);
     folder.ancestors().skip(1).find_map(|ancestor| {
-        let text = std::fs::read_to_string(ancestor.join("Cargo.toml")).ok()?;
-        let manifest: toml::Table = text.parse().ok()?;
+        let manifest = manifest(ancestor)?;
         let workspace = manifest.get("workspace")?;
         let dependencies = workspace.get("dependencies")?;
-        let runtime = dependencies.get("tfsdk-rest")?;
-        let test_sdk = match runtime.get("path").and_then(toml::Value::as_str) {
-            _ if dependencies.get("tfsdk-acceptance").is_some() => None,
-            Some(path) => Some(Sdk::Path(relative(&folder, &ancestor.join(path)))),
-            None => runtime
-                .get("version")
-                .unwrap_or(runtime)
-                .as_str()
-                .map(|version| Sdk::Version(version.to_owned())),
+        let (sdk, checkout) = match source(dependencies.get("tfsdk-rest")?) {
+            Some(Sdk::Path(path)) => {
+                let checkout = ancestor.join(path);
+                (
+                    Some(Sdk::Path(relative(&folder, &checkout))),
+                    Some(checkout),
+                )
+            }
+            other => (other, None),
         };
-        let keys = |name: &str| -> Vec<String> {
-            let table = workspace.get(name).and_then(toml::Value::as_table);
-            table.map_or_else(Vec::new, |table| table.keys().cloned().collect())
+        let package = workspace.get("package").and_then(Item::as_table_like);
+        let fields = package.into_iter().flat_map(|package| package.iter());
+        let inherited = Inherited {
+            test_sdk: sdk
+                .filter(|_| dependencies.get("tfsdk-acceptance").is_none())
+                .map(Box::new),
+            fields: fields.map(|(key, _)| key.to_owned()).collect(),
+            lints: Vec::from_iter(workspace.get("lints").map(|_| "lints".to_owned())),
         };
-        let has_lints = workspace.get("lints").is_some();
-        Some(Inherited {
-            test_sdk: test_sdk.map(Box::new),
-            fields: keys("package"),
-            lints: has_lints.then(|| "lints".to_owned()).into_iter().collect(),
-        })
+        Some((inherited, checkout))
     })
 }

@@ -14,6 +14,8 @@ defaults:
 
 env:
   SPEC: openapi.yaml
+  # The git URL#REVISION to install gen from. Leave it empty if Cargo.toml takes the SDK from git.
+  GEN_SOURCE: ""
 
 jobs:
   report:
@@ -30,7 +32,7 @@ jobs:
         uses: actions/cache/restore@v5
         with:
           path: ~/.cargo/bin/gen
-          key: gen-${{ hashFiles('Cargo.toml') }}
+          key: gen-${{ env.GEN_SOURCE }}-${{ hashFiles('Cargo.toml') }}
       - if: steps.cache.outputs.cache-hit != 'true'
         run: rustup default 1.95.0 && bash scripts/install-gen.sh
       # Saved at once: a job whose report fails saves nothing at its end.

@@ -1,7 +1,7 @@
 //! Compares a `FileSet` with what is there, and shows what differs as a patch would.
 
-use super::disk::{self, Present, Problem};
-use super::{Destination, Paths, has_marker};
+use super::plan::{Plan, Update};
+use super::{Destination, Problem};
 use crate::source::is_invisible;
 use serde::Serialize;
 use similar::algorithms::{Capture, Replace, myers};
@@ -40,11 +40,8 @@ impl Difference {
 
 /// Finds out what writing would change.
 pub struct Comparison {
-    present: Present,
-    paths: Paths,
-    missing: Vec<String>,
-    changed: Vec<Difference>,
-    foreign: Vec<String>,
+    plan: Plan,
+    differences: Vec<Difference>,
 }
 
 impl Comparison {
@@ -52,12 +49,18 @@ impl Comparison {
     /// What stands in the way of the folder.
     pub fn new(folder: &Path) -> Result<Self, Problem> {
         Ok(Self {
-            present: Present::new(folder)?,
-            paths: Paths::default(),
-            missing: Vec::new(),
-            changed: Vec::new(),
-            foreign: Vec::new(),
+            plan: Plan::new(folder)?,
+            differences: Vec::new(),
         })
+    }
+
+    /// For a crate without a record of its generated files: `files` derives them from the text of its `model.yaml`.
+    ///
+    /// # Errors
+    /// The model cannot be read.
+    pub fn or_recorded(mut self, files: impl FnOnce(&str) -> Vec<String>) -> Result<Self, Problem> {
+        self.plan.or_recorded(files)?;
+        Ok(self)
     }
 
     /// Amends a file that is the author's too: `amend` gets its text, if it exists.
@@ -69,13 +72,8 @@ impl Comparison {
         path: &str,
         amend: impl FnOnce(Option<&str>) -> String,
     ) -> Result<(), Problem> {
-        let old = self.present.text(path)?;
-        let new = amend(old.as_deref());
-        match old {
-            None => self.missing.push(path.to_owned()),
-            Some(old) if old == new => {}
-            Some(old) => self.changed.push(changed(path, &old, &new)),
-        }
+        let update = self.plan.amend(path, amend)?;
+        self.note(update);
         Ok(())
     }
 
@@ -84,34 +82,36 @@ impl Comparison {
     /// # Errors
     /// What writing would refuse, and what the file system says.
     pub fn finish(mut self) -> Result<Vec<Difference>, Problem> {
-        self.foreign.sort();
-        disk::refuse_foreign(&self.present.folder, &self.foreign)?;
-        let stale = disk::stale(&self.present.folder, &self.paths)?;
-        let mut differences = self.changed;
-        differences.extend(self.missing.into_iter().map(Difference::Missing));
+        let (record, stale) = self.plan.finish()?;
+        // A patch of the record would only repeat the other differences.
+        if self.differences.is_empty() && stale.is_empty() {
+            self.note(record);
+        }
+        let mut differences = self.differences;
         differences.sort_by(|a, b| a.path().cmp(b.path()));
         differences.extend(stale.into_iter().map(Difference::Stale));
         Ok(differences)
+    }
+
+    fn note(&mut self, update: Option<Update>) {
+        self.differences
+            .extend(update.map(|Update { path, old, new }| match old {
+                Some(old) => changed(&path, &old.text, &new),
+                None => Difference::Missing(path),
+            }));
     }
 }
 
 impl Destination for Comparison {
     fn put(&mut self, path: String, text: String) -> Result<(), Problem> {
-        self.paths.admit(&path, &text)?;
-        match self.present.text(&path)? {
-            Some(old) if !has_marker(&old) => self.foreign.push(path),
-            None => self.missing.push(path),
-            Some(old) if old == text => {}
-            Some(old) => self.changed.push(changed(&path, &old, &text)),
-        }
+        let update = self.plan.put(path, text)?;
+        self.note(update);
         Ok(())
     }
 
     fn put_once(&mut self, path: String, text: String) -> Result<(), Problem> {
-        self.paths.admit_once(&path, &text)?;
-        if self.present.text(&path)?.is_none() {
-            self.missing.push(path);
-        }
+        let update = self.plan.put_once(path, text)?;
+        self.note(update);
         Ok(())
     }
 }

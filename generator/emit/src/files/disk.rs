@@ -1,6 +1,6 @@
 //! What lies in the output folder: which files are ours, and where none may be written.
 
-use super::{Paths, has_marker};
+use super::has_marker;
 use std::collections::BTreeSet;
 use std::fmt;
 use std::io::{ErrorKind, Read as _};
@@ -37,81 +37,6 @@ pub(super) fn failed(what: &str, path: &Path, error: &std::io::Error) -> Problem
         help: "check the path, its permissions and the free space, then run the command again"
             .to_owned(),
     }
-}
-
-/// The folders of a crate that files are generated in.
-const GENERATED: [&str; 4] = ["docs", "examples", "src", "tests"];
-
-/// Paths of all marked files that are not among `files`, in `folder` itself and in the folders of a crate
-/// that are generated, with `/` between names.
-///
-/// Symbolic links, hidden folders and folders of other crates are not entered.
-pub(super) fn stale(folder: &Path, files: &Paths) -> Result<Vec<String>, Problem> {
-    let mut found = Vec::new();
-    if folder.is_dir() {
-        walk(folder, "", files, &mut found)?;
-    }
-    found.sort();
-    Ok(found)
-}
-
-fn walk(
-    folder: &Path,
-    prefix: &str,
-    files: &Paths,
-    found: &mut Vec<String>,
-) -> Result<(), Problem> {
-    let entries = std::fs::read_dir(folder).map_err(|error| failed("list", folder, &error))?;
-    for entry in entries {
-        let entry = entry.map_err(|error| failed("list", folder, &error))?;
-        let path = entry.path();
-        let kind = entry
-            .file_type()
-            .map_err(|error| failed("look at", &path, &error))?;
-        let Ok(name) = entry.file_name().into_string() else {
-            continue;
-        };
-        if kind.is_file() {
-            let name = format!("{prefix}{name}");
-            if !files.contains(&name) && !is_copy(&name) && begins_with_marker(&path)? {
-                found.push(name);
-            }
-        } else if kind.is_dir()
-            && (!prefix.is_empty() || GENERATED.contains(&name.as_str()))
-            && !name.starts_with('.')
-            && !path.join("Cargo.toml").exists()
-        {
-            walk(&path, &format!("{prefix}{name}/"), files, found)?;
-        }
-    }
-    Ok(())
-}
-
-/// Users copy examples and pages, marker included, so only those at a path that `gen` would choose are ours.
-fn is_copy(path: &str) -> bool {
-    if let Some(guide) = path.strip_prefix("docs/guides/") {
-        return guide != "authentication.md";
-    }
-    let is_ours = matches!(
-        path.split('/').collect::<Vec<_>>()[..],
-        ["examples", "provider", "provider.tf"]
-            | ["examples", "resources", _, "resource.tf" | "import.sh"]
-            | ["examples", "resources", _, "import-by-string-id.tf"]
-            | ["examples", "resources", _, "import-by-identity.tf"]
-            | ["examples", "data-sources", _, "data-source.tf"]
-            | ["examples", "list-resources", _, "list-resource.tfquery.hcl"]
-            | ["examples", "actions", _, "action.tf"]
-            | [
-                "examples",
-                "ephemeral-resources",
-                _,
-                "ephemeral-resource.tf"
-            ]
-    );
-    !is_ours
-        && [".tf", ".hcl", ".sh"]
-            .iter()
-            .any(|extension| path.ends_with(extension))
 }
 
 /// Files without the marker stand where some must be written.
@@ -172,21 +97,54 @@ impl Present {
         })
     }
 
-    /// The text of a file, if it is there.
-    pub fn text(&mut self, path: &str) -> Result<Option<String>, Problem> {
+    pub fn file(&mut self, path: &str) -> Result<Option<Existing>, Problem> {
         if self.is_new {
             return Ok(None);
         }
         refuse_odd(&self.folder, path, &mut self.checked)?;
         let full = self.folder.join(path);
         match std::fs::read(&full) {
-            Ok(bytes) => Ok(Some(match String::from_utf8(bytes) {
-                Ok(text) => text,
-                Err(error) => String::from_utf8_lossy(error.as_bytes()).into_owned(),
-            })),
+            Ok(bytes) => Ok(Some(Existing::new(bytes))),
             Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
             Err(error) => Err(failed("read", &full, &error)),
         }
+    }
+
+    /// Whether `path` is a regular file with the marker, and is reached without a symbolic link.
+    pub fn is_generated(&mut self, path: &str) -> Result<bool, Problem> {
+        Ok(refuse_odd(&self.folder, path, &mut self.checked).is_ok()
+            && begins_with_marker(&self.folder.join(path))?)
+    }
+}
+
+/// A file in the folder.
+pub(super) struct Existing {
+    /// With LF line endings, so that a checkout with `core.autocrlf` equals what was generated.
+    pub text: String,
+    pub has_crlf: bool,
+    pub is_utf8: bool,
+}
+
+impl Existing {
+    fn new(bytes: Vec<u8>) -> Self {
+        let decoded = String::from_utf8(bytes);
+        let is_utf8 = decoded.is_ok();
+        let text =
+            decoded.unwrap_or_else(|error| String::from_utf8_lossy(error.as_bytes()).into_owned());
+        Self {
+            has_crlf: text
+                .split_once('\n')
+                .is_some_and(|(first, _)| first.ends_with('\r')),
+            text: with_lf(text),
+            is_utf8,
+        }
+    }
+}
+
+pub(super) fn with_lf(text: String) -> String {
+    match text.contains('\r') {
+        true => text.replace("\r\n", "\n"),
+        false => text,
     }
 }
 
@@ -223,7 +181,6 @@ fn refuse_odd(folder: &Path, path: &str, checked: &mut BTreeSet<String>) -> Resu
         if checked.contains(part) {
             continue;
         }
-        checked.insert(part.to_owned());
         let full = folder.join(part);
         let Ok(metadata) = full.symlink_metadata() else {
             continue;
@@ -236,7 +193,10 @@ fn refuse_odd(folder: &Path, path: &str, checked: &mut BTreeSet<String>) -> Resu
             () if is_whole && !kind.is_file() => ("not a regular file", "entry"),
             () if !is_whole && kind.is_file() => ("a file, not a folder", "file"),
             () if !is_whole && !kind.is_dir() => ("not a folder", "entry"),
-            () => continue,
+            () => {
+                checked.insert(part.to_owned());
+                continue;
+            }
         };
         return Err(Problem {
             sentence: format!("`{}` is {what}", full.display()),

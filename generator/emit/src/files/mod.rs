@@ -5,7 +5,10 @@ mod compare;
 mod create;
 mod disk;
 mod handwritten;
+mod merge;
 mod paths;
+mod plan;
+mod record;
 #[cfg(test)]
 mod tests;
 mod write;
@@ -74,7 +77,7 @@ impl FileSet {
     }
 }
 
-/// Whether a file is ours to replace and to remove.
+/// Whether a file may be replaced. It is deleted only if the record lists it too.
 pub fn has_marker(text: &str) -> bool {
     let mut lines = text.lines();
     let first = lines.next().unwrap_or_default();

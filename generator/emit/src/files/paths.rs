@@ -35,7 +35,7 @@ impl Paths {
     }
 
     fn add(&mut self, path: &str) -> Result<(), Problem> {
-        if !path.split('/').all(is_name) {
+        if !is_inside(path) {
             let shown = path.escape_debug();
             return Err(Problem::bug(&format!(
                 "`{shown}` is no path below a folder"
@@ -51,6 +51,11 @@ impl Paths {
     pub fn contains(&self, path: &str) -> bool {
         self.all.contains(path)
     }
+}
+
+/// Whether the path is relative and cannot leave its folder.
+pub fn is_inside(path: &str) -> bool {
+    path.split('/').all(is_name)
 }
 
 fn is_name(name: &str) -> bool {

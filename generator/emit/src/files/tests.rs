@@ -1,4 +1,4 @@
-//! Ownership: only marked files are replaced and removed, and nothing outside the folder.
+//! Ownership: only marked files are replaced, only recorded ones removed, and nothing outside the folder.
 
 use super::{
     Comparison, Destination, Difference, FileSet, MARKER, Problem, Writing, Written, has_marker,
@@ -56,15 +56,15 @@ fn writes_then_changes_only_what_differs() {
     let expected = Written {
         changed: vec!["src/b.rs".to_owned()],
         removed: Vec::new(),
-        unchanged: 1,
+        unchanged: 2,
     };
     assert_eq!(written, expected);
     let names: Vec<_> = std::fs::read_dir(&folder).expect("listed").collect();
-    assert_eq!(names.len(), 2, "no temporary folder is left: {names:?}");
+    assert_eq!(names.len(), 3, "no temporary folder is left: {names:?}");
 }
 
 #[test]
-fn stale_marked_files_and_empty_folders_go_and_others_stay() {
+fn stale_recorded_files_and_empty_folders_go_and_others_stay() {
     let out = folder();
     write(
         out.path(),
@@ -82,9 +82,10 @@ fn stale_marked_files_and_empty_folders_go_and_others_stay() {
         &format!("---\n# {MARKER}\n---\n"),
     );
     let written = write(out.path(), &set(&[("a.rs", "1")])).expect("written");
-    assert_eq!(written.removed, ["docs/old.md", "src/old/deep/b.rs"]);
+    assert_eq!(written.removed, ["src/old/deep/b.rs"]);
     assert!(!out.path().join("src").exists());
     for kept in [
+        "docs/old.md",
         "hooks/mine.rs",
         "target/debug/x.rs",
         "other/Cargo.toml",
@@ -303,4 +304,52 @@ fn what_is_its_readers_is_written_once() {
 
     let marked = files.put_once("b.rs".to_owned(), text("1"));
     assert!(marked.is_err(), "a marked file is ours");
+}
+
+#[cfg(unix)]
+#[test]
+fn a_recorded_file_stays_without_its_marker_or_behind_a_link() {
+    let out = folder();
+    let out = out.path();
+    write(
+        out,
+        &set(&[("a.rs", "1"), ("src/b.rs", "1"), ("src/c.rs", "1")]),
+    )
+    .expect("written");
+    put(out, "a.rs", "// Mine now.\n");
+    std::fs::rename(out.join("src"), out.join("moved")).expect("moved");
+    std::os::unix::fs::symlink("moved", out.join("src")).expect("a link");
+    assert_eq!(write(out, &set(&[])).expect("written").removed, [""; 0]);
+}
+
+#[test]
+fn a_damaged_record_stops_the_run() {
+    for record in ["<<<<<<< HEAD", "files = ['../a.rs']", "files = [1]"] {
+        let out = folder();
+        put(out.path(), "crate/.generated.toml", record);
+        let problem = write(&out.path().join("crate"), &set(&[])).expect_err(record);
+        assert!(problem.sentence.contains("not a valid record"), "{problem}");
+    }
+}
+
+#[test]
+fn crlf_is_no_difference_and_is_kept() {
+    let out = folder();
+    let crlf = |body| text(body).replace('\n', "\r\n");
+    write(out.path(), &set(&[("a.rs", "1")])).expect("written");
+    put(out.path(), "a.rs", &crlf("1"));
+    assert_eq!(compare(out.path(), &set(&[("a.rs", "1")])), Ok(Vec::new()));
+    write(out.path(), &set(&[("a.rs", "2")])).expect("written");
+    assert_eq!(
+        std::fs::read_to_string(out.path().join("a.rs")).ok(),
+        Some(crlf("2"))
+    );
+}
+
+#[test]
+fn text_in_another_encoding_is_not_rewritten() {
+    let out = folder();
+    std::fs::write(out.path().join(".gitignore"), b"caf\xe9\n").expect("written");
+    let problem = write(out.path(), &set(&[(".gitignore", "/target")])).expect_err("refused");
+    assert!(problem.sentence.ends_with("is not UTF-8"), "{problem}");
 }

@@ -1,8 +1,9 @@
 //! Writes files: each one that changes beside the target first, then all of them by renames.
 
+use super::Destination;
 use super::beside::{Beside, remove_abandoned};
-use super::disk::{self, Present, Problem, failed};
-use super::{Destination, Paths, has_marker};
+use super::disk::{Present, Problem, failed};
+use super::plan::{Plan, Update};
 use std::collections::BTreeSet;
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
@@ -15,14 +16,11 @@ pub struct Written {
     pub unchanged: usize,
 }
 
-/// Makes a folder hold the files that are put here, once all of them were. Marked files that are
-/// no longer made are removed; files without the marker are never touched.
+/// Makes a folder hold the files that are put here, once all of them were. Files that the last run
+/// recorded and that are no longer generated are deleted.
 pub struct Writing {
-    present: Present,
-    paths: Paths,
+    plan: Plan,
     written: Written,
-    /// Files without the marker where some must be written.
-    foreign: Vec<String>,
     /// Made for the first file that changes; gone, with all that is in it, after a failure.
     staging: Option<Staging>,
 }
@@ -32,12 +30,19 @@ impl Writing {
     /// What stands in the way of the folder.
     pub fn new(folder: &Path) -> Result<Self, Problem> {
         Ok(Self {
-            present: Present::new(folder)?,
-            paths: Paths::default(),
+            plan: Plan::new(folder)?,
             written: Written::default(),
-            foreign: Vec::new(),
             staging: None,
         })
+    }
+
+    /// For a crate without a record of its generated files: `files` derives them from the text of its `model.yaml`.
+    ///
+    /// # Errors
+    /// The model cannot be read.
+    pub fn or_recorded(mut self, files: impl FnOnce(&str) -> Vec<String>) -> Result<Self, Problem> {
+        self.plan.or_recorded(files)?;
+        Ok(self)
     }
 
     /// Amends a file that is the author's too: `amend` gets its text, if it exists.
@@ -49,12 +54,10 @@ impl Writing {
         path: &str,
         amend: impl FnOnce(Option<&str>) -> String,
     ) -> Result<(), Problem> {
-        let old = self.present.text(path)?;
-        let new = amend(old.as_deref());
-        if old.as_ref() != Some(&new) {
-            self.stage(path.to_owned(), &new)?;
+        match self.plan.amend(path, amend)? {
+            None => Ok(()),
+            update => self.stage(update),
         }
-        Ok(())
     }
 
     /// Puts all files in their places.
@@ -63,37 +66,39 @@ impl Writing {
     /// Before anything is written: a file without marker, or a link, stands where one must be
     /// written. Later: what the file system says; no file is ever half written.
     pub fn finish(mut self) -> Result<Written, Problem> {
-        let folder = &self.present.folder;
-        self.foreign.sort();
-        disk::refuse_foreign(folder, &self.foreign)?;
-        let mut written = self.written;
-        written.changed.sort();
-        written.removed = disk::stale(folder, &self.paths)?;
-        remove_abandoned(folder);
-        remove_abandoned(above(folder));
+        let (record, stale) = self.plan.finish()?;
+        // The record is replaced last, so the run after an interrupted one still knows what to delete and merge.
+        self.stage(record)?;
+        let (present, mut written) = (&self.plan.present, self.written);
+        remove_abandoned(&present.folder);
+        remove_abandoned(above(&present.folder));
+        for path in &stale {
+            remove(&present.folder, path)?;
+        }
         if let Some(staging) = self.staging
-            && staging.settle(&self.present, &written.changed)? == Done::ByAnother
+            && staging.settle(present, &written.changed)? == Done::ByAnother
         {
             written.unchanged += written.changed.len();
             written.changed.clear();
         }
-        for path in &written.removed {
-            remove(folder, path)?;
-        }
+        written.changed.sort();
+        written.removed = stale;
         Ok(written)
     }
-}
 
-impl Writing {
-    fn stage(&mut self, path: String, text: &str) -> Result<(), Problem> {
-        // What is foreign stops the run in the end, so nothing more is needed.
-        if self.foreign.is_empty() {
-            let staging = match self.staging.take() {
-                Some(staging) => staging,
-                None => Staging::new(&self.present)?,
-            };
-            self.staging.insert(staging).add(&path, text)?;
+    fn stage(&mut self, update: Option<Update>) -> Result<(), Problem> {
+        let Some(Update { path, old, mut new }) = update else {
+            self.written.unchanged += 1;
+            return Ok(());
+        };
+        if old.is_some_and(|old| old.has_crlf) && !path.ends_with(".sh") {
+            new = new.replace('\n', "\r\n");
         }
+        let staging = match self.staging.take() {
+            Some(staging) => staging,
+            None => Staging::new(&self.plan.present)?,
+        };
+        self.staging.insert(staging).add(&path, &new)?;
         self.written.changed.push(path);
         Ok(())
     }
@@ -101,24 +106,13 @@ impl Writing {
 
 impl Destination for Writing {
     fn put(&mut self, path: String, text: String) -> Result<(), Problem> {
-        self.paths.admit(&path, &text)?;
-        match self.present.text(&path)? {
-            Some(old) if !has_marker(&old) => self.foreign.push(path),
-            Some(old) if old == text => self.written.unchanged += 1,
-            _ => {
-                self.stage(path, &text)?;
-            }
-        }
-        Ok(())
+        let update = self.plan.put(path, text)?;
+        self.stage(update)
     }
 
     fn put_once(&mut self, path: String, text: String) -> Result<(), Problem> {
-        self.paths.admit_once(&path, &text)?;
-        match self.present.text(&path)? {
-            Some(_) => self.written.unchanged += 1,
-            None => self.stage(path, &text)?,
-        }
-        Ok(())
+        let update = self.plan.put_once(path, text)?;
+        self.stage(update)
     }
 }
 
@@ -200,7 +194,10 @@ impl Staging {
         for path in paths {
             let full = self.whole.join(path);
             let ours = std::fs::read(&full).map_err(|error| failed("read", &full, &error))?;
-            if present.text(path)?.is_none_or(|old| old.as_bytes() != ours) {
+            if present
+                .file(path)?
+                .is_none_or(|old| old.text.as_bytes() != ours)
+            {
                 return Err(Problem {
                     sentence: format!("another run wrote `{}` meanwhile", folder.display()),
                     help: "run the command again; nothing of this run was written".to_owned(),

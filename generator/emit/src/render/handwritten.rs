@@ -1,4 +1,6 @@
 //! Includes hand-written files in the output, and reports those that no longer fit.
+//!
+//! They are separate files, not marked regions of pages: there is no marker to damage, and deleting a page loses nothing.
 
 use crate::diagnostic::nearest;
 use crate::files::{HANDWRITTEN, Handwritten, Problem, has_marker};

@@ -15,10 +15,11 @@ macro_rules! copied {
 }
 
 /// These are no templates, so text of a document cannot reach them. Those without the marker are written once.
-const COPIED: [(&str, &str); 6] = [
+const COPIED: [(&str, &str); 7] = [
     copied!("", "terraform-registry-manifest.json"),
     copied!(".github/workflows/", "regeneration.yml"),
     copied!(".github/workflows/", "release.yml"),
+    copied!("scripts/.", "gitattributes"),
     copied!("scripts/", "install-gen.sh"),
     copied!("scripts/", "regeneration.sh"),
     copied!("scripts/", "release.sh"),

@@ -19,6 +19,16 @@ pub enum Sdk {
     Git { url: String, revision: String },
 }
 
+impl Sdk {
+    /// The folder of a crate that holds its copy of the SDK. `cargo vendor` would empty one named `vendor`.
+    pub const VENDORED: &str = "vendored-sdk";
+
+    /// The copy in [`Self::VENDORED`].
+    pub fn vendored() -> Self {
+        Self::Path(format!("{}/{RUNTIME}", Self::VENDORED))
+    }
+}
+
 /// What a member takes over from its workspace.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Inherited {
@@ -62,6 +72,7 @@ pub fn manifest(provider: &model::Provider, sdk: &Sdk) -> ManifestView {
         description: prose::quoted(&format!("Terraform provider for {}", title(provider))),
         fields: Vec::from(fields),
         standalone,
+        excluded: Vec::from_iter((*sdk == Sdk::vendored()).then(|| prose::quoted(Sdk::VENDORED))),
         sdk: dependency(RUNTIME, sdk),
         test_sdk: provider.tests.then_some(test_sdk).into_iter().collect(),
         lints: inherited.lints,

@@ -1,4 +1,6 @@
 //! model → view: finished strings in Rust's, Cargo's and the registry's words. Templates print them.
+//!
+//! `provider` assembles the crate from `rust`, which uses `docs`, which uses `examples`. `cases` holds the test data.
 
 mod cases;
 mod docs;
@@ -83,6 +85,8 @@ pub struct ManifestView {
     pub fields: Vec<String>,
     /// Of length 1 for a crate that is a workspace of its own.
     pub standalone: Vec<String>,
+    /// Of length 1 for a crate with a vendored SDK, which `cargo test --workspace` and Clippy should pass over.
+    pub excluded: Vec<String>,
     pub sdk: String,
     /// Of length 1 for a crate with tests.
     pub test_sdk: Vec<String>,

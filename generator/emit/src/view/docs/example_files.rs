@@ -28,9 +28,11 @@ fn owners<'a, T>(provider: &Provider, types: &'a BTreeMap<String, T>) -> Vec<Own
     let short = |type_name| name::without_prefix(&provider.name, type_name);
     let names = types.keys().map(String::as_str);
     let pages = name::files(names.clone().map(short));
-    let owner = |(type_name, folder)| Owner {
+    // A folder is named exactly like its type, so it keeps the hyphens of the provider's name.
+    let prefix = provider.name.replace('-', "_");
+    let owner = |(type_name, folder): (&'a str, String)| Owner {
         type_name,
-        folder,
+        folder: folder.replacen(&prefix, &provider.name, 1),
         page: pages[short(type_name)].clone(),
     };
     name::files(names).into_iter().map(owner).collect()

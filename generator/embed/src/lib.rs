@@ -1,0 +1,54 @@
+//! Compiles the SDK's sources and the git commit into `gen`.
+//!
+//! These are macros because a build script that watches git would rebuild the whole package after each commit.
+//! A macro rebuilds only the target that calls it.
+
+mod commit;
+mod sources;
+
+use proc_macro::{Literal, TokenStream};
+use std::path::{Path, PathBuf};
+
+/// `Option<&str>`: the commit that the calling package is built from.
+#[proc_macro]
+pub fn commit(_: TokenStream) -> TokenStream {
+    let (commit, log) = commit::find(&package());
+    expression(&format!("{commit:?}"), log)
+}
+
+/// `&[(&str, &str)]`: the paths and texts of the files in the calling package's folder `embedded`, without tests.
+#[proc_macro]
+pub fn files(_: TokenStream) -> TokenStream {
+    let folder = package().join("embedded");
+    let files = sources::read(&folder)
+        .unwrap_or_else(|error| panic!("cannot read `{}`: {error}", folder.display()));
+    let pairs: String = files
+        .iter()
+        .map(|(path, text)| format!("({path:?}, {}),", Literal::string(text)))
+        .collect();
+    // A new source file is noticed too, because it changes the file that declares its module.
+    expression(
+        &format!("&[{pairs}]"),
+        files.keys().map(|path| folder.join(path)),
+    )
+}
+
+fn package() -> PathBuf {
+    std::env::var_os("CARGO_MANIFEST_DIR")
+        .expect("Cargo sets CARGO_MANIFEST_DIR")
+        .into()
+}
+
+/// `value`, compiled again whenever one of `inputs` changes. Unused constants are not linked.
+fn expression(value: &str, inputs: impl IntoIterator<Item = PathBuf>) -> TokenStream {
+    let watch = |path: &Path| {
+        format!(
+            "const _: &[u8] = include_bytes!({:?});",
+            path.to_string_lossy()
+        )
+    };
+    let watched: String = inputs.into_iter().map(|path| watch(&path)).collect();
+    format!("{{ {watched} {value} }}")
+        .parse()
+        .expect("a valid expression")
+}
