@@ -80,7 +80,8 @@ impl PrivateState {
     /// # Errors
     /// Bytes that this framework did not write.
     pub fn decode(bytes: &[u8]) -> Result<Self, Diagnostics> {
-        if bytes.is_empty() {
+        // Providers built on terraform-plugin-sdk store `null` when they have no private data.
+        if matches!(bytes.trim_ascii(), b"" | b"null") {
             return Ok(Self::default());
         }
         let entries: BTreeMap<String, &RawValue> =
@@ -151,6 +152,11 @@ fn wrong_value(key: &str, what: &str) -> Diagnostics {
 #[cfg(test)]
 mod tests {
     use super::PrivateState;
+
+    #[test]
+    fn null_from_another_provider_is_empty() {
+        assert_eq!(PrivateState::decode(b"null"), Ok(PrivateState::new()));
+    }
 
     #[test]
     fn the_frameworks_own_keys_are_stored_and_hidden() {
