@@ -3,7 +3,7 @@
 /// The algorithms of *ring*, which every TLS connection with Terraform uses.
 #[allow(
     deprecated,
-    reason = "ring has no post-quantum key exchange; ARCHITECTURE.md says why it is still used"
+    reason = "ring has no post-quantum key exchange, but aws-lc-rs is a much larger C build"
 )]
 pub fn crypto_provider() -> rustls::crypto::CryptoProvider {
     rustls::crypto::ring::default_provider()

@@ -2,8 +2,12 @@
 
 mod certificates;
 mod headers;
+mod p521;
+mod verifier;
+mod x509;
 
 pub(crate) use certificates::Certificates;
+pub(crate) use verifier::advice;
 
 use crate::authentication::Environment;
 use crate::declaration::{Connection, Source};

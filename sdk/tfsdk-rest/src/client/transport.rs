@@ -182,7 +182,10 @@ pub(crate) fn cause(error: &reqwest::Error, secrets: &Secrets) -> Shown {
             Some(_) => String::new(),
             None => error.to_string(),
         };
-        secrets.shown(&text, 200)
+        match crate::connection::advice(&text) {
+            Some(advice) => secrets.shown(&format!("{}: {advice}", secrets.shown(&text, 200)), 400),
+            None => secrets.shown(&text, 200),
+        }
     });
     texts
         .filter(|text| !text.as_str().is_empty())

@@ -1,18 +1,21 @@
 //! Certificates: whom the API is believed to be, and what proves who calls.
 
+use super::p521::PROVIDER;
+use super::verifier::{Verifier, is_v1};
 use crate::failure::Failure;
-use rustls::client::danger::{HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier};
-use rustls::crypto::{CryptoProvider, verify_tls12_signature, verify_tls13_signature};
 use rustls::pki_types::pem::PemObject;
-use rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName, UnixTime};
-use rustls::{ClientConfig, DigitallySignedStruct, Error, SignatureScheme};
-use rustls_platform_verifier::Verifier;
+use rustls::pki_types::{CertificateDer, PrivateKeyDer};
+use rustls::sign::{CertifiedKey, SingleCertAndKey};
+use rustls::{ClientConfig, Error};
 use std::fmt;
 use std::io::Read;
 use std::sync::Arc;
 
 /// More than any file of certificates has.
 const LIMIT: u64 = 4 << 20;
+
+const UNSUPPORTED_KEY: &str = "the client key must be RSA (2048 to 4096 bits), P-256, P-384 or Ed25519; \
+                               P-521 client keys are not supported";
 
 /// Certificates as they are configured.
 #[derive(Clone, Default)]
@@ -32,26 +35,25 @@ impl fmt::Debug for Certificates {
 impl Certificates {
     /// Encryption that uses them.
     pub(crate) fn encryption(&self) -> Result<ClientConfig, Error> {
-        let provider = Arc::new(crate::crypto_provider());
-        let verifier: Arc<dyn ServerCertVerifier> = match self.unchecked {
-            true => Arc::new(Unchecked(provider.clone())),
-            false => Arc::new(self.verifier(&provider)?),
+        let verifier = match self.unchecked {
+            true => Verifier::Insecure,
+            false => Verifier::trusting(&self.authorities)?,
         };
-        let builder = ClientConfig::builder_with_provider(provider)
+        let builder = ClientConfig::builder_with_provider(PROVIDER.clone())
             .with_safe_default_protocol_versions()?
             .dangerous()
-            .with_custom_certificate_verifier(verifier);
-        match &self.client {
-            None => Ok(builder.with_no_client_auth()),
-            Some((chain, key)) => builder.with_client_auth_cert(chain.clone(), key.clone_key()),
+            .with_custom_certificate_verifier(Arc::new(verifier));
+        let Some((chain, key)) = &self.client else {
+            return Ok(builder.with_no_client_auth());
+        };
+        let key = PROVIDER.key_provider.load_private_key(key.clone_key());
+        let key = key.map_err(|_| Error::General(UNSUPPORTED_KEY.to_owned()))?;
+        let identity = CertifiedKey::new(chain.clone(), key);
+        // Whether an X.509 v1 certificate will do is for the server to decide.
+        if !is_v1(identity.end_entity_cert()?) {
+            identity.keys_match()?;
         }
-    }
-
-    fn verifier(&self, provider: &Arc<CryptoProvider>) -> Result<Verifier, Error> {
-        match self.authorities.as_slice() {
-            [] => Verifier::new(provider.clone()),
-            more => Verifier::new_with_extra_roots(more.iter().cloned(), provider.clone()),
-        }
+        Ok(builder.with_client_cert_resolver(Arc::new(SingleCertAndKey::from(identity))))
     }
 }
 
@@ -110,45 +112,4 @@ pub(super) fn key(
             ),
         )
     })
-}
-
-/// Believes everybody.
-#[derive(Debug)]
-struct Unchecked(Arc<CryptoProvider>);
-
-impl ServerCertVerifier for Unchecked {
-    fn verify_server_cert(
-        &self,
-        _: &CertificateDer<'_>,
-        _: &[CertificateDer<'_>],
-        _: &ServerName<'_>,
-        _: &[u8],
-        _: UnixTime,
-    ) -> Result<ServerCertVerified, Error> {
-        Ok(ServerCertVerified::assertion())
-    }
-
-    fn verify_tls12_signature(
-        &self,
-        message: &[u8],
-        certificate: &CertificateDer<'_>,
-        signed: &DigitallySignedStruct,
-    ) -> Result<HandshakeSignatureValid, Error> {
-        let known = &self.0.signature_verification_algorithms;
-        verify_tls12_signature(message, certificate, signed, known)
-    }
-
-    fn verify_tls13_signature(
-        &self,
-        message: &[u8],
-        certificate: &CertificateDer<'_>,
-        signed: &DigitallySignedStruct,
-    ) -> Result<HandshakeSignatureValid, Error> {
-        let known = &self.0.signature_verification_algorithms;
-        verify_tls13_signature(message, certificate, signed, known)
-    }
-
-    fn supported_verify_schemes(&self) -> Vec<SignatureScheme> {
-        self.0.signature_verification_algorithms.supported_schemes()
-    }
 }

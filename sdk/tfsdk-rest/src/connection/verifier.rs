@@ -1,0 +1,152 @@
+//! Verification of the server's certificate, and advice for when it fails.
+
+use super::p521::PROVIDER;
+use super::x509;
+use rustls::client::danger::{HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier};
+use rustls::crypto::{verify_tls12_signature, verify_tls13_signature};
+use rustls::pki_types::{CertificateDer, ServerName, UnixTime};
+use rustls::{CertificateError, DigitallySignedStruct, Error, SignatureScheme};
+
+#[derive(Debug)]
+pub(super) enum Verifier {
+    /// Accepts any server.
+    Insecure,
+    /// Accepts a chain to a trusted CA, or one of the configured certificates itself.
+    Trusting {
+        chains: rustls_platform_verifier::Verifier,
+        configured: Vec<CertificateDer<'static>>,
+    },
+}
+
+impl Verifier {
+    /// Trusts `configured` in addition to the system's CAs.
+    pub(super) fn trusting(configured: &[CertificateDer<'static>]) -> Result<Self, Error> {
+        use rustls_platform_verifier::Verifier as Platform;
+        let chains = match configured {
+            [] => Platform::new(PROVIDER.clone()),
+            roots => Platform::new_with_extra_roots(roots.iter().cloned(), PROVIDER.clone()),
+        };
+        Ok(Self::Trusting {
+            chains: chains?,
+            configured: configured.to_vec(),
+        })
+    }
+}
+
+impl ServerCertVerifier for Verifier {
+    fn verify_server_cert(
+        &self,
+        certificate: &CertificateDer<'_>,
+        intermediates: &[CertificateDer<'_>],
+        name: &ServerName<'_>,
+        ocsp: &[u8],
+        now: UnixTime,
+    ) -> Result<ServerCertVerified, Error> {
+        let Self::Trusting { chains, configured } = self else {
+            return Ok(ServerCertVerified::assertion());
+        };
+        if !configured.contains(certificate) {
+            return chains.verify_server_cert(certificate, intermediates, name, ocsp, now);
+        }
+        // Chain building rejects a leaf that is marked as a CA, which `openssl req -x509` produces.
+        check_validity(certificate, now)?;
+        rustls::client::verify_server_name(&certificate.try_into()?, name)?;
+        Ok(ServerCertVerified::assertion())
+    }
+
+    fn verify_tls12_signature(
+        &self,
+        message: &[u8],
+        certificate: &CertificateDer<'_>,
+        signed: &DigitallySignedStruct,
+    ) -> Result<HandshakeSignatureValid, Error> {
+        let algorithms = &PROVIDER.signature_verification_algorithms;
+        match self {
+            Self::Insecure if is_v1(certificate) => Ok(HandshakeSignatureValid::assertion()),
+            _ => verify_tls12_signature(message, certificate, signed, algorithms),
+        }
+    }
+
+    fn verify_tls13_signature(
+        &self,
+        message: &[u8],
+        certificate: &CertificateDer<'_>,
+        signed: &DigitallySignedStruct,
+    ) -> Result<HandshakeSignatureValid, Error> {
+        let algorithms = &PROVIDER.signature_verification_algorithms;
+        match self {
+            Self::Insecure if is_v1(certificate) => Ok(HandshakeSignatureValid::assertion()),
+            _ => verify_tls13_signature(message, certificate, signed, algorithms),
+        }
+    }
+
+    fn supported_verify_schemes(&self) -> Vec<SignatureScheme> {
+        PROVIDER
+            .signature_verification_algorithms
+            .supported_schemes()
+    }
+}
+
+/// rustls cannot read the key of such a certificate. Where any key is accepted, its signature
+/// proves nothing anyway.
+pub(super) fn is_v1(certificate: &[u8]) -> bool {
+    x509::parse(certificate).is_ok_and(|fields| fields.is_v1)
+}
+
+fn check_validity(certificate: &[u8], time: UnixTime) -> Result<(), CertificateError> {
+    let x509::Fields {
+        not_before,
+        not_after,
+        ..
+    } = x509::parse(certificate).map_err(|_| CertificateError::BadEncoding)?;
+    if time < not_before {
+        return Err(CertificateError::NotValidYetContext { time, not_before });
+    }
+    if time > not_after {
+        return Err(CertificateError::ExpiredContext { time, not_after });
+    }
+    Ok(())
+}
+
+/// Keyed by part of the error's text, because rustls erases the types of several of these.
+const ADVICE: &[(&str, &str)] = &[
+    (
+        "UnsupportedCertVersion",
+        "the server's certificate is X.509 v1; reissue it as v3 with a subjectAltName",
+    ),
+    (
+        "CaUsedAsEndEntity",
+        "the server presents a self-signed or CA certificate; to trust it, set `ca_certificate` to it",
+    ),
+    (
+        "UnknownIssuer",
+        "the issuer is not trusted; set `ca_certificate` or SSL_CERT_FILE to its certificate",
+    ),
+    (
+        "not valid for any names",
+        "the common name is not used; reissue the certificate with a subjectAltName",
+    ),
+    (
+        "UnsupportedSignatureAlgorithm",
+        "the certificate is signed with an unsupported algorithm, such as SHA-1; reissue it",
+    ),
+    (
+        "HandshakeFailure",
+        "the server may require a client certificate, offer only outdated ciphers, or use a P-521 \
+         key without TLS 1.3",
+    ),
+    (
+        "CertificateRequired",
+        "the server requires a client certificate",
+    ),
+];
+
+/// The cause and fix of a TLS error.
+pub(crate) fn advice(error: &str) -> Option<&'static str> {
+    ADVICE
+        .iter()
+        .find_map(|(part, advice)| error.contains(part).then_some(*advice))
+}
+
+#[cfg(test)]
+mod tests;
