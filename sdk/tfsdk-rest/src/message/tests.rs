@@ -62,6 +62,40 @@ fn the_usual_forms_are_understood() {
 }
 
 #[test]
+fn every_field_error_of_a_problem_is_shown() {
+    for extension in [
+        r#""errors": [{"pointer": "title", "detail": "a"}, {"parameter": "age", "detail": "b"}]"#,
+        r#""invalid-params": [{"name": "title", "reason": "a"}, {"name": "age", "reason": "b"}]"#,
+        r#""errors": {"title": ["a"], "age": ["b"]}"#,
+        r#""validationErrors": {"title": "a", "age": "b"}"#,
+        r#""violations": [{"propertyPath": "title", "title": "a"}], "issues": [{"path": ["age"], "message": "b"}]"#,
+        r#""errors": [{"source": {"pointer": "title"}, "detail": "a"}, {"field": "age", "code": "b"}]"#,
+        r#""details": [{"fieldViolations": [{"field": "title", "description": "a"}, {"location": "age", "message": "b"}]}]"#,
+    ] {
+        let body = format!(r#"{{"title": "Invalid", "path": "/x", {extension}}}"#);
+        assert_eq!(said(&body), "Invalid (title: a; age: b)", "{body}");
+    }
+    assert_eq!(
+        said(r#"{"title": ["a"], "age": ["b"]}"#),
+        "title: a; age: b"
+    );
+}
+
+#[test]
+fn field_errors_beyond_the_limit_are_counted() {
+    let errors =
+        (1..=103).map(|n| serde_json::json!({"field": format!("f{n}"), "detail": "is required"}));
+    let text = said(&serde_json::json!({"errors": errors.collect::<Vec<_>>()}).to_string());
+    assert!(text.ends_with("f100: is required; and 3 more"), "{text}");
+}
+
+#[test]
+fn deep_nesting_does_not_hang() {
+    let body = format!(r#"{}"no"{}"#, r#"{"errors": ["#.repeat(50), "]}".repeat(50));
+    assert_eq!(said(&body), "no");
+}
+
+#[test]
 fn other_text_is_one_short_line() {
     let text = |kind: &str, body: &str| of_server(kind, body.as_bytes());
     assert_eq!(
