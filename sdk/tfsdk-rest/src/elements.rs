@@ -1,5 +1,8 @@
-//! The elements of a list, over all its pages, one at a time: no more than a page is held.
+//! The elements of a list, over all its pages, one at a time: no more than two pages are held.
 
+mod first_page;
+
+use crate::client::Answer;
 use crate::declaration::Operation;
 use crate::exchange::{Accepted, Exchange, Reply};
 use crate::failure::Failure;
@@ -14,7 +17,8 @@ use tfsdk::value::json::Json;
 pub(crate) struct Elements<'a> {
     exchange: &'a Exchange<'a>,
     operation: &'static Operation,
-    first: Request,
+    /// The request without a position in the list.
+    base: Request,
     next: Option<Request>,
     walk: Walk,
     page: std::vec::IntoIter<Json>,
@@ -22,8 +26,10 @@ pub(crate) struct Elements<'a> {
     index: u64,
     given: u64,
     unread: Option<String>,
-    /// What the last page says of more, for when the next one is not there.
-    promised: Option<String>,
+    /// Whether it is still to be checked that no page precedes the first one.
+    may_have_page_zero: bool,
+    /// Whether to send requests that only confirm where the list starts and ends.
+    probes: bool,
 }
 
 /// What a list has next.
@@ -59,40 +65,47 @@ impl<'a> Elements<'a> {
             prior: &Value::Null,
         };
         let content = content.unwrap_or(asked);
-        let mut first = exchange.request(operation, arguments, Some(content))?;
+        let mut base = exchange.request(operation, arguments, Some(content))?;
         // Whatever its method, it changes nothing.
-        first.repeatable = true;
+        base.repeatable = true;
         let walk = Walk::new(operation.pages);
-        for (name, value) in walk.first() {
-            first.turn(name, &value);
-        }
+        let base = with(&base, walk.size());
         Ok(Self {
             exchange,
             operation,
-            next: Some(first.clone()),
-            first,
+            next: Some(with(&base, walk.first())),
+            base,
             walk,
             page: Vec::new().into_iter(),
             index: 0,
             given: 0,
             unread: None,
-            promised: None,
+            may_have_page_zero: false,
+            probes: true,
         })
+    }
+
+    /// Saves the requests that only confirm the list's bounds, once a refresh has found its object.
+    pub(crate) fn skip_probes(&mut self) {
+        self.probes = false;
     }
 
     /// The next element.
     pub(crate) async fn next(&mut self) -> Result<Found, Failure> {
         let most = self.operation.pages.map_or(0, |paging| paging.most);
         loop {
-            if most > 0 && self.given == most {
-                let goes_on = self.page.len() > 0 || self.next.is_some();
-                if goes_on {
-                    self.unread = Some(format!(
-                        "{} was read up to {most} objects, which is the limit of the provider, and \
-                         there are more.",
-                        self.exchange.describe(&self.first)
-                    ));
-                }
+            // Order does not matter to a lookup, which may find its object without the probe.
+            let is_due = !self.is_lookup() || self.page.len() == 0;
+            if self.probes && is_due && std::mem::take(&mut self.may_have_page_zero) {
+                Box::pin(self.prepend_page_zero()).await?;
+            }
+            let goes_on = || self.page.len() > 0 || self.next.is_some() && !self.walk.is_probing();
+            if most > 0 && self.given == most && goes_on() {
+                self.unread = Some(format!(
+                    "{} was read up to {most} objects, which is the limit of the provider, and there \
+                     are more.",
+                    self.call()
+                ));
                 (self.page, self.next) = (Vec::new().into_iter(), None);
                 return Ok(Found::End);
             }
@@ -104,8 +117,12 @@ impl<'a> Elements<'a> {
                 let json = self.exchange.understood(&json)?.unwrap_or(json);
                 return Ok(Found::Element(Element { json, at }));
             }
-            let Some(request) = self.next.take() else {
-                return Ok(Found::End);
+            let Some(request) = self
+                .next
+                .take()
+                .filter(|_| self.probes || !self.walk.is_probing())
+            else {
+                return self.end(most);
             };
             if let Some(gone) = self.turn(&request).await? {
                 return Ok(Found::Gone(gone));
@@ -115,7 +132,7 @@ impl<'a> Elements<'a> {
 
     /// `GET /pets`, for messages.
     pub(crate) fn call(&self) -> String {
-        self.exchange.describe(&self.first)
+        self.exchange.describe(&self.base)
     }
 
     /// Whether an element may have been missed or seen twice because others came or went between two pages.
@@ -128,39 +145,55 @@ impl<'a> Elements<'a> {
         self.unread.as_deref()
     }
 
+    /// Whether one object is looked for by its key, for which part of the list may be enough.
+    fn is_lookup(&self) -> bool {
+        !self.operation.among.is_empty()
+    }
+
+    /// Fails if the list is incomplete, unless the mapping accepts that by setting a limit.
+    fn end(&mut self, most: u64) -> Result<Found, Failure> {
+        if self.unread.is_none() {
+            self.unread = self.walk.claims_more().map(|sign| self.incomplete(&sign));
+        }
+        match &self.unread {
+            Some(unread) if most == 0 && !self.is_lookup() => Err(Failure::new(unread).and(
+                "Narrow the search, or set the list's `pagination` in the provider's mapping: how to \
+                 get the next page, `none` if one response is complete, or `max` to accept a part.",
+            )),
+            _ => Ok(Found::End),
+        }
+    }
+
+    fn incomplete(&self, sign: &str) -> String {
+        format!(
+            "The answer to {} has {sign}, so the API has more objects than were read.",
+            self.call()
+        )
+    }
+
     /// Reads a page. What is not there at all comes back.
     async fn turn(&mut self, request: &Request) -> Result<Option<Failure>, Failure> {
-        let page = self.walk.pages() + 1;
+        let (page, read) = (self.walk.pages() + 1, self.walk.read());
         let located = |failure: Failure| match page {
             1 => failure,
             _ => failure.and(&format!(
-                "That was page {page} of the list; {} objects had been read.",
-                self.walk.read()
+                "That was page {page} of the list; {read} objects had been read."
             )),
         };
-        let reply = self.exchange.send(request).await.map_err(located)?;
-        let accepted = match reply {
-            Reply::Gone(_) if self.walk.may_overrun() => {
-                self.unread = self.promised.take();
-                return Ok(None);
-            }
+        let mut response = self.exchange.response(request).await.map_err(located)?;
+        if page == 1 && is_out_of_range(&response) {
+            response = Box::pin(self.renumber()).await?.unwrap_or(response);
+        }
+        if self.is_past_the_end(&response) {
+            return Ok(None);
+        }
+        let accepted = match self.exchange.reply(request, response) {
+            Reply::Gone(_) if self.walk.may_overrun() => return Ok(None),
             Reply::Gone(failure) if page == 1 => return Ok(Some(failure)),
             reply => reply.accepted().map_err(located)?,
         };
-        let attributes = self.exchange.attributes;
-        let json = self.exchange.json(self.operation, &accepted, attributes);
-        let Some(mut json) = json.map_err(located)? else {
-            return Err(located(Failure::new(format!(
-                "{} was answered with nothing, although it should return a list.",
-                accepted.call
-            ))));
-        };
-        crate::entries::as_list(&mut json, self.operation);
-        let elements = array(&json, self.operation, &accepted).map_err(located)?;
-        if elements.is_empty() && reports_error(&json) {
-            return Err(located(self.exchange.disguised(&accepted, "a list")));
-        }
-        let next = self.walk.after(&accepted.answer, &json, elements);
+        let (json, mut elements) = self.parse(&accepted).map_err(located)?;
+        let next = self.walk.after(&accepted.answer, &json, &mut elements);
         let next = next.map_err(|stuck| {
             Failure::new(format!(
                 "Page {page} in answer to {} {}, so it was not read to its end. If one answer has \
@@ -169,26 +202,49 @@ impl<'a> Elements<'a> {
                 accepted.call, stuck.0
             ))
         })?;
-        let goes_on = self.goes_on(request, next)?;
-        if goes_on.is_none() {
-            self.unread = self.sign(&accepted, &json);
-        } else if self.walk.may_overrun() {
-            self.promised = self.sign(&accepted, &json);
+        self.next = self.goes_on(request, next)?;
+        if self.next.is_none() && self.operation.pages.is_none() {
+            let read = usize::try_from(self.walk.read()).unwrap_or(usize::MAX);
+            self.unread =
+                sign_of_more(&accepted.answer, &json, read).map(|sign| self.incomplete(&sign));
         }
-        self.next = goes_on;
+        self.may_have_page_zero = self.walk.may_have_page_zero();
         self.index = 0;
-        self.page = taken(json, self.operation).into_iter();
+        self.page = elements.into_iter();
         Ok(None)
+    }
+
+    /// After a full page, a 400 may be a limit on the depth of paging, and so is not an end.
+    fn is_past_the_end(&self, response: &Answer) -> bool {
+        let is_blank = response.status == 200 && response.body.is_empty();
+        self.walk.may_overrun() && response.status == 416
+            || self.walk.is_probing() && (is_out_of_range(response) || is_blank)
+    }
+
+    /// Splits a page into its envelope and its elements.
+    fn parse(&self, accepted: &Accepted) -> Result<(Json, Vec<Json>), Failure> {
+        if accepted.answer.status == 204 {
+            return Ok((Json::Null, Vec::new()));
+        }
+        let attributes = self.exchange.attributes;
+        let Some(mut json) = self.exchange.json(self.operation, accepted, attributes)? else {
+            return Err(Failure::new(format!(
+                "{} was answered with nothing, although it should return a list.",
+                accepted.call
+            )));
+        };
+        crate::entries::as_list(&mut json, self.operation);
+        if array(&json, self.operation, accepted)?.is_empty() && reports_error(&json) {
+            return Err(self.exchange.disguised(accepted, "a list"));
+        }
+        let elements = taken(&mut json, self.operation);
+        Ok((json, elements))
     }
 
     fn goes_on(&self, request: &Request, next: Next) -> Result<Option<Request>, Failure> {
         match next {
             Next::End => Ok(None),
-            Next::Query(name, value) => {
-                let mut next = self.first.clone();
-                next.turn(name, &value);
-                Ok(Some(next))
-            }
+            Next::Query(name, value) => Ok(Some(with(&self.base, [(name, value)]))),
             Next::Address(address) => self.exchange.next(request, &address).map(Some),
             // Nobody has said that this is a page of the same list, unless it is the same call.
             Next::Perhaps(address) => {
@@ -197,19 +253,20 @@ impl<'a> Elements<'a> {
             }
         }
     }
+}
 
-    /// What the last page says of more, where nothing says how to get it.
-    fn sign(&self, accepted: &Accepted, json: &Json) -> Option<String> {
-        let read = usize::try_from(self.walk.read()).unwrap_or(usize::MAX);
-        let sign = match self.operation.pages {
-            None => sign_of_more(&accepted.answer, json, read),
-            Some(paging) => self.walk.claims_more(paging, &accepted.answer, json),
-        };
-        Some(format!(
-            "The answer to {} has {}, so the API has more objects than were read.",
-            accepted.call, sign?
-        ))
+/// `request` with these pagination parameters.
+fn with(request: &Request, parameters: impl IntoIterator<Item = (&'static str, Json)>) -> Request {
+    let mut request = request.clone();
+    for (name, value) in parameters {
+        request.turn(name, &value);
     }
+    request
+}
+
+/// Whether the status is one that servers use for a page that does not exist.
+fn is_out_of_range(response: &Answer) -> bool {
+    matches!(response.status, 400 | 404 | 416 | 422)
 }
 
 fn array<'j>(
@@ -230,12 +287,14 @@ fn array<'j>(
 }
 
 /// The same elements, taken out.
-fn taken(mut json: Json, operation: &Operation) -> Vec<Json> {
+fn taken(json: &mut Json, operation: &Operation) -> Vec<Json> {
     match json.pointer_mut(&pointer::of(operation.unwraps)) {
         Some(Json::Array(elements)) => std::mem::take(elements),
         _ => Vec::new(),
     }
 }
 
+#[cfg(test)]
+mod completeness_tests;
 #[cfg(test)]
 mod tests;

@@ -1,20 +1,21 @@
 //! One call of an operation and the object in its answer.
 
+mod conditional;
 mod reply;
 
 pub(crate) use reply::{Accepted, Refusal, Reply};
 
 use crate::client::{Answer, Client};
-use crate::declaration::{Attribute, Binding, IfMatch, Operation, Whole};
+use crate::declaration::{Attribute, Binding, Operation, Whole};
 use crate::failure::Failure;
 use crate::hooks::{self, Known, Owner};
 use crate::request::{Content, Request, Source, whole};
 use crate::response::{self, Decoded, Misfit, Weight};
 use crate::secrets::{Secrets, Shown};
-use crate::tag::{self, Tag};
-use http::header::{ACCEPT_ENCODING, HeaderValue, IF_MATCH};
+use crate::tag::Tag;
+use conditional::not_the_version;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::time::Duration;
 use tfsdk::value::json::Json;
 use tfsdk::{Context, Diagnostics, Value};
@@ -31,6 +32,8 @@ pub(crate) struct Exchange<'a> {
     hooked: Option<(Owner, Known<'a>)>,
     /// The pause that the last answer asked for, in milliseconds; 0 for none.
     asked: Arc<AtomicU64>,
+    /// Whether an earlier attempt of the last request may have been applied.
+    doubtful: Arc<AtomicBool>,
     /// The object's version, where calls may name it.
     object: Option<(&'static Binding, Tag)>,
 }
@@ -56,6 +59,7 @@ impl<'a> Exchange<'a> {
             secrets: client.secrets(&secrets),
             hooked: None,
             asked: Arc::default(),
+            doubtful: Arc::default(),
             object: None,
         }
     }
@@ -190,34 +194,6 @@ impl<'a> Exchange<'a> {
         self
     }
 
-    async fn send_about(
-        &self,
-        operation: &Operation,
-        mut request: Request,
-    ) -> Result<Reply, Failure> {
-        let Some((binding, tag)) = &self.object else {
-            return self.send(&request).await;
-        };
-        // What compresses an answer on its way makes its tag weak, and a weak one may match nothing.
-        if tag::is_used(binding) {
-            let plain = HeaderValue::from_static("identity");
-            request.headers.push((ACCEPT_ENCODING, plain));
-        }
-        if let Some(version) = operation
-            .if_match
-            .filter(IfMatch::is_tag)
-            .and_then(|_| tag.version())
-            && let Ok(version) = HeaderValue::try_from(version)
-        {
-            request.headers.push((IF_MATCH, version));
-        }
-        let reply = self.send(&request).await;
-        if let Ok(Reply::Accepted(accepted)) = &reply {
-            tag.learn(binding, operation, &accepted.answer);
-        }
-        reply
-    }
-
     fn source<'v>(&self, arguments: &'v Value) -> Source<'v> {
         Source {
             attributes: self.attributes,
@@ -265,6 +241,16 @@ impl<'a> Exchange<'a> {
     }
 
     pub(crate) async fn send(&self, request: &Request) -> Result<Reply, Failure> {
+        Ok(self.reply(request, self.response(request).await?))
+    }
+
+    /// Whether an earlier attempt of the last request may have been applied.
+    pub(crate) fn is_doubtful(&self) -> bool {
+        self.doubtful.load(Ordering::Relaxed)
+    }
+
+    /// Sends `request` and returns the response, whatever its status.
+    pub(crate) async fn response(&self, request: &Request) -> Result<Answer, Failure> {
         let answer = self
             .client
             .send(self.context, request, &self.secrets)
@@ -272,8 +258,14 @@ impl<'a> Exchange<'a> {
         let asked = answer.asked_pause().unwrap_or_default();
         let milliseconds = u64::try_from(asked.as_millis()).unwrap_or(u64::MAX);
         self.asked.store(milliseconds, Ordering::Relaxed);
+        self.doubtful.store(answer.doubtful, Ordering::Relaxed);
+        Ok(answer)
+    }
+
+    /// Classifies the response to `request`.
+    pub(crate) fn reply(&self, request: &Request, answer: Answer) -> Reply {
         let gone = response::says_gone(request.gone, &answer);
-        Ok(if answer.is_success() && !gone {
+        if answer.is_success() && !gone {
             Reply::Accepted(Box::new(Accepted {
                 answer,
                 call: self.describe(request),
@@ -286,7 +278,8 @@ impl<'a> Exchange<'a> {
                     "The API wants to know the version that a change is meant for: the provider's \
                      mapping must say `etag: required`.",
                 ),
-                429 | 500..=599 if answer.late.is_none() => failure.passing(),
+                408 | 500..=599 if answer.late.is_none() => failure.passing(),
+                _ if answer.is_rate_limited() && answer.late.is_none() => failure.passing(),
                 _ => failure,
             };
             let failure =
@@ -301,7 +294,7 @@ impl<'a> Exchange<'a> {
                 false if answer.may_have_happened() => Reply::Refused(failure, Refusal::Fault),
                 false => Reply::Refused(failure, Refusal::Other),
             }
-        })
+        }
     }
 
     /// The object whose one attribute is the answer.
@@ -382,23 +375,6 @@ impl<'a> Exchange<'a> {
                 place(operation)
             ))),
         }
-    }
-}
-
-/// Explains that the object has another version than the one that `request` is meant for.
-fn not_the_version(failure: Failure, request: &Request, answer: &Answer) -> Failure {
-    let names_one = request.headers.iter().any(|(name, _)| name == IF_MATCH);
-    match (names_one, answer.doubtful) {
-        (false, _) => failure,
-        (true, false) => failure.and(
-            "The object has changed since Terraform read it last: somebody else is at work on it. \
-             Nothing was overwritten. Plan again to see what it is like now, then apply.",
-        ),
-        (true, true) => failure.and(
-            "The object has changed since Terraform read it last. That may have been this very call, \
-             whose first attempt was not answered, or somebody else. Plan again to see what it is \
-             like now, then apply.",
-        ),
     }
 }
 

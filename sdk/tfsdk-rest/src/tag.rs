@@ -8,6 +8,10 @@ use tfsdk::value::json::Json;
 
 const KEY: &str = "etag";
 
+/// The error for a write that lost to a concurrent one.
+pub(crate) const CHANGED: &str = "The object has changed since Terraform read it last: somebody else is at \
+    work on it. Nothing was overwritten. Plan again to see what it is like now, then apply.";
+
 /// What is known of an object's version. Clones share it.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Tag {
@@ -63,6 +67,11 @@ impl Tag {
         }
     }
 
+    /// Like [`Self::return_to`], but also returns to knowing no version.
+    pub(crate) fn reset(&self, version: Option<String>) {
+        *self.known() = version.map_or(Known::Outdated, Known::Version);
+    }
+
     /// Takes what private data has from the last run.
     pub(crate) fn recall(&self, binding: &Binding, private: &PrivateState) {
         let text = private.get_key(KEY).ok().flatten();
@@ -101,4 +110,11 @@ pub(crate) fn is_used(binding: &Binding) -> bool {
 /// Whether a call has to name a version that is not known.
 pub(crate) fn is_missing(operation: &Operation, tag: &Tag) -> bool {
     operation.if_match == Some(IfMatch::Needed) && tag.version().is_none()
+}
+
+/// Whether the tag is weak and the API does not require one. `If-Match` uses strong comparison, so a
+/// conforming server rejects every weak tag (RFC 9110, 13.1.1).
+pub(crate) fn is_withheld(operation: &Operation, tag: &Tag) -> bool {
+    operation.if_match == Some(IfMatch::Known)
+        && tag.version().is_some_and(|tag| tag.starts_with("W/"))
 }

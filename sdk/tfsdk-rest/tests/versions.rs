@@ -76,6 +76,7 @@ impl Kiosk {
         body: Value,
     ) -> Response {
         if method == "DELETE" && std::mem::take(&mut self.overtaken) {
+            self.name = json!("Coffee");
             self.version += 1;
         }
         let current = format!("{}\"v{}\"", self.mark, self.version);
@@ -167,14 +168,14 @@ async fn a_change_names_the_version_that_was_read_last() {
 }
 
 #[tokio::test]
-async fn a_weak_version_is_named_as_it_is_spelled() {
+async fn a_weak_version_is_sent_only_where_one_is_required() {
     let (kiosk, mut core) = start(true).await;
     kiosk.lock().unwrap().mark = "W/";
     core.apply(TEA, named("Tea")).await.unwrap();
     core.apply(TEA, named("Green tea")).await.unwrap();
     core.destroy(TEA).await.unwrap();
     let named = kiosk.lock().unwrap().named.clone();
-    let wanted = ["W/\"v1\"", "W/\"v2\""].map(|tag| Some(tag.to_owned()));
+    let wanted = [None, Some("W/\"v2\"".to_owned())];
     assert_eq!(named, wanted);
 }
 
@@ -185,7 +186,7 @@ async fn a_deletion_of_another_version_is_refused_and_keeps_the_object() {
     kiosk.lock().unwrap().overtaken = true;
     let text = core.destroy(TEA).await.unwrap_err().to_string();
     assert!(text.contains("Nothing was overwritten"), "{text}");
-    assert_eq!(kiosk.lock().unwrap().name, json!("Tea"));
+    assert_eq!(kiosk.lock().unwrap().name, json!("Coffee"));
     assert!(core.state(TEA).is_some());
     core.destroy(TEA).await.unwrap();
 }
@@ -227,6 +228,7 @@ async fn the_read_for_elements_of_others_hides_no_conflict() {
     let config = json!({"name": "Green tea", "labels": {"a": "b"}});
     let plan = core.plan("kiosk_shared.a", config.clone()).await.unwrap();
     kiosk.lock().unwrap().version = 9;
+    kiosk.lock().unwrap().name = json!("Coffee");
     let failure = core.apply_plan(&plan, config).await.unwrap_err();
     assert!(failure.to_string().contains("412"), "{failure}");
 }
@@ -236,10 +238,8 @@ async fn ones_own_repetition_is_not_somebody_else() {
     let (kiosk, mut core) = start(true).await;
     core.apply(TEA, named("Tea")).await.unwrap();
     kiosk.lock().unwrap().failures = 1;
-    let failure = core.apply(TEA, named("Green tea")).await.unwrap_err();
-    let text = failure.to_string();
-    assert!(text.contains("That may have been this very call"), "{text}");
     core.apply(TEA, named("Green tea")).await.unwrap();
+    assert_eq!(kiosk.lock().unwrap().version, 2, "it is applied once");
     assert_eq!(core.state(TEA).unwrap().get("/name"), json!("Green tea"));
 }
 

@@ -134,7 +134,7 @@ impl Operation {
 }
 
 impl Fault {
-    pub const ALL: [Self; 26] = [
+    pub const ALL: [Self; 28] = [
         Self::Refused,
         Self::Encryption,
         Self::ResetBefore,
@@ -149,7 +149,9 @@ impl Fault {
         Self::Status(400),
         Self::Status(401),
         Self::Status(403),
+        Self::Asked(403),
         Self::Status(404),
+        Self::Status(408),
         Self::Status(409),
         Self::Status(412),
         Self::Status(422),
@@ -179,7 +181,7 @@ impl Fault {
             Self::Status(status) => status.to_string(),
             Self::Asked(status) => format!("{status}, `Retry-After`"),
             Self::FailedAfter => "500, done".to_owned(),
-            Self::Overtaken => "changed by somebody else".to_owned(),
+            Self::Overtaken => "version moved, same attributes".to_owned(),
         }
     }
 

@@ -36,13 +36,16 @@ impl TokenSource {
         let mut pause = settings.limits.pause;
         for repetition in 0.. {
             let outcome = self.asked(address, asking, settings).await;
+            let patience = context.time_left().unwrap_or(settings.limits.longest_asked);
             let asked = match &outcome {
-                Outcome::Answered(_, headers, _) => asked_pause(headers),
+                Outcome::Answered(status, headers, _) => asked_pause(headers).or_else(|| {
+                    let reset = crate::client::rate_limit::reset(*status, headers)?;
+                    reset.checked_add(pause).filter(|wait| *wait < patience)
+                }),
                 _ => None,
             };
-            let patience = context.time_left().unwrap_or(settings.limits.longest_asked);
             let outcome = match outcome {
-                Outcome::Answered(status @ (429 | 502..=504), ..)
+                Outcome::Answered(status @ (408 | 429 | 502..=504), ..)
                     if repetition < MOST_REPETITIONS
                         && asked.is_none_or(|asked| asked < patience) =>
                 {
@@ -150,9 +153,9 @@ impl TokenSource {
         let said = asking::refusal(content_type, body, self.secrets());
         let said = said.map_or_else(String::new, |said| format!(": {said}"));
         // A server in trouble says nothing of the credentials, and a refresh token is kept.
-        let passing = status == 429 || status >= 500;
+        let passing = matches!(status, 408 | 429) || status >= 500;
         let error = asking::error(body).filter(|_| !passing);
-        let refused = (400..500).contains(&status) && !matches!(status, 404 | 405 | 429);
+        let refused = (400..500).contains(&status) && !matches!(status, 404 | 405 | 408 | 429);
         Err(Denied {
             text: format!("The request for a token, {place}, was answered {status}{said}"),
             passing,

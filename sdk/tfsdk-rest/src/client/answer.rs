@@ -1,13 +1,13 @@
 //! What the API answered, read up to a limit.
 
-use super::{SendError, Settings, transport};
+use super::{SendError, Settings, rate_limit, transport};
 use crate::declaration::Method;
 use crate::failure::Failure;
 use crate::request::Request;
 use crate::secrets::{Ending, Secrets, Shown};
 use http::HeaderMap;
 use http::header::{self, AsHeaderName};
-use std::time::{Duration, SystemTime};
+use std::time::Duration;
 
 /// All of a refusal is searched for secrets, and one line of it is shown.
 const REFUSAL_BYTES: usize = 1 << 20;
@@ -104,10 +104,10 @@ impl Answer {
         }
     }
 
-    /// A `303 See Other` that names a new object, as the `201 Created` that it means.
-    pub(super) fn made_at(response: &reqwest::Response) -> Self {
+    /// A `303 See Other` without its body, which is only a note for browsers.
+    pub(super) fn see_other(response: &reqwest::Response) -> Self {
         Self {
-            status: 201,
+            status: 303,
             location: text(response.headers(), header::LOCATION),
             headers: response.headers().clone(),
             ..Self::default()
@@ -140,7 +140,21 @@ impl Answer {
 
     /// When the server wants to be asked again.
     pub(crate) fn asked_pause(&self) -> Option<Duration> {
-        super::retry::retry_after(self.retry_after.as_deref()?, SystemTime::now())
+        super::retry::retry_after(
+            self.retry_after.as_deref()?,
+            rate_limit::server_time(&self.headers),
+        )
+    }
+
+    /// The time until an exhausted rate limit resets.
+    pub(super) fn reset(&self) -> Option<Duration> {
+        rate_limit::reset(self.status, &self.headers)
+    }
+
+    /// Whether a rate limit rejected the request. Some APIs use 403 for that.
+    pub(crate) fn is_rate_limited(&self) -> bool {
+        self.status == 429
+            || self.status == 403 && (self.retry_after.is_some() || self.reset().is_some())
     }
 
     /// `404 Not Found`

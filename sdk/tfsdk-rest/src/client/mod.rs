@@ -4,8 +4,10 @@ mod answer;
 mod limit;
 mod log;
 mod next;
+pub(crate) mod rate_limit;
 mod redirect;
 pub(crate) mod retry;
+mod see_other;
 mod signing;
 pub(crate) mod transport;
 
@@ -23,10 +25,11 @@ use crate::request::{From, Request};
 use crate::secrets::Secrets;
 use http::header::{self, HeaderMap, HeaderValue};
 use log::Log;
-use redirect::{follow, names_item, redirection, sign_again};
+use redirect::{follow, is_see_other, redirection, sign_again};
 use reqwest::Url;
 use std::collections::BTreeMap;
 use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 use tfsdk::Context;
 use tokio::sync::OnceCell;
@@ -88,6 +91,8 @@ pub struct Client {
     settings: Settings,
     /// One for each server: whether it needs encryption or a proxy is decided when it is made.
     http: BTreeMap<&'static str, OnceCell<reqwest::Client>>,
+    /// The number of successful responses so far.
+    successes: AtomicU64,
 }
 
 const MOST_REDIRECTS: usize = 5;
@@ -99,7 +104,11 @@ impl Client {
     pub(crate) fn new(settings: Settings) -> Self {
         let servers = settings.servers.keys().copied().chain([""]);
         let http = servers.map(|server| (server, OnceCell::new())).collect();
-        Self { settings, http }
+        Self {
+            settings,
+            http,
+            successes: AtomicU64::new(0),
+        }
     }
 
     /// Parts of paths that are given for all.
@@ -130,8 +139,12 @@ impl Client {
         let choice = self.choice(request)?;
         let mut doubtful = false;
         let mut repetition = 0;
+        let mut successes = self.successes.load(Ordering::Relaxed);
         let (result, late) = loop {
             let result = self.send_signed(context, request, secrets, &choice).await;
+            if self.lost_to_others(&result, &mut successes) {
+                (repetition, pause) = (0, limits.pause);
+            }
             let next = retry::next(
                 limits.repeating,
                 request.repeatable,
@@ -160,6 +173,16 @@ impl Client {
             Err(error) if doubtful && error.unsent => Err(error.into_failure().and(EARLIER)),
             Err(error) => Err(error.into_failure()),
         }
+    }
+
+    /// Whether parallel requests have used up the rate limit since `successes` were counted. The run
+    /// is then making progress, and must not fail because one request keeps losing the race.
+    fn lost_to_others(&self, result: &Result<Answer, SendError>, successes: &mut u64) -> bool {
+        let Ok(answer) = result else { return false };
+        let now = self
+            .successes
+            .fetch_add(answer.is_success().into(), Ordering::Relaxed);
+        std::mem::replace(successes, now) != now && answer.is_rate_limited()
     }
 
     /// One attempt, and another with a new token when the API refuses the first.
@@ -236,7 +259,10 @@ impl Client {
     ) -> Result<Answer, SendError> {
         let started = Instant::now();
         let log = log(context, request, secrets);
-        let exchange = self.exchange(request, secrets, credentials, log);
+        let exchange = async {
+            let response = self.exchange(request, secrets, credentials, log).await?;
+            Box::pin(self.see_other(request, response, credentials, log)).await
+        };
         let result = tokio::select! {
             biased;
             result = exchange => result,
@@ -293,8 +319,8 @@ impl Client {
                 .map_err(|error| transport::explain(&error, request, secrets, &endpoint))?;
             match redirection(&url, &response) {
                 None => return Answer::read(response, request, secrets, &self.settings).await,
-                Some(Ok(target)) if names_item(request, &url, response.status(), &target) => {
-                    return Ok(Answer::made_at(&response));
+                Some(Ok(target)) if is_see_other(request, &url, response.status(), &target) => {
+                    return Ok(Answer::see_other(&response));
                 }
                 Some(target) => {
                     url = follow(request, &url, response.status(), &target, secrets)?;
@@ -340,6 +366,11 @@ impl Client {
         if request.body.is_some() {
             headers.insert(header::CONTENT_TYPE, request.media_type.clone());
         }
+        // hyper omits the length of an empty body, which servers reject with 411 (RFC 9110, 8.6).
+        let expects_body = matches!(request.method, Method::Post | Method::Put | Method::Patch);
+        if expects_body && request.body.as_ref().is_none_or(bytes::Bytes::is_empty) {
+            headers.insert(header::CONTENT_LENGTH, HeaderValue::from_static("0"));
+        }
         headers
     }
 
@@ -360,7 +391,10 @@ impl Client {
         if let Some(late) = &answer.late {
             failure = failure.and(late);
         }
-        if matches!(answer.status, 401 | 403) {
+        if let Some(reset) = answer.reset() {
+            failure = failure.and(&format!("The rate limit resets in {} s.", reset.as_secs()));
+        }
+        if matches!(answer.status, 401 | 403) && !answer.is_rate_limited() {
             failure = self.explained(failure, request, answer);
         }
         failure

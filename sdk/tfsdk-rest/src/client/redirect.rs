@@ -75,19 +75,14 @@ pub(super) fn follow(
     Ok(target.clone())
 }
 
-/// Whether a `POST` to a collection is answered by `303 See Other` with one of its items, as RFC 9110 lets
-/// a server tell what it has made.
-pub(super) fn names_item(
+/// Whether a write was redirected to its result on the same origin (RFC 9110, 15.4.4).
+pub(super) fn is_see_other(
     request: &Request,
     from: &Url,
     status: http::StatusCode,
     target: &Url,
 ) -> bool {
-    let above = target.path().trim_end_matches('/').rsplit_once('/');
-    request.method == Method::Post
+    request.method != Method::Get
         && status == http::StatusCode::SEE_OTHER
         && target.origin() == from.origin()
-        && above.is_some_and(|(above, _)| {
-            !above.is_empty() && above == from.path().trim_end_matches('/')
-        })
 }

@@ -15,7 +15,7 @@ impl Default for Repeating {
     fn default() -> Self {
         Self {
             most: 3,
-            codes: &[429, 502, 503, 504],
+            codes: &[408, 429, 502, 503, 504],
         }
     }
 }
@@ -27,6 +27,9 @@ pub(super) enum Next {
     After(Duration),
     /// Exactly as the server says.
     Asked(Duration),
+    /// Until a rate limit resets. If that is too far away, backing off may still succeed: a token
+    /// bucket reports when it is full, not when it has the next token.
+    Reset { reset: Duration, backoff: Duration },
 }
 
 /// Whether to try again; `None` to make do with `result`.
@@ -47,11 +50,22 @@ pub(super) fn next(
     }
     match result {
         Ok(answer) => {
-            let asked = answer.retry_after.as_deref();
-            let turned_away = answer.status == 429 || answer.status == 503 && asked.is_some();
-            let passing = repeating.codes.contains(&answer.status) && (turned_away || repeatable);
-            let asked = asked.and_then(|text| retry_after(text, SystemTime::now()));
-            passing.then(|| asked.map_or(Next::After(pause), Next::Asked))
+            let is_limited = answer.is_rate_limited();
+            let is_listed = repeating.codes.contains(&answer.status)
+                || is_limited && repeating.codes.contains(&429);
+            let turned_away = is_limited
+                || answer.status == 408
+                || answer.status == 503 && answer.retry_after.is_some();
+            (is_listed && (turned_away || repeatable)).then(|| {
+                match (answer.asked_pause(), answer.reset()) {
+                    (Some(asked), _) => Next::Asked(asked),
+                    (None, Some(reset)) => Next::Reset {
+                        reset,
+                        backoff: pause,
+                    },
+                    (None, None) => Next::After(pause),
+                }
+            })
         }
         Err(error) => {
             let passing = (repeatable || error.unsent) && error.passing;
@@ -71,6 +85,12 @@ impl Next {
         limits: &Limits,
     ) -> Result<Duration, Option<String>> {
         match (self, left) {
+            // The backoff is added because servers round the reset time down.
+            (Self::Reset { reset, backoff }, left) => {
+                let backoff = Self::After(backoff).within(left, limits)?;
+                let wait = Self::Asked(reset.saturating_add(backoff)).within(left, limits);
+                Ok(wait.unwrap_or(backoff))
+            }
             (Self::After(pause), left) => {
                 let pause = jittered(pause.min(limits.longest_pause));
                 let fits = left.is_none_or(|left| pause < left);
@@ -219,6 +239,19 @@ mod tests {
         );
         let past = wait("Sun, 06 Nov 1994 08:49:37 GMT");
         assert_eq!(past, Some(Next::Asked(Duration::ZERO)));
+    }
+
+    #[test]
+    fn a_reset_is_waited_for_unless_it_is_too_far_away() {
+        for (reset, expected) in [(30, 30), (3_600, 0)] {
+            let mut limited = answered(429, None).unwrap();
+            limited.headers.insert("ratelimit-reset", reset.into());
+            let next = next(Repeating::default(), false, &Ok(limited), 0, PAUSE).unwrap();
+            assert_eq!(
+                next.within(None, &Limits::default()).unwrap().as_secs(),
+                expected
+            );
+        }
     }
 
     #[test]

@@ -229,3 +229,95 @@ async fn a_token_that_ends_in_the_queue_is_not_sent() {
     tokio::try_join!(send(), send()).unwrap();
     assert_ne!(api.calls()[1].headers["authorization"], "Bearer t0");
 }
+
+/// The status of a request without a body, or its error.
+async fn status(mock: &Mock, method: Method, path: &str) -> Result<u16, Failure> {
+    let request = Request {
+        method,
+        repeatable: method != Method::Post,
+        ..look(path)
+    };
+    let client = mock::client(&mock.address, None).await;
+    let response = client
+        .send(&Context::default(), &request, &Secrets::default())
+        .await;
+    response.map(|response| response.status)
+}
+
+#[tokio::test]
+async fn an_empty_write_has_a_content_length() {
+    let mock = Mock::start(|_| answer(204, "")).await;
+    for method in [Method::Post, Method::Put, Method::Patch, Method::Get] {
+        status(&mock, method, "/x").await.unwrap();
+        let length = mock.calls().pop().unwrap().headers.remove("content-length");
+        assert_eq!(length, (method != Method::Get).then(|| 0.into()));
+    }
+}
+
+#[tokio::test]
+async fn a_post_is_retried_after_a_rate_limit_or_408() {
+    for (first, expected) in [
+        (answer(408, ""), 201),
+        (answer(403, "").header("retry-after", "0"), 201),
+        (answer(403, "").header("ratelimit", "a;r=0;t=0"), 201),
+        (answer(403, "").header("ratelimit", "a;r=7;t=0"), 403),
+        (answer(403, ""), 403),
+    ] {
+        let mock = Mock::start(move |call| match call.before {
+            0 => first.clone(),
+            _ => answer(201, ""),
+        })
+        .await;
+        assert_eq!(status(&mock, Method::Post, "/x").await, Ok(expected));
+    }
+}
+
+#[tokio::test]
+async fn a_rate_limit_uses_up_retries_only_while_no_request_succeeds() {
+    let shared = Arc::new(std::sync::OnceLock::<Arc<Client>>::new());
+    let others = shared.clone();
+    let mock = Mock::start(move |call| {
+        others
+            .get()
+            .unwrap()
+            .successes
+            .fetch_add((call.before < 6).into(), Ordering::Relaxed);
+        answer(429, "")
+    })
+    .await;
+    let client = mock::client(&mock.address, None).await;
+    shared.set(client.clone()).unwrap();
+    let response = client
+        .send(&Context::default(), &look("/x"), &Secrets::default())
+        .await;
+    assert_eq!((response.unwrap().status, mock.lines().len()), (429, 9));
+}
+
+#[tokio::test]
+async fn see_other_confirms_a_write_and_never_repeats_it() {
+    for (method, location, expected) in [
+        (Method::Put, "/cups/7", Some(204)),
+        (Method::Delete, "/cups", Some(204)),
+        (Method::Post, "/cups/7/8", Some(201)),
+        (Method::Post, "/mugs/1", Some(200)),
+        (Method::Patch, "/jobs/1", Some(200)),
+        (Method::Delete, "/cups/7", None),
+        (Method::Delete, "/login?next=cups", None),
+        (Method::Delete, "/", None),
+        (Method::Put, "/down", None),
+    ] {
+        let mock = Mock::start(move |call| match call.line.strip_prefix("GET ") {
+            None => answer(303, "").header("location", location),
+            Some("/") => answer(200, "<html>"),
+            Some("/down") => answer(503, ""),
+            Some(_) => answer(200, "{}"),
+        })
+        .await;
+        assert_eq!(
+            status(&mock, method, "/cups/7").await.ok(),
+            expected,
+            "{method:?} {location}"
+        );
+        assert!(mock.lines()[1..].iter().all(|line| line.starts_with("GET")));
+    }
+}

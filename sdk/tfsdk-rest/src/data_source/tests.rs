@@ -151,21 +151,21 @@ async fn one_object_is_looked_up() {
 }
 
 #[tokio::test]
-async fn nothing_at_all_is_no_empty_list() {
+async fn an_empty_body_is_an_empty_list_only_with_204() {
     let mock = Mock::start(|call| answer(if call.before == 0 { 200 } else { 204 }, "")).await;
-    for _ in 0..2 {
-        let (_, diagnostics) = read(&MANY, &mock, &[("stand", "n".into())]).await;
-        let errors = messages(&diagnostics);
-        assert!(diagnostics.has_errors());
-        assert!(
-            errors.contains("answered with nothing, although"),
-            "{errors}"
-        );
-    }
+    let (_, diagnostics) = read(&MANY, &mock, &[("stand", "n".into())]).await;
+    let errors = messages(&diagnostics);
+    assert!(
+        diagnostics.has_errors() && errors.contains("answered with nothing, although"),
+        "{errors}"
+    );
+    let (state, diagnostics) = read(&MANY, &mock, &[("stand", "n".into())]).await;
+    assert_eq!(messages(&diagnostics), "");
+    assert_eq!(state.attribute("drinks"), Some(&Value::list([])));
 }
 
 #[tokio::test]
-async fn a_cut_list_is_warned_of() {
+async fn a_cut_list_is_an_error() {
     let mock = Mock::start(|call| match call.before {
         0 => answer(200, r#"{"items": [{"id": 1, "name": "a"}], "total": 2}"#),
         1 => answer(200, r#"{"items": [{"id": 1, "name": "a"}], "total": 1}"#),
@@ -175,10 +175,10 @@ async fn a_cut_list_is_warned_of() {
     .await;
     for sign in ["`total`", "", "X-Total-Count", "Link header"] {
         let (_, diagnostics) = read(&MANY, &mock, &[("stand", "n".into())]).await;
-        let warnings = messages(&diagnostics);
-        assert!(!diagnostics.has_errors(), "{warnings}");
-        assert_eq!(diagnostics.is_empty(), sign.is_empty(), "{warnings}");
-        assert!(warnings.contains(sign), "{warnings}");
+        let errors = messages(&diagnostics);
+        assert_eq!(diagnostics.has_errors(), !sign.is_empty(), "{errors}");
+        assert_eq!(diagnostics.is_empty(), sign.is_empty(), "{errors}");
+        assert!(errors.contains(sign), "{errors}");
     }
 }
 
@@ -188,7 +188,7 @@ async fn a_collection_is_read() {
         0 => answer(
             200,
             r#"{"items": [{"id": 1, "name": "a", "owner": {"email": "e"}},
-            {"id": 2, "name": "b", "owner": {"email": "e"}}], "next": "/more"}"#,
+            {"id": 2, "name": "b", "owner": {"email": "e"}}]}"#,
         ),
         1 => answer(200, r#"{"total": 0}"#),
         _ => answer(200, r#"{"items": [{"id": "x"}]}"#),
@@ -196,12 +196,7 @@ async fn a_collection_is_read() {
     .await;
     let given = [("stand", "n".into()), ("kind", "hot & cold".into())];
     let (state, diagnostics) = read(&MANY, &mock, &given).await;
-    assert!(!diagnostics.has_errors());
-    assert!(
-        messages(&diagnostics).contains("`next`"),
-        "{}",
-        messages(&diagnostics)
-    );
+    assert_eq!(messages(&diagnostics), "");
     let expected = Value::object([
         ("drinks", Value::list([drink(1, "a"), drink(2, "b")])),
         ("stand", "n".into()),

@@ -33,7 +33,10 @@ static WHOLE: Operation = get("/x").unwraps("/items").pages(&one_page());
 static UNKNOWN: Operation = get("/x").unwraps("/items");
 
 /// The ids of all elements, and why that is not all; or why there are none.
-async fn all(operation: &'static Operation, mock: &Mock) -> Result<(String, String), String> {
+pub(super) async fn all(
+    operation: &'static Operation,
+    mock: &Mock,
+) -> Result<(String, String), String> {
     let client = client(&mock.address, Some("s3cret-token")).await;
     let context = Context::default();
     let exchange = Exchange::new(&client, &context, ATTRIBUTES, &[], &[]);
@@ -57,7 +60,7 @@ async fn all(operation: &'static Operation, mock: &Mock) -> Result<(String, Stri
 }
 
 /// `{"items": [{"id": 1}], …}`
-fn page(ids: &[u32], beside: &str) -> Answer {
+pub(super) fn page(ids: &[u32], beside: &str) -> Answer {
     let items: Vec<_> = ids.iter().map(|id| format!(r#"{{"id": {id}}}"#)).collect();
     answer(
         200,
@@ -94,7 +97,12 @@ async fn each_style_is_read_to_its_end() {
                 false => page(&[1, 2], ""),
                 true => page(&[3], ""),
             },
-            &["GET /x?size=2&page=1", "GET /x?size=2&page=2"],
+            &[
+                "GET /x?size=2&page=1",
+                "GET /x?size=2",
+                "GET /x?size=2&page=2",
+                "GET /x?size=2&page=3",
+            ],
         ),
         (
             &OFFSET,
@@ -191,7 +199,7 @@ async fn loops_are_errors_that_name_the_call() {
     let mock = Mock::start(|_| page(&[1, 2], "")).await;
     let failure = all(&NUMBER, &mock).await.unwrap_err();
     assert!(failure.contains("the same objects again"), "{failure}");
-    assert_eq!(mock.lines().len(), 2);
+    assert_eq!(mock.lines().len(), 3);
 }
 
 #[tokio::test]
@@ -204,9 +212,7 @@ async fn credentials_stay_on_the_host() {
         let mock = Mock::start(move |_| page(&[1], &format!(r#", "next": "{next}""#))).await;
         let failure = all(&URL, &mock).await.unwrap_err();
         assert!(failure.contains("not followed because"), "{failure}");
-        // Where nobody has said that there are pages, it is left to the practitioner.
-        let (ids, unread) = all(&UNKNOWN, &mock).await.unwrap();
-        assert_eq!(ids, "1");
+        let unread = all(&UNKNOWN, &mock).await.unwrap_err();
         assert!(unread.contains("`next`"), "{unread}");
         assert_eq!(mock.lines().len(), 2);
     }
@@ -221,8 +227,8 @@ async fn pages_that_nobody_declared_are_read_where_addresses_show_them() {
         _ => answer(500, ""),
     })
     .await;
-    let (ids, unread) = all(&UNKNOWN, &mock).await.unwrap();
-    assert_eq!(ids, "1,2,3");
+    let unread = all(&UNKNOWN, &mock).await.unwrap_err();
+    assert_eq!(mock.lines(), ["GET /x", "GET /x?p=2", "GET /x?p=3"]);
     assert!(
         unread.contains("`next`"),
         "another call is no page: {unread}"
@@ -250,7 +256,10 @@ async fn a_hundred_thousand_elements_are_read_one_by_one() {
         .unwraps("/items")
         .pages(&page_number("page", 1).size("size", 1000));
     let mock = Mock::start(|call| {
-        let number: u32 = call.line.rsplit('=').next().unwrap().parse().unwrap();
+        let number: u32 = call
+            .line
+            .split_once("page=")
+            .map_or(1, |(_, number)| number.parse().unwrap());
         let ids: Vec<u32> = (0..1000).map(|id| (number - 1) * 1000 + id).collect();
         page(if number <= 100 { &ids } else { &[] }, "")
     })
@@ -265,7 +274,7 @@ async fn a_hundred_thousand_elements_are_read_one_by_one() {
         assert!(elements.page.len() < 1000);
     }
     assert_eq!(count, 100_000);
-    assert_eq!(mock.lines().len(), 101);
+    assert_eq!(mock.lines().len(), 102);
 }
 
 /// A search is turned in its body: what it asks for stays, and counts are numbers there.

@@ -32,7 +32,7 @@ fn seconds(text: &str) -> Option<Duration> {
 }
 
 /// A point in time in one of the forms that APIs use.
-fn moment(text: &str) -> Option<SystemTime> {
+pub(crate) fn moment(text: &str) -> Option<SystemTime> {
     let text = text.trim();
     if let Some(since) = seconds(text) {
         // As many seconds would be in the year 5138: these are milliseconds.

@@ -1,6 +1,6 @@
 //! Ephemeral resources: sessions and tokens that are obtained for one run and given back.
 
-mod expiry;
+pub(crate) mod expiry;
 mod private;
 #[cfg(test)]
 mod tests;

@@ -1,6 +1,7 @@
 //! Deleting an object, or what stands for it.
 
 use super::RestResource;
+use super::etag::Write;
 use super::identity::put;
 use super::then::Main;
 use super::waiting::Trouble;
@@ -54,13 +55,13 @@ impl RestResource {
                     return Ok(());
                 };
                 self.before_delete(&exchange, &known, content).await?;
-                self.know_version(&exchange, delete, &known).await?;
-                let mut reply = self.send_delete(&exchange, delete, &known, content).await?;
+                let send = || self.send_write(&exchange, Write::Delete(delete), &known, content);
+                let mut reply = send().await?;
                 if let Reply::Refused(failure, Refusal::Conflict) = reply {
                     if self.out_of_the_way(&exchange, &request, failure).await? {
                         return self.after_delete(&exchange, &known, content).await;
                     }
-                    reply = self.send_delete(&exchange, delete, &known, content).await?;
+                    reply = send().await?;
                 }
                 if !matches!(reply, Reply::Gone(_)) {
                     let accepted = reply.carried_out()?;

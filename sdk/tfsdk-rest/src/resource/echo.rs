@@ -2,7 +2,7 @@
 
 use super::RestResource;
 use super::element::Intent;
-use super::etag::explained;
+use super::etag::{Write, explained};
 use crate::declaration::{Body, Operation};
 use crate::exchange::{Exchange, Reply};
 use crate::failure::Failure;
@@ -12,7 +12,7 @@ use tfsdk::Value;
 use tfsdk::value::json::Json;
 
 impl RestResource {
-    /// Calls an operation that changes the object. What it must send back is read first.
+    /// Calls an operation that changes the object.
     pub(super) async fn send_update(
         &self,
         exchange: &Exchange<'_>,
@@ -20,7 +20,18 @@ impl RestResource {
         arguments: &Value,
         content: Content<'_>,
     ) -> Result<Reply, Failure> {
-        self.know_version(exchange, update, arguments).await?;
+        self.send_write(exchange, Write::Update(update), arguments, content)
+            .await
+    }
+
+    /// One attempt of an update. Values that it must send back are read first.
+    pub(super) async fn send_update_once(
+        &self,
+        exchange: &Exchange<'_>,
+        update: &'static Operation,
+        arguments: &Value,
+        content: Content<'_>,
+    ) -> Result<Reply, Failure> {
         // The body is the plan, which has not seen a later version that this read may find.
         let planned = self.tag.version();
         let completed = self.completed(exchange, update, arguments, content).await;

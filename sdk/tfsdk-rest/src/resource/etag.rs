@@ -1,11 +1,42 @@
-//! Changes that are meant for one version of the object: who was first does not lose.
+//! Optimistic concurrency: a write never overwrites a concurrent change to a managed attribute, and
+//! is retried when only the object's version has moved.
 
 use super::RestResource;
-use crate::declaration::{IfMatch, Operation};
-use crate::exchange::{Exchange, Refusal, Reply};
+use super::identity::put;
+use crate::client::Answer;
+use crate::declaration::{Attribute, IfMatch, Operation};
+use crate::exchange::{Accepted, Exchange, Refusal, Reply, fitting};
 use crate::failure::Failure;
+use crate::reconcile::{Against, reconcile};
+use crate::request::{Content, Phase, carries, changed, look_up};
 use crate::tag;
+use std::borrow::Cow;
 use tfsdk::Value;
+
+/// Parallel writes to an object's children can move its version several times in a row.
+const MAX_RETRIES: usize = 5;
+
+/// A write to an existing object.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Write {
+    Update(&'static Operation),
+    Delete(&'static Operation),
+}
+
+impl Write {
+    fn operation(self) -> &'static Operation {
+        let (Self::Update(operation) | Self::Delete(operation)) = self;
+        operation
+    }
+}
+
+/// The outcome of reading the object after a rejected write.
+enum Recovery {
+    /// Only the version moved. Holds the current object.
+    Retry(Value),
+    Done(Reply),
+    Failed(Failure),
+}
 
 /// Says of a refused change that its body named a version.
 pub(super) fn explained(reply: Reply, operation: &Operation) -> Reply {
@@ -26,8 +57,171 @@ pub(super) fn explained(reply: Reply, operation: &Operation) -> Reply {
 }
 
 impl RestResource {
+    /// Sends a write, and recovers from rejections that are not conflicts.
+    pub(super) async fn send_write(
+        &self,
+        exchange: &Exchange<'_>,
+        write: Write,
+        arguments: &Value,
+        content: Content<'_>,
+    ) -> Result<Reply, Failure> {
+        let operation = write.operation();
+        self.know_version(exchange, operation, arguments).await?;
+        if tag::is_withheld(operation, &self.tag) {
+            Box::pin(self.check_weak_tag(exchange, arguments, content)).await?;
+        }
+        let mut prior = Cow::Borrowed(content.prior);
+        let mut retries = 0..MAX_RETRIES;
+        loop {
+            let content = Content {
+                prior: &prior,
+                ..content
+            };
+            let reply = match write {
+                Write::Update(_) => {
+                    self.send_update_once(exchange, operation, arguments, content)
+                        .await?
+                }
+                Write::Delete(_) => {
+                    self.send_delete(exchange, operation, arguments, content)
+                        .await?
+                }
+            };
+            let (failure, refusal) = match reply {
+                Reply::Refused(failure, refusal) if retries.next().is_some() => (failure, refusal),
+                reply => return Ok(reply),
+            };
+            let sent = self.tag.version();
+            let recovery = self.recover(exchange, write, arguments, content, (failure, refusal));
+            match Box::pin(recovery).await {
+                Recovery::Retry(current) => {
+                    if let Some(IfMatch::Field(name)) = operation.if_match {
+                        put(prior.to_mut(), name, at(&current, name).clone());
+                    }
+                }
+                Recovery::Done(reply) => return Ok(reply),
+                Recovery::Failed(failure) => {
+                    // The state has not seen the newer version, so it must not be stored with it.
+                    self.tag.reset(sent);
+                    return Ok(Reply::Refused(failure, refusal));
+                }
+            }
+        }
+    }
+
+    async fn recover(
+        &self,
+        exchange: &Exchange<'_>,
+        write: Write,
+        arguments: &Value,
+        content: Content<'_>,
+        (failure, refusal): (Failure, Refusal),
+    ) -> Recovery {
+        let operation = write.operation();
+        let is_update = matches!(write, Write::Update(_));
+        let is_stale = match operation.if_match {
+            Some(IfMatch::Field(_)) => matches!(refusal, Refusal::Stale | Refusal::Conflict),
+            condition => condition.is_some() && refusal == Refusal::Stale,
+        };
+        // The retry of an applied write fails its own `If-Match`, or a JSON Patch `remove` or `test`.
+        let may_be_applied = is_update && exchange.is_doubtful() && refusal != Refusal::Fault;
+        if !(is_stale || may_be_applied) || self.declaration.binding.read.is_none() {
+            return Recovery::Failed(failure);
+        }
+        let sent = self.tag.version();
+        let current = match self.current(exchange, arguments).await {
+            Ok(Some(current)) => current,
+            Ok(None) if is_update => return Recovery::Failed(failure),
+            Ok(None) => return Recovery::Done(Reply::Gone(failure)),
+            Err(error) => {
+                return Recovery::Failed(failure.and(&format!("Reading it again failed: {error}")));
+            }
+        };
+        if may_be_applied && self.is_applied(operation, content, &current) {
+            return Recovery::Done(no_content(operation));
+        }
+        let has_moved = match operation.if_match {
+            Some(IfMatch::Field(name)) => {
+                ![&Value::Null, at(content.prior, name)].contains(&at(&current, name))
+            }
+            _ => ![None, sent].contains(&self.tag.version()),
+        };
+        if !(is_stale && has_moved) {
+            return Recovery::Failed(failure);
+        }
+        match self.concurrent_changes(content, &current) {
+            Some(changes) => Recovery::Failed(failure.and(&changes)),
+            None => Recovery::Retry(current),
+        }
+    }
+
+    /// Evaluates the precondition here, because the server cannot do so for a weak tag.
+    async fn check_weak_tag(
+        &self,
+        exchange: &Exchange<'_>,
+        arguments: &Value,
+        content: Content<'_>,
+    ) -> Result<(), Failure> {
+        let planned = self.tag.version();
+        let checked = self.current(exchange, arguments).await.and_then(|current| {
+            let moved = current.filter(|_| self.tag.version() != planned);
+            let changes = moved.and_then(|current| self.concurrent_changes(content, &current));
+            changes.map_or(Ok(()), |changes| {
+                Err(Failure::new(tag::CHANGED).and(&changes))
+            })
+        });
+        checked.inspect_err(|_| self.tag.reset(planned))
+    }
+
+    async fn current(
+        &self,
+        exchange: &Exchange<'_>,
+        arguments: &Value,
+    ) -> Result<Option<Value>, Failure> {
+        let found = self.fetch(exchange, arguments).await?;
+        found
+            .map(|found| fitting(exchange, &found).map(|()| found.value))
+            .transpose()
+    }
+
+    /// A sentence naming the managed attributes that have neither their prior nor their planned value.
+    fn concurrent_changes(&self, content: Content<'_>, current: &Value) -> Option<String> {
+        let unplanned = self.differs(content.plan, current);
+        let mut names = self.differs(content.prior, current);
+        let identity = self.identity();
+        names.retain(|name| unplanned.contains(name) && !identity.contains(name));
+        (!names.is_empty()).then(|| format!("Changed outside Terraform: `{}`.", names.join("`, `")))
+    }
+
+    /// Whether `current` shows every change that `update` sends, and at least one.
+    fn is_applied(&self, update: &Operation, content: Content<'_>, current: &Value) -> bool {
+        let is_sent = |one: &&Attribute| {
+            carries(update, one, Phase::Update)
+                && changed(one, at(content.plan, one.name), at(content.prior, one.name))
+        };
+        let mut sent = self.declaration.attributes.iter().filter(is_sent);
+        let [moved, pending] = [content.prior, content.plan].map(|one| self.differs(one, current));
+        sent.clone().any(|one| moved.contains(&one.name))
+            && !sent.any(|one| pending.contains(&one.name))
+    }
+
+    /// The configurable attributes in which a refresh of `expected` would find drift.
+    fn differs(&self, expected: &Value, current: &Value) -> Vec<&'static str> {
+        let attributes = self.declaration.attributes;
+        let mut current = current.clone();
+        self.take_foreign(expected, &mut current);
+        let current = reconcile(attributes, expected, &current, Against::State).value;
+        let differs =
+            |one: &&Attribute| changed(one, at(expected, one.name), at(&current, one.name));
+        attributes
+            .iter()
+            .filter(differs)
+            .map(|one| one.name)
+            .collect()
+    }
+
     /// Reads the object if `operation` has to name its version, and none is known.
-    pub(super) async fn know_version(
+    async fn know_version(
         &self,
         exchange: &Exchange<'_>,
         operation: &Operation,
@@ -55,3 +249,21 @@ impl RestResource {
         }
     }
 }
+
+fn at<'a>(object: &'a Value, name: &str) -> &'a Value {
+    look_up(object, name).unwrap_or(&Value::Null)
+}
+
+/// Stands in for the lost response of an applied write.
+fn no_content(operation: &Operation) -> Reply {
+    Reply::Accepted(Box::new(Accepted {
+        answer: Answer {
+            status: 204,
+            ..Answer::default()
+        },
+        call: format!("the update of {}", operation.path),
+    }))
+}
+
+#[cfg(test)]
+mod tests;

@@ -96,6 +96,10 @@ impl RestResource {
             }
             if wanted.iter().all(|one| one.is_in(&element.json)) {
                 count += 1;
+                let read = self.declaration.binding.read.as_ref();
+                if read.is_some_and(|read| std::ptr::eq(read, list)) {
+                    elements.skip_probes();
+                }
                 if found.len() < NAMED {
                     found.push(element);
                 }

@@ -9,14 +9,33 @@ pub(crate) fn says_gone(known: &[Gone], answer: &Answer) -> bool {
     if known.is_empty() {
         return answer.is_gone();
     }
-    known.iter().any(|gone| {
-        gone.status == answer.status && (gone.body.is_empty() || body_has(gone.body, answer))
-    })
+    !answer.is_rate_limited()
+        && known.iter().any(|gone| {
+            gone.status == answer.status && (gone.body.is_empty() || body_has(gone.body, answer))
+        })
 }
 
 fn body_has(wanted: &str, answer: &Answer) -> bool {
     match (Json::parse(wanted), Json::parse_bytes(&answer.body)) {
+        (Ok(Json::String(part)), body) if !part.trim().is_empty() => match body {
+            // An object that exists may have the same words in its description.
+            Ok(body) if answer.is_success() && !super::reports_error(&body) => {
+                body.as_str() == Some(&part)
+            }
+            Ok(body) => mentions(&body, &part),
+            Err(_) => String::from_utf8_lossy(&answer.body).contains(&part),
+        },
         (Ok(wanted), Ok(body)) => has(&body, &wanted),
+        _ => false,
+    }
+}
+
+/// Whether a string at any depth contains `part`.
+fn mentions(json: &Json, part: &str) -> bool {
+    match json {
+        Json::String(text) => text.contains(part),
+        Json::Array(elements) => elements.iter().any(|one| mentions(one, part)),
+        Json::Object(members) => members.values().any(|one| mentions(one, part)),
         _ => false,
     }
 }
@@ -63,6 +82,38 @@ mod tests {
             body: body.as_bytes().to_vec(),
             ..Answer::default()
         }
+    }
+
+    #[test]
+    fn a_string_matches_part_of_an_error_text() {
+        for (status, body, expected) in [
+            (400, r#"{"errors": ["found no mount at kv/"]}"#, true),
+            (400, r#"{"error": {"text": "no\u0020mount"}}"#, true),
+            (500, "error: no mount at kv/", true),
+            (400, r#"{"errors": ["permission denied"]}"#, false),
+            (200, r#"{"error": "no mount at kv/"}"#, true),
+            (200, r#"{"description": "has no mount yet"}"#, false),
+        ] {
+            let response = answer(status, body);
+            assert_eq!(
+                says_gone(&[gone_with(status, r#""no mount""#)], &response),
+                expected,
+                "{body}"
+            );
+            assert!(!says_gone(&[gone_with(status, r#""""#)], &response));
+            assert!(!says_gone(
+                &[gone_with(status, r#"{"error": "no mount"}"#)],
+                &response
+            ));
+        }
+    }
+
+    #[test]
+    fn a_rate_limit_never_means_gone() {
+        let mut response = answer(403, "");
+        assert!(says_gone(&[gone(403)], &response));
+        response.retry_after = Some("9".to_owned());
+        assert!(!says_gone(&[gone(403)], &response));
     }
 
     #[test]

@@ -1,6 +1,7 @@
 //! Signs that a list goes on elsewhere.
 
 use crate::client::Answer;
+use crate::declaration::Paging;
 use tfsdk::value::json::Json;
 
 /// Properties by which APIs point to the next page.
@@ -63,6 +64,32 @@ const TOTALS: &[&str] = &[
     "count",
 ];
 
+/// Properties that hold the number of pages.
+const PAGE_COUNTS: &[&str] = &[
+    "total_pages",
+    "totalPages",
+    "page_count",
+    "pageCount",
+    "num_pages",
+    "pages",
+];
+
+/// Properties that hold the number of the last page.
+const LAST_PAGES: &[&str] = &["last_page", "lastPage"];
+
+const TOTAL_HEADERS: &[&str] = &[
+    "x-total",
+    "total-count",
+    "x-wp-total",
+    "x-pagination-total-count",
+];
+
+const PAGE_COUNT_HEADERS: &[&str] = &[
+    "x-total-pages",
+    "x-wp-totalpages",
+    "x-pagination-page-count",
+];
+
 /// Objects in which they stand.
 const HOLDERS: &[&str] = &[
     "meta",
@@ -82,58 +109,96 @@ const HOLDERS: &[&str] = &[
 /// How deep holders are in holders.
 const DEPTH: usize = 3;
 
+/// The pagination metadata of one response, whether the document describes it or not.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Metadata {
+    /// A flag such as `has_more`.
+    pub more: Option<bool>,
+    /// Whether there is a link to, or cursor for, a next page.
+    pub has_next: bool,
+    /// The number of elements on all pages.
+    pub total: Option<u64>,
+    /// The same from an undeclared property, which may instead count this page or ignore filters.
+    pub likely_total: Option<u64>,
+    pub page_count: Option<u64>,
+    pub last_page: Option<u64>,
+}
+
+impl Metadata {
+    pub(super) fn of(paging: Option<&Paging>, answer: &Answer, json: &Json) -> Self {
+        let (more, total) = paging.map_or(("", ""), |paging| (paging.more, paging.total));
+        let declared = |pointer: &str| json.pointer(pointer).filter(|_| !pointer.is_empty());
+        let count = |names| Some(find(json, names, &number, DEPTH)?.1);
+        let header = |names: &[&str]| {
+            names
+                .iter()
+                .find_map(|name| answer.header(name)?.parse().ok())
+        };
+        Self {
+            more: declared(more)
+                .and_then(is_true)
+                .or_else(|| Some(find(json, MORE, &is_true, DEPTH)?.1)),
+            has_next: link(answer)
+                .or_else(|| property(json, POINTERS, leads_on))
+                .is_some(),
+            total: declared(total)
+                .and_then(number)
+                .or_else(|| answer.total.as_deref()?.trim().parse().ok()),
+            likely_total: header(TOTAL_HEADERS).or_else(|| count(TOTALS)),
+            page_count: count(PAGE_COUNTS).or_else(|| header(PAGE_COUNT_HEADERS)),
+            last_page: count(LAST_PAGES),
+        }
+    }
+}
+
 /// What in an answer of which `read` elements were read says that there are more, in words; `None`
 /// when nothing does.
 pub(crate) fn sign_of_more(answer: &Answer, json: &Json, read: usize) -> Option<String> {
-    if answer.links.iter().any(|link| has_next(link)) {
+    if link(answer).is_some() {
         return Some("a Link header for the next page".to_owned());
     }
     let total = answer.total.as_deref().and_then(|text| text.parse().ok());
     if total.is_some_and(|total: usize| total > read) {
         return Some("an X-Total-Count header with a greater number".to_owned());
     }
-    sign_in(json, read, DEPTH).map(|sign| format!("`{sign}`"))
+    property(json, POINTERS, leads_on)
+        .or_else(|| property(json, MORE, |flag| is_true(flag) == Some(true)))
+        .or_else(|| property(json, TOTALS, |total| number(total) > Some(read as u64)))
+        .map(|path| format!("`{path}`"))
 }
 
-fn sign_in(json: &Json, read: usize, depth: usize) -> Option<String> {
+/// The path of the first property among `names` whose value `fits`.
+fn property(json: &Json, names: &[&str], fits: impl Fn(&Json) -> bool) -> Option<String> {
+    Some(find(json, names, &|value| fits(value).then_some(()), DEPTH)?.0)
+}
+
+/// The path and value of the first property among `names` that `parse` accepts.
+fn find<T>(
+    json: &Json,
+    names: &[&str],
+    parse: &dyn Fn(&Json) -> Option<T>,
+    depth: usize,
+) -> Option<(String, T)> {
     let members = json.as_object()?;
-    let has = |name: &&&str, says: &dyn Fn(&Json) -> bool| members.get(**name).is_some_and(says);
-    let more = |json: &Json| *json == Json::Bool(true);
-    let total = |json: &Json| match json {
-        Json::Number(number) => number
-            .to_string()
-            .parse()
-            .is_ok_and(|total: usize| total > read),
-        _ => false,
-    };
-    let here = (POINTERS.iter().find(|name| has(name, &leads_on)))
-        .or_else(|| MORE.iter().find(|name| has(name, &more)))
-        .or_else(|| TOTALS.iter().find(|name| has(name, &total)));
-    if let Some(name) = here {
-        return Some((*name).to_owned());
-    }
-    if depth == 0 {
-        return None;
-    }
-    HOLDERS.iter().find_map(|holder| {
-        let sign = sign_in(members.get(*holder)?, read, depth - 1)?;
-        Some(format!("{holder}.{sign}"))
+    let here = names
+        .iter()
+        .find_map(|name| parse(members.get(*name)?).map(|value| ((*name).to_owned(), value)));
+    here.or_else(|| {
+        HOLDERS.iter().find_map(|holder| {
+            let (path, value) = find(members.get(*holder)?, names, parse, depth.checked_sub(1)?)?;
+            Some((format!("{holder}.{path}"), value))
+        })
     })
 }
 
 fn leads_on(json: &Json) -> bool {
     match json {
         Json::String(text) => !text.is_empty(),
-        Json::Number(number) => !number.is_zero(),
+        Json::Number(_) => number(json) > Some(0),
         Json::Bool(value) => *value,
         Json::Object(_) => json.get("href").is_some_and(|href| !href.is_null()),
         _ => false,
     }
-}
-
-/// Whether a `Link` header (RFC 8288) has the relation `next`.
-fn has_next(header: &str) -> bool {
-    link_in(header).is_some()
 }
 
 /// The address that a `Link` header with the relation `next` has.
@@ -164,7 +229,8 @@ fn link_in(header: &str) -> Option<String> {
                     .split_whitespace()
                     .any(|relation| relation.eq_ignore_ascii_case("next"))
         });
-        if is_next && !target.trim().is_empty() {
+        // Sentry always links a next page, and marks the one past the end.
+        if is_next && !parameters.contains(r#"results="false""#) && !target.trim().is_empty() {
             return Some(target.trim().to_owned());
         }
         rest = others;
@@ -179,25 +245,20 @@ pub(super) fn next_address(json: &Json) -> Option<String> {
 
 /// An address of a next page where answers usually have one.
 pub(super) fn address_in(json: &Json) -> Option<String> {
-    address_below(json, DEPTH)
-}
-
-fn address_below(json: &Json, depth: usize) -> Option<String> {
-    let members = json.as_object()?;
     let is_address = |text: &String| {
         ["/", "?", "https://", "http://"]
             .iter()
             .any(|start| text.starts_with(start))
     };
-    let here = POINTERS.iter().filter_map(|name| members.get(*name));
-    let here = here.filter_map(next_address).find(is_address);
-    if here.is_some() || depth == 0 {
-        return here;
-    }
-    let holders = HOLDERS.iter().filter_map(|holder| members.get(*holder));
-    holders
-        .filter_map(|holder| address_below(holder, depth - 1))
-        .next()
+    Some(
+        find(
+            json,
+            POINTERS,
+            &|value| next_address(value).filter(is_address),
+            DEPTH,
+        )?
+        .1,
+    )
 }
 
 /// What says whether something is so: a truth value, or its name.

@@ -4,6 +4,7 @@ use super::*;
 use crate::declaration::{
     after_last, cursor, link_header, next_url, offset, offset_from, one_page, page_number,
 };
+use crate::response::paging::{is_true, number};
 
 /// Where `paging` leads after each of these answers; a list is at `items`.
 fn way(paging: Option<&'static Paging>, answers: &[&str]) -> Vec<String> {
@@ -20,7 +21,7 @@ fn way(paging: Option<&'static Paging>, answers: &[&str]) -> Vec<String> {
         }
         let json = Json::parse(body).unwrap();
         let elements = json.get("items").and_then(Json::as_array).unwrap_or(&[]);
-        match walk.after(&answer, &json, elements) {
+        match walk.after(&answer, &json, &mut elements.to_vec()) {
             Ok(Next::Query(name, value)) => format!("{name}={}", value.scalar_text().unwrap()),
             Ok(Next::Address(address)) => address,
             Ok(Next::Perhaps(address)) => format!("perhaps {address}"),
@@ -65,7 +66,7 @@ fn cursors_may_stand_in_a_header() {
 fn offsets_may_begin_at_one() {
     static OFFSET: Paging = offset_from("startIndex", 1).size("count", 2);
     let pages = [r#"{"items": [1, 2]}"#, r#"{"items": [3]}"#];
-    assert_eq!(way(Some(&OFFSET), &pages), ["startIndex=3", "end"]);
+    assert_eq!(way(Some(&OFFSET), &pages), ["startIndex=3", "startIndex=4"]);
     let first: Vec<String> = Walk::new(Some(&OFFSET))
         .first()
         .iter()
@@ -92,7 +93,7 @@ fn what_says_that_there_is_no_more_counts_first() {
 }
 
 #[test]
-fn pages_are_counted_until_one_is_short() {
+fn pages_are_counted_until_one_is_empty() {
     static PAGE: Paging = page_number("page", 1);
     let found = way(
         Some(&PAGE),
@@ -100,16 +101,17 @@ fn pages_are_counted_until_one_is_short() {
             r#"{"items": [1, 2]}"#,
             r#"{"items": [3, 4]}"#,
             r#"{"items": [5]}"#,
+            r#"{"items": []}"#,
         ],
     );
-    assert_eq!(found, ["page=2", "page=3", "end"]);
+    assert_eq!(found, ["page=2", "page=3", "page=4", "end"]);
     static SIZED: Paging = page_number("page", 0).size("per_page", 3);
     let found = way(
         Some(&SIZED),
         &[r#"{"items": [1, 2, 3]}"#, r#"{"items": [4]}"#],
     );
-    assert_eq!(found, ["page=1", "end"]);
-    assert_eq!(way(Some(&SIZED), &[r#"{"items": [1, 2]}"#]), ["end"]);
+    assert_eq!(found, ["page=1", "page=2"]);
+    assert_eq!(way(Some(&SIZED), &[r#"{"items": [1, 2]}"#]), ["page=1"]);
     static OFFSET: Paging = offset("skip").size("limit", 2);
     let found = way(
         Some(&OFFSET),
@@ -197,7 +199,7 @@ fn a_list_that_does_not_get_on_is_noticed() {
         ],
     );
     assert!(found[2].contains("has been read already"), "{found:?}");
-    static PAGE: Paging = page_number("page", 1);
+    static PAGE: Paging = page_number("page", 1).size("size", 1);
     let same = r#"{"items": [{"id": 1}]}"#;
     let found = way(Some(&PAGE), &[same, same]);
     assert!(found[1].contains("the same objects again"), "{found:?}");

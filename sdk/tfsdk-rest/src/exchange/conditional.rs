@@ -1,0 +1,74 @@
+//! Conditional requests: sending `If-Match` and recording the `ETag` of the response.
+
+use super::{Exchange, Reply};
+use crate::client::Answer;
+use crate::declaration::{IfMatch, Operation};
+use crate::failure::Failure;
+use crate::request::Request;
+use crate::tag;
+use http::header::{ACCEPT_ENCODING, HeaderValue, IF_MATCH};
+
+impl Exchange<'_> {
+    /// Sends a request about the object, with its `ETag` if `operation` takes one.
+    pub(super) async fn send_about(
+        &self,
+        operation: &Operation,
+        mut request: Request,
+    ) -> Result<Reply, Failure> {
+        let Some((binding, tag)) = &self.object else {
+            return self.send(&request).await;
+        };
+        // A proxy that compresses a response weakens its ETag.
+        if tag::is_used(binding) {
+            request
+                .headers
+                .push((ACCEPT_ENCODING, HeaderValue::from_static("identity")));
+        }
+        let version = operation
+            .if_match
+            .filter(IfMatch::is_tag)
+            .and_then(|_| tag.version());
+        let mut condition = version.and_then(|version| Some((IF_MATCH, version.parse().ok()?)));
+        if !tag::is_withheld(operation, tag) {
+            request.headers.extend(condition.take());
+        }
+        let response = loop {
+            let response = self.response(&request).await?;
+            match condition.take() {
+                Some(withheld) if demands_condition(&response) => request.headers.push(withheld),
+                _ => break response,
+            }
+        };
+        let reply = self.reply(&request, response);
+        if let Reply::Accepted(accepted) = &reply {
+            tag.learn(binding, operation, &accepted.answer);
+        }
+        Ok(reply)
+    }
+}
+
+/// Whether a request was rejected for lacking `If-Match`.
+fn demands_condition(response: &Answer) -> bool {
+    match response.status {
+        412 | 428 => true,
+        400..500 => {
+            let body = String::from_utf8_lossy(&response.body).to_ascii_lowercase();
+            body.contains("if-match") || body.contains("etag")
+        }
+        _ => false,
+    }
+}
+
+/// Explains a 412 response to a conditional request.
+pub(super) fn not_the_version(failure: Failure, request: &Request, answer: &Answer) -> Failure {
+    let is_conditional = request.headers.iter().any(|(name, _)| name == IF_MATCH);
+    match (is_conditional, answer.doubtful) {
+        (false, _) => failure,
+        (true, false) => failure.and(tag::CHANGED),
+        (true, true) => failure.and(
+            "The object has changed since Terraform read it last. That may have been this very call, \
+             whose first attempt was not answered, or somebody else. Plan again to see what it is \
+             like now, then apply.",
+        ),
+    }
+}
