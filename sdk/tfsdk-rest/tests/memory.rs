@@ -1,6 +1,7 @@
 //! A long list is never in memory as a whole. One test alone, since it measures its process.
 #![cfg(target_os = "linux")]
 
+#[path = "it/serving.rs"]
 mod serving;
 
 use axum::http::Uri;

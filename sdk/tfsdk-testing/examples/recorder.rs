@@ -1,6 +1,6 @@
 //! The program of the recording provider, which the test of proposed states gives to Terraform.
 
-#[path = "../tests/proposed/recorder.rs"]
+#[path = "../tests/it/proposed/recorder.rs"]
 mod recorder;
 
 use std::process::ExitCode;

@@ -1,0 +1,13 @@
+//! The integration tests of this crate, in one binary so that they are linked once.
+
+mod command;
+mod discriminators;
+mod documents;
+mod hostile;
+mod interrupted;
+mod loading;
+mod middle;
+mod mutation;
+mod numbers;
+mod order;
+mod remote;

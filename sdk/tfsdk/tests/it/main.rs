@@ -1,0 +1,8 @@
+//! The integration tests of this crate, in one binary so that they are linked once.
+
+mod framework;
+mod guide;
+mod library;
+mod model;
+mod terraform;
+mod value;
