@@ -1,5 +1,7 @@
 //! The generated lifecycle tests can fail, agree between crate and model, and sweep only test objects.
 
+mod runner;
+
 use crate::golden::{inputs, model_of, root};
 use generator::model::{Body, Provider, Resource, Returned};
 use generator::{declared, lifecycle, view};

@@ -1,5 +1,7 @@
 //! The entry points of a generated crate's `tests/lifecycle.rs`.
 
+mod runner;
+
 use crate::sweep::{self, Mode};
 use crate::{CASES, Cases, Outcome, Target, run};
 use openapi_mock::Document;
@@ -10,9 +12,9 @@ use std::path::Path;
 use std::sync::OnceLock;
 use std::time::Duration;
 use tfsdk_testing::Core;
-use tfsdk_testing::terraform::terraform_binary;
+use tfsdk_testing::terraform::{require_terraform, terraform_binary};
 
-/// The owner's changes to them. The generator never writes this file.
+/// The owner's changes to the cases. The generator never writes this file.
 pub const OVERRIDES: &str = "tests/overrides.yaml";
 /// The failures that `gen test --record` has accepted: [`Outcome::signature`] by type name.
 pub const KNOWN_FAILURES: &str = "tests/known_failures.yaml";
@@ -78,17 +80,37 @@ impl<'a> Suite<'a> {
 
     /// Tests one resource with the harness, then with Terraform if it is installed and the case asks
     /// for it. `LIFECYCLE_TERRAFORM=all` or `none` decides that for every case.
+    ///
+    /// A `#[test]` that calls this passes after a skip or a known failure; [`Suite::main`] reports
+    /// those as ignored.
     #[track_caller]
     pub fn lifecycle(&self, type_name: &str) {
-        let binary = Path::new(self.binary);
-        let on = |target| run(self.cases(), type_name, self.document(), target, LIMIT);
-        let outcome = on(Target::Binary(binary));
+        if let Some(reason) = self.with_harness(type_name) {
+            return announce(&format!("{type_name}: {reason}"));
+        }
+        if !self.wants_terraform(type_name) {
+            return;
+        }
+        match terraform_binary() {
+            Some(_) => self.with_terraform(type_name),
+            None => announce(&format!(
+                "{type_name}: not repeated with Terraform, which is not installed"
+            )),
+        }
+    }
+
+    /// Returns the reason if the test neither passed nor failed.
+    #[track_caller]
+    fn with_harness(&self, type_name: &str) -> Option<String> {
+        let target = Target::Binary(Path::new(self.binary));
+        let outcome = run(self.cases(), type_name, self.document(), target, LIMIT);
+        let remarks = outcome.remarks();
+        if outcome.skipped.is_some() {
+            return Some(remarks.join("; "));
+        }
         match (self.known_failure(type_name), outcome.signature()) {
             (Some(known), Some(found)) if known == found => {
-                return announce(&format!(
-                    "{type_name}: KNOWN FAILURE: {}",
-                    outcome.remarks().join("; ")
-                ));
+                return Some(format!("KNOWN FAILURE: {}", remarks.join("; ")));
             }
             (Some(_), None) => announce(&format!(
                 "{type_name}: no longer fails; remove it from {KNOWN_FAILURES}"
@@ -96,28 +118,28 @@ impl<'a> Suite<'a> {
             _ => {}
         }
         assert_passed(type_name, "the harness", &outcome);
-        for remark in outcome.remarks() {
+        for remark in remarks {
             announce(&format!("{type_name}: {remark}"));
         }
-        let is_wanted = match std::env::var("LIFECYCLE_TERRAFORM").as_deref() {
+        None
+    }
+
+    fn wants_terraform(&self, type_name: &str) -> bool {
+        match std::env::var("LIFECYCLE_TERRAFORM").as_deref() {
             Ok("all") => true,
             Ok("none") => false,
             Ok(other) => panic!("LIFECYCLE_TERRAFORM is `{other}`; expected `all` or `none`"),
             Err(_) => self.cases().resources[type_name].terraform,
-        };
-        if !is_wanted || outcome.skipped.is_some() {
-            return;
         }
-        let Some(terraform) = terraform_binary() else {
-            return announce(&format!(
-                "{type_name}: not repeated with Terraform, which is not installed"
-            ));
-        };
-        assert_passed(type_name, "Terraform", &on(Target::Terraform(binary)));
-        announce(&format!(
-            "{type_name}: also passed with {}",
-            terraform.display()
-        ));
+    }
+
+    #[track_caller]
+    fn with_terraform(&self, type_name: &str) {
+        let terraform = require_terraform().display();
+        let target = Target::Terraform(Path::new(self.binary));
+        let outcome = run(self.cases(), type_name, self.document(), target, LIMIT);
+        assert_passed(type_name, "Terraform", &outcome);
+        announce(&format!("{type_name}: also passed with {terraform}"));
     }
 
     /// Lists the objects whose names start with `SWEEP_PREFIX` (default `tf-acc-`) in the account that

@@ -23,42 +23,12 @@ const WITH_TERRAFORM: usize = 3;
 #[derive(Debug, Serialize)]
 pub struct LifecycleView {
     package: String,
-    tests: Vec<TestView>,
 }
 
-#[derive(Debug, Serialize)]
-struct TestView {
-    function: String,
-    type_name: String,
-    summary: String,
-}
-
-pub fn lifecycle(provider: &Provider, cases: &Cases) -> LifecycleView {
-    let functions = name::modules(cases.resources.keys().map(String::as_str));
-    let tests = cases.resources.iter().map(|(type_name, case)| TestView {
-        function: functions[type_name.as_str()].clone(),
-        type_name: type_name.escape_default().to_string(),
-        summary: summary(case),
-    });
+pub fn lifecycle(provider: &Provider) -> LifecycleView {
     LifecycleView {
         package: name::package(&provider.name),
-        tests: tests.collect(),
     }
-}
-
-fn summary(case: &Case) -> String {
-    if case.skip.is_some() {
-        return "Skipped until it is given values".to_owned();
-    }
-    let steps = Step::ALL
-        .into_iter()
-        .filter(|step| !case.not_applicable.contains_key(step));
-    let steps = steps.filter_map(|step| match (step, case.update.keys().next()) {
-        (Step::Update | Step::Drift, None) => None,
-        (Step::Update, Some(name)) => Some(format!("update `{}`", name.escape_default())),
-        _ => Some(step.to_string()),
-    });
-    format!("Steps: {}", steps.collect::<Vec<_>>().join(", "))
 }
 
 /// The tests of all resources.
