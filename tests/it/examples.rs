@@ -113,12 +113,10 @@ resource "sample_order" "example" {
 }
 
 #[tokio::test]
+#[ignore = "needs the corpus"]
 async fn examples_of_real_documents_are_valid() -> Result<(), Failure> {
-    let specs = tests::build::root().join("../shared/specs");
-    let Ok(index) = std::fs::read_to_string(specs.join("INDEX.tsv")) else {
-        println!("skipped: no real documents beside the project");
-        return Ok(());
-    };
+    let specs = tests::build::shared("specs");
+    let index = std::fs::read_to_string(specs.join("INDEX.tsv")).expect("the index");
     let mut found = Found::default();
     for file in index
         .lines()

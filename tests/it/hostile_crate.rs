@@ -5,6 +5,7 @@ use generator::source::Sources;
 use generator::{Inputs, generate, understand, view};
 use serde_json::{Value as Json, json};
 use std::path::Path;
+use tempfile::TempDir;
 
 /// Ends of literals, comments, templates and blocks; marks that turn text round; escapes of
 /// terminals; ways out of a folder.
@@ -198,8 +199,7 @@ fn mapping() -> Json {
     })
 }
 
-#[test]
-fn hostile_words_of_a_mapping_stay_in_their_places() {
+fn crate_of_hostile_mapping() -> TempDir {
     let thing = json!({"$ref": "#/components/schemas/Thing"});
     let body = json!({"application/json": {"schema": thing}});
     let answer = json!({"200": {"description": "Done.", "content": body}});
@@ -218,15 +218,28 @@ fn hostile_words_of_a_mapping_stay_in_their_places() {
             "p1": {"type": "string"}, "p2": {"type": "string"},
         }}}},
     });
-    compiles(&document, Some(&mapping()), 1);
+    checked_crate(&document, Some(&mapping()), 1)
+}
+
+fn crate_of_hostile_document() -> TempDir {
+    checked_crate(&document(), None, HOSTILE.len() / 2)
 }
 
 #[test]
-fn a_crate_with_hostile_text_everywhere_compiles() {
-    compiles(&document(), None, HOSTILE.len() / 2);
+fn hostile_text_yields_plain_paths_and_no_control_characters() {
+    crate_of_hostile_mapping();
+    crate_of_hostile_document();
 }
 
-fn compiles(document: &Json, mapping: Option<&Json>, resources: usize) {
+#[test]
+#[ignore = "slow: compiles a crate"]
+fn crates_with_hostile_text_everywhere_compile() {
+    for folder in [crate_of_hostile_mapping(), crate_of_hostile_document()] {
+        tests::build::standalone(folder.path(), "terraform-provider-hostile");
+    }
+}
+
+fn checked_crate(document: &Json, mapping: Option<&Json>, resources: usize) -> TempDir {
     let sources = Sources::default();
     let add = |name: &str, json: &Json| {
         let text = json.to_string();
@@ -262,5 +275,5 @@ fn compiles(document: &Json, mapping: Option<&Json>, resources: usize) {
             .find(|c| c.is_control() && !"\n\t".contains(*c));
         assert_eq!(steering, None, "{path}");
     }
-    tests::build::standalone(folder.path(), "terraform-provider-hostile");
+    folder
 }

@@ -5,7 +5,7 @@ use serde_json::{Value as Json, json};
 use std::path::PathBuf;
 use std::sync::OnceLock;
 use tests::mock_api::{Answer, Behaviour, Call, Collection, Ids, MockApi};
-use tfsdk_testing::terraform::{Mirror, Workspace, terraform_available};
+use tfsdk_testing::terraform::{Mirror, Workspace};
 use tfsdk_testing::{Action, Core, Failure, Refreshed};
 
 mod debug_mode;
@@ -187,10 +187,8 @@ async fn a_refused_update_is_planned_again() -> Result<(), Failure> {
 }
 
 #[test]
+#[ignore = "needs Terraform"]
 fn terraform_runs_the_same_provider() -> Result<(), std::io::Error> {
-    if !terraform_available("the generated kiosk provider in terraform") {
-        return Ok(());
-    }
     let api = api();
     let folder = tempfile::tempdir()?;
     let workspace = workspace(folder.path(), &api)?;

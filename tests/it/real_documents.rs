@@ -1,24 +1,20 @@
 //! What the generator makes of real documents is in rustfmt's form, and compiles: two of them here, all
-//! of them in `scripts/corpus`. They are read from beside the project; without them there is one line
-//! that says so.
+//! of them in `scripts/corpus`.
 
 use generator::diagnostic::Sink;
 use generator::source::Sources;
 use generator::view::Sdk;
 use generator::{Inputs, generate, understand};
-use std::path::Path;
 use std::process::Command;
 
 /// Larger documents are left to the bench.
 const LARGEST: u64 = 1_000_000;
 
 #[test]
+#[ignore = "needs the corpus"]
 fn real_documents_make_formatted_crates() {
-    let specs = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../shared/specs");
-    let Ok(index) = std::fs::read_to_string(specs.join("INDEX.tsv")) else {
-        println!("skipped: no real documents beside the project");
-        return;
-    };
+    let specs = tests::build::shared("specs");
+    let index = std::fs::read_to_string(specs.join("INDEX.tsv")).expect("the index");
     let mut made = 0;
     for file in index
         .lines()
@@ -63,23 +59,21 @@ fn real_documents_make_formatted_crates() {
 }
 
 #[test]
+#[ignore = "needs the corpus"]
 fn a_real_document_makes_a_crate_that_compiles() {
     compiles("hcloud", "hcloud/hcloud.json");
 }
 
 #[test]
+#[ignore = "needs the corpus"]
 fn the_largest_document_makes_a_crate_that_compiles() {
     compiles("github", "github/api.github.com.json");
 }
 
 fn compiles(name: &str, file: &str) {
-    let specs = tests::build::root().join("../shared/specs");
+    let specs = tests::build::shared("specs");
     let sources = Sources::default();
-    let Ok(document) = sources.read(&specs.join(file)) else {
-        assert!(!specs.exists(), "`{file}` cannot be read");
-        println!("skipped: no real documents beside the project");
-        return;
-    };
+    let document = sources.read(&specs.join(file)).expect(file);
     let inputs = Inputs {
         document,
         name: Some(name.to_owned()),

@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 
 mod layers;
 mod licences;
+mod skips;
 mod traces;
 
 const LONGEST: usize = 500;
@@ -18,6 +19,10 @@ fn collect(folder: &Path, ending: &str, found: &mut Vec<PathBuf>) {
     for entry in entries {
         let path = entry.expect("an entry of a folder").path();
         let name = entry_name(&path);
+        // Links lead to files that are checked under their own paths.
+        if path.is_symlink() {
+            continue;
+        }
         if path.is_dir() {
             if name != "target" && !name.starts_with('.') {
                 collect(&path, ending, found);

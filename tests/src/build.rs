@@ -1,6 +1,7 @@
 //! Builds programs of this workspace, and crates that a test has generated.
 
 use std::path::{Path, PathBuf};
+use std::process::Command;
 
 pub use tfsdk_testing::cargo::binary as program;
 
@@ -10,6 +11,20 @@ pub fn root() -> PathBuf {
     tests.parent().unwrap_or(tests).to_owned()
 }
 
+/// A third-party file or folder in `../shared`.
+///
+/// # Panics
+/// When it is missing.
+#[track_caller]
+pub fn shared(path: &str) -> PathBuf {
+    let found = root().join("../shared").join(path);
+    assert!(
+        found.exists(),
+        "this test needs ../shared/{path}; see CONTRIBUTING.md"
+    );
+    found
+}
+
 /// Where this run of the tests puts its programs: two folders above the test's own.
 pub fn target() -> PathBuf {
     let own = std::env::current_exe().expect("the path of the test");
@@ -17,20 +32,31 @@ pub fn target() -> PathBuf {
     deps.parent().expect("the profile's folder").to_owned()
 }
 
-/// The program of a crate outside the workspace. Its build artefacts stay beside the workspace's,
-/// so that a second run is quick.
+/// The target folder of all crates outside the workspace, so that their dependencies compile once.
+pub fn standalone_target() -> PathBuf {
+    target().join("standalone")
+}
+
+/// Cargo for the crate in `folder`, outside the workspace.
+pub fn standalone_cargo(folder: &Path) -> Command {
+    let mut cargo = tfsdk_testing::cargo::command();
+    cargo
+        .current_dir(folder)
+        .env("CARGO_PROFILE_DEV_DEBUG", "false")
+        .env("CARGO_INCREMENTAL", "0")
+        .env("CARGO_TARGET_DIR", standalone_target());
+    cargo
+}
+
+/// Builds the program `name` of a crate outside the workspace, with the workspace's lock file.
 ///
 /// # Panics
 /// When it does not build, with the compiler's words.
 pub fn standalone(folder: &Path, name: &str) -> PathBuf {
-    let artefacts = target().join("standalone");
     let lock = root().join("Cargo.lock");
     std::fs::copy(lock, folder.join("Cargo.lock")).expect("the lock file");
-    let mut cargo = tfsdk_testing::cargo::command();
-    cargo.args(["build", "--quiet"]).current_dir(folder);
-    let output = cargo
-        .env("CARGO_PROFILE_DEV_DEBUG", "false")
-        .env("CARGO_TARGET_DIR", &artefacts)
+    let output = standalone_cargo(folder)
+        .args(["build", "--quiet"])
         .output()
         .expect("cargo runs");
     assert!(
@@ -39,5 +65,5 @@ pub fn standalone(folder: &Path, name: &str) -> PathBuf {
         folder.display(),
         String::from_utf8_lossy(&output.stderr)
     );
-    artefacts.join(format!("debug/{name}{}", std::env::consts::EXE_SUFFIX))
+    standalone_target().join(format!("debug/{name}{}", std::env::consts::EXE_SUFFIX))
 }

@@ -17,17 +17,12 @@ pub struct RealProvider {
     _folder: TempDir,
 }
 
-/// The document `file` of server `name`; `None`, and one line that says so, where it is not there.
-pub fn document(name: &str, file: &str) -> Option<PathBuf> {
-    let path = build::root()
-        .join("../shared/servers")
-        .join(name)
-        .join(file);
-    if !path.exists() {
-        println!("{name}: skipped, ../shared/servers/{name}/{file} is not there");
-        return None;
-    }
-    Some(path)
+/// The document `file` of server `name`.
+///
+/// # Panics
+/// When it is missing.
+pub fn document(name: &str, file: &str) -> PathBuf {
+    build::shared(&format!("servers/{name}/{file}"))
 }
 
 impl RealProvider {

@@ -1,4 +1,4 @@
-//! Real API servers: scripts beside the checkout install and start them on a loopback port.
+//! Real API servers: the scripts in `tests/servers` install and start them on a loopback port.
 
 use crate::build;
 use std::net::TcpListener;
@@ -12,25 +12,20 @@ static TURN: Mutex<()> = Mutex::new(());
 /// A running server; stopped when dropped.
 #[derive(Debug)]
 pub struct RealServer {
-    script: PathBuf,
     data: tempfile::TempDir,
     port: u16,
     _turn: Option<MutexGuard<'static, ()>>,
 }
 
 impl RealServer {
-    /// Starts `name` with `environment`; `None`, and one line that says so, where there are no scripts.
+    /// Starts `name` with `environment`, after installing it into `TEST_SERVERS_CACHE` or the
+    /// target folder.
     ///
     /// # Panics
     /// When the server does not start.
-    pub fn start(name: &str, environment: &[(&str, &str)]) -> Option<Self> {
-        let script = build::root().join("../shared/servers").join(name);
-        if !script.join("start.sh").exists() {
-            println!("{name}: skipped, ../shared/servers/{name} is not there");
-            return None;
-        }
+    pub fn start(name: &str, environment: &[(&str, &str)]) -> Self {
         let turn = TURN.lock().unwrap_or_else(PoisonError::into_inner);
-        Some(Self::launch(script, environment, Some(turn)))
+        Self::launch(name, environment, Some(turn))
     }
 
     /// Starts `name` while this one runs.
@@ -38,20 +33,21 @@ impl RealServer {
     /// # Panics
     /// When it does not start.
     pub fn beside(&self, name: &str, environment: &[(&str, &str)]) -> Self {
-        Self::launch(self.script.with_file_name(name), environment, None)
+        Self::launch(name, environment, None)
     }
 
     fn launch(
-        script: PathBuf,
+        name: &str,
         environment: &[(&str, &str)],
         turn: Option<MutexGuard<'static, ()>>,
     ) -> Self {
-        let cache = build::target().join("servers");
+        let cache = std::env::var_os("TEST_SERVERS_CACHE")
+            .map_or_else(|| build::target().join("servers"), PathBuf::from);
         std::fs::create_dir_all(&cache).expect("a folder for servers");
         let data = tempfile::tempdir().expect("a temporary folder");
         let port = free_pair();
         let output = Command::new("bash")
-            .arg(script.join("start.sh"))
+            .arg(scripts().join(name).join("start.sh"))
             .arg(&cache)
             .arg(port.to_string())
             .arg(data.path())
@@ -59,15 +55,13 @@ impl RealServer {
             .output()
             .expect("bash runs");
         let server = Self {
-            script,
             data,
             port,
             _turn: turn,
         };
         assert!(
             output.status.success(),
-            "{} does not start:\n{}",
-            server.script.display(),
+            "{name} does not start:\n{}",
             String::from_utf8_lossy(&output.stderr)
         );
         server
@@ -149,10 +143,14 @@ impl Drop for RealServer {
     fn drop(&mut self) {
         // The script stops what it started, by process id.
         let _ = Command::new("bash")
-            .arg(self.script.join("stop.sh"))
+            .arg(scripts().join("stop.sh"))
             .arg(self.data.path())
             .output();
     }
+}
+
+fn scripts() -> PathBuf {
+    build::root().join("tests/servers")
 }
 
 /// A port that is free together with the next one, which some servers need as well.

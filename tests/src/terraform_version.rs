@@ -1,19 +1,19 @@
-//! Which features the installed Terraform has.
+//! The version of the installed Terraform.
 
-use tfsdk_testing::terraform::{Workspace, terraform_available};
+use tfsdk_testing::terraform::Workspace;
 
-/// Whether it is 1.`minor` or later; OpenTofu counts as 1.11. If not, prints a line that CI looks for.
-pub fn at_least(minor: u32, feature: &str) -> bool {
-    if !terraform_available(feature) {
-        return false;
-    }
+/// For tests with `newer_terraform` in their names, which CI runs with a second binary.
+///
+/// # Panics
+/// Unless the binary is Terraform 1.`minor` or later.
+#[track_caller]
+pub fn require(minor: u32) {
     let version = Workspace::new().run(&["version"]).success().stdout;
     let installed = version
         .strip_prefix("Terraform v1.")
-        .and_then(|rest| rest.split('.').next()?.parse().ok())
-        .unwrap_or(11);
-    if minor > installed {
-        println!("not checked: `{feature}` needs a newer Terraform");
-    }
-    minor <= installed
+        .and_then(|rest| rest.split('.').next()?.parse().ok());
+    assert!(
+        installed >= Some(minor),
+        "this test needs Terraform 1.{minor} or later in TERRAFORM_BINARY, found {version}"
+    );
 }

@@ -1,24 +1,10 @@
 //! Every real document beside the checkout loads, and every schema that its operations use converts.
 
+use crate::corpus::documents;
 use generator::diagnostic::{Sink, Style, render};
 use generator::openapi::{self, Additional, Api, Shape};
 use generator::source::{Position, Sources};
 use std::collections::BTreeSet;
-use std::path::{Path, PathBuf};
-
-fn documents() -> Vec<PathBuf> {
-    let specs = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../shared/specs");
-    let Ok(index) = std::fs::read_to_string(specs.join("INDEX.tsv")) else {
-        println!("documents: skipped, ../shared/specs is not there");
-        return Vec::new();
-    };
-    index
-        .lines()
-        .skip(1)
-        .filter_map(|line| line.split('\t').nth(2))
-        .map(|file| specs.join(file))
-        .collect()
-}
 
 fn walk(api: &Api, position: &Position, seen: &mut BTreeSet<Position>) {
     let mut open = vec![position.clone()];
@@ -44,6 +30,7 @@ fn walk(api: &Api, position: &Position, seen: &mut BTreeSet<Position>) {
 }
 
 #[test]
+#[ignore = "needs the corpus"]
 fn real_documents_load() {
     for path in documents() {
         let sources = Sources::default();

@@ -1,6 +1,7 @@
 //! The integration tests of this crate, in one binary so that they are linked once.
 
 mod command;
+mod corpus;
 mod discriminators;
 mod documents;
 mod hostile;

@@ -16,8 +16,8 @@ const SAMPLE: u64 = 60;
 const LARGEST: u64 = 200_000;
 const LONGEST: Duration = Duration::from_secs(120);
 
-/// Our own documents, and the small ones beside the checkout.
-fn documents() -> Vec<PathBuf> {
+/// Our own documents and the small ones of `more`.
+fn documents(more: Vec<PathBuf>) -> Vec<PathBuf> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
     let mut found: Vec<PathBuf> = ["specs", "tests/cases"]
         .iter()
@@ -25,10 +25,7 @@ fn documents() -> Vec<PathBuf> {
         .flatten()
         .filter_map(|entry| Some(entry.ok()?.path().join("openapi.yaml")))
         .collect();
-    let beside = root.join("../shared/specs");
-    let index = std::fs::read_to_string(beside.join("INDEX.tsv")).unwrap_or_default();
-    let listed = index.lines().skip(1);
-    found.extend(listed.filter_map(|line| Some(beside.join(line.split('\t').nth(2)?))));
+    found.extend(more);
     found.retain(|path| {
         let size = path.metadata().map(|data| data.len());
         size.is_ok_and(|size| size <= LARGEST)
@@ -138,9 +135,19 @@ fn run(text: String) -> Result<(), String> {
 
 #[test]
 fn mutated_documents_end_well() {
+    assert_mutations_end_well(Vec::new());
+}
+
+#[test]
+#[ignore = "needs the corpus"]
+fn mutated_real_documents_end_well() {
+    assert_mutations_end_well(crate::corpus::documents());
+}
+
+fn assert_mutations_end_well(more: Vec<PathBuf>) {
     let wanted = std::env::var("MUTATIONS").ok();
     let count = wanted.and_then(|text| text.parse().ok()).unwrap_or(SAMPLE);
-    let documents: Vec<_> = documents()
+    let documents: Vec<_> = documents(more)
         .into_iter()
         .filter_map(|path| {
             let sources = Sources::default();

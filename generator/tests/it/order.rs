@@ -13,23 +13,12 @@ use std::path::{Path, PathBuf};
 const LARGEST: u64 = 60_000;
 const SHUFFLES: u64 = 2;
 
-fn documents(largest: u64) -> Vec<PathBuf> {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
-    let cases = std::fs::read_dir(root.join("tests/cases")).expect("tests/cases");
-    let mut found: Vec<PathBuf> = cases
+fn cases() -> Vec<PathBuf> {
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/cases");
+    let entries = std::fs::read_dir(folder).expect("tests/cases");
+    entries
         .filter_map(|entry| Some(entry.ok()?.path().join("openapi.yaml")))
-        .collect();
-    let beside = root.join("../shared/specs");
-    match std::fs::read_to_string(beside.join("INDEX.tsv")) {
-        Ok(index) => {
-            let files = index.lines().skip(1);
-            found.extend(files.filter_map(|line| Some(beside.join(line.split('\t').nth(2)?))));
-        }
-        Err(_) => println!("skipped: no real documents beside the project"),
-    }
-    found.retain(|path| path.metadata().is_ok_and(|data| data.len() <= largest));
-    found.sort();
-    found
+        .collect()
 }
 
 /// The tree with the keys of all objects in another order.
@@ -102,8 +91,22 @@ fn difference(path: &Path) -> Option<String> {
 
 #[test]
 fn shuffled_documents_make_the_same_bytes() {
+    assert_order_is_irrelevant(cases());
+}
+
+#[test]
+#[ignore = "needs the corpus"]
+fn shuffled_real_documents_make_the_same_bytes() {
+    assert_order_is_irrelevant(crate::corpus::documents());
+}
+
+fn assert_order_is_irrelevant(mut documents: Vec<PathBuf>) {
     let all = std::env::var("ORDER").is_ok_and(|wanted| wanted == "all");
-    let documents = documents(if all { u64::MAX } else { LARGEST });
+    documents.retain(|path| {
+        path.metadata()
+            .is_ok_and(|data| all || data.len() <= LARGEST)
+    });
+    documents.sort();
     assert!(documents.len() > 20);
     let mut faults = Vec::new();
     for (number, path) in documents.iter().enumerate() {

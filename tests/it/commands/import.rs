@@ -12,7 +12,7 @@ use std::collections::BTreeSet;
 use tests::preview::{Preview, assert_only_imports};
 use tests::scripted::Scripted;
 use tfsdk::address::Address;
-use tfsdk_testing::terraform::{Workspace, terraform_available};
+use tfsdk_testing::terraform::Workspace;
 
 const HOSTILE: &str = r#"([$%{}"\\~# a1\x00-\x1f]|[$%]{1,3}\{|for|é|\x{202e}|.){0,8}"#;
 const MAPPING: &str = "\
@@ -79,15 +79,13 @@ impl Club {
     }
 
     fn assert_only_imports(&mut self, count: usize) {
-        if terraform_available("commands::import") {
-            let preview = Preview::start(
-                self.project
-                    .command("preview")
-                    .env("CLUB_ENDPOINT", &self.api.url),
-            );
-            preview.attach(&mut self.workspace);
-            assert_only_imports(&self.workspace, count);
-        }
+        let preview = Preview::start(
+            self.project
+                .command("preview")
+                .env("CLUB_ENDPOINT", &self.api.url),
+        );
+        preview.attach(&mut self.workspace);
+        assert_only_imports(&self.workspace, count);
     }
 }
 
@@ -99,8 +97,7 @@ fn otters() -> Json {
     })
 }
 
-#[tokio::test(flavor = "multi_thread")]
-async fn children_refer_to_parents_and_secrets_become_variables() {
+async fn checked_import_of_children() -> Club {
     let mut club = Club::start(otters()).await;
     let report = club.run("import", 0);
     assert_has(
@@ -125,13 +122,23 @@ async fn children_refer_to_parents_and_secrets_become_variables() {
         assert_has(&report, &[&variable]);
         club.workspace.env(&variable, "hunter2");
     }
-    club.assert_only_imports(3);
+    club
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn terraform_reads_hostile_names_and_values_back_exactly() {
+async fn children_refer_to_parents_and_secrets_become_variables() {
+    checked_import_of_children().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs Terraform"]
+async fn terraform_only_imports_children_and_parents() {
+    checked_import_of_children().await.assert_only_imports(3);
+}
+
+async fn checked_import_of_hostile_text() -> Club {
     let labels = vec((hostile(), hostile()), 300).new_tree(&mut TestRunner::deterministic());
-    let mut club = Club::start(json!({
+    let club = Club::start(json!({
         "/teams/1": {"id": "1", "name": "a-b", "labels": Json::from_iter(labels.expect("labels").current())},
         "/teams/2": {"id": "2", "name": "A B", "size": u64::MAX, "labels": {"for": "$${x}"}},
         "/teams/3": {"id": "3", "name": "a_b_2", "seats": [{"row": -0.1, "remark": ""}, {}]},
@@ -154,12 +161,24 @@ async fn terraform_reads_hostile_names_and_values_back_exactly() {
         ],
     );
     assert!(club.file("club_team.tf").lines().count() > 200);
-    club.assert_only_imports(6);
+    club
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn failures_are_reported_and_the_rest_is_written() {
-    let mut club = Club::start(json!({
+async fn hostile_names_and_values_are_escaped() {
+    checked_import_of_hostile_text().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs Terraform"]
+async fn terraform_reads_hostile_names_and_values_back_exactly() {
+    checked_import_of_hostile_text()
+        .await
+        .assert_only_imports(6);
+}
+
+async fn checked_import_with_failures() -> Club {
+    let club = Club::start(json!({
         "/teams": [{"id": "1", "name": "open"}, {"id": "2", "name": "closed"}],
         "/teams/1": {"id": "1", "name": "open"},
         "/teams/2": 403,
@@ -179,7 +198,18 @@ async fn failures_are_reported_and_the_rest_is_written() {
             "page 2",
         ],
     );
-    club.assert_only_imports(3);
+    club
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn failures_are_reported_and_the_rest_is_written() {
+    checked_import_with_failures().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs Terraform"]
+async fn terraform_imports_the_rest_after_failures() {
+    checked_import_with_failures().await.assert_only_imports(3);
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -196,17 +226,26 @@ async fn a_parent_that_is_not_imported_is_named_by_its_id() {
     assert_has(&club.file("club_member.tf"), &["= \"1\""]);
 }
 
-#[tokio::test(flavor = "multi_thread")]
-async fn an_id_with_the_separator_in_it_is_imported_by_identity() {
-    let mut club = Club::start(json!({"/regions/a%2Fb/halls/1": {"id": "1", "name": "x"}})).await;
+async fn checked_import_by_identity() -> Club {
+    let club = Club::start(json!({"/regions/a%2Fb/halls/1": {"id": "1", "name": "x"}})).await;
     club.run("import --set region=a/b", 0);
     assert_has(
         &club.file("imports.tf"),
         &["identity = {", "region = \"a/b\""],
     );
-    if tests::terraform_version::at_least(12, "identity") {
-        club.assert_only_imports(1);
-    }
+    club
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn an_id_with_the_separator_in_it_is_imported_by_identity() {
+    checked_import_by_identity().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs Terraform 1.12"]
+async fn newer_terraform_imports_by_identity() {
+    tests::terraform_version::require(12);
+    checked_import_by_identity().await.assert_only_imports(1);
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -264,8 +303,7 @@ async fn a_bad_element_does_not_cost_the_others() {
     }
 }
 
-#[tokio::test(flavor = "multi_thread")]
-async fn secrets_in_free_form_values_become_variables() {
+async fn checked_import_of_free_form_secrets(kind: &str) -> Club {
     let labels = json!({
         "apiKey": "hunter2",
         "database": "postgres://ann:hunter2@db.example/a",
@@ -276,48 +314,60 @@ async fn secrets_in_free_form_values_become_variables() {
         "plain": "ssh://git@a.example:22/?author=ann",
     });
     let extra = json!({"env": [{"name": "DB_PASSWORD", "value": "hunter2"}], "max_tokens": 512});
+    let mut club = Club::start(
+        json!({"/teams/1": {"id": "1", "name": "a", "labels": labels, "extra": extra}}),
+    )
+    .await;
+    let mapping = json!({"resources": {"team": {"attributes": {"extra": {"type": kind}}}}});
+    club.project.write("mapping.yaml", &mapping.to_string());
+    let report = club.run("import --type team", 0);
+    assert_eq!(report.matches("looks like a secret").count(), 7, "{report}");
+    let team = club.file("club_team.tf");
+    assert_has(&team, &["author=ann", "DB_PASSWORD", "= 512"]);
+    assert!(!(team + &club.file("variables.tf") + &report).contains("hunter2"));
+    for (key, value) in labels.as_object().expect("labels") {
+        let name = format!("TF_VAR_club_team_a_labels_{}", key.to_lowercase());
+        club.workspace.env(&name, value.as_str().expect("text"));
+    }
+    club.workspace
+        .env("TF_VAR_club_team_a_extra_env_0_value", "hunter2");
+    club
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn secrets_in_free_form_values_become_variables() {
     for kind in ["json", "dynamic"] {
-        let mut club = Club::start(
-            json!({"/teams/1": {"id": "1", "name": "a", "labels": labels, "extra": extra}}),
-        )
-        .await;
-        let mapping = json!({"resources": {"team": {"attributes": {"extra": {"type": kind}}}}});
-        club.project.write("mapping.yaml", &mapping.to_string());
-        let report = club.run("import --type team", 0);
-        assert_eq!(report.matches("looks like a secret").count(), 7, "{report}");
-        let team = club.file("club_team.tf");
-        assert_has(&team, &["author=ann", "DB_PASSWORD", "= 512"]);
-        assert!(!(team + &club.file("variables.tf") + &report).contains("hunter2"));
-        for (key, value) in labels.as_object().expect("labels") {
-            let name = format!("TF_VAR_club_team_a_labels_{}", key.to_lowercase());
-            club.workspace.env(&name, value.as_str().expect("text"));
-        }
-        club.workspace
-            .env("TF_VAR_club_team_a_extra_env_0_value", "hunter2");
-        if terraform_available("commands::import") {
-            let preview = Preview::start(
-                club.project
-                    .command("preview")
-                    .env("CLUB_ENDPOINT", &club.api.url),
-            );
-            preview.attach(&mut club.workspace);
-            club.workspace.run(&["fmt", "-check", "-diff"]).success();
-            let applied = club
-                .workspace
-                .run(&["apply", "-auto-approve", "-no-color"])
-                .success()
-                .text();
-            assert!(
-                applied.contains("1 imported") && !applied.contains("hunter2"),
-                "{applied}"
-            );
-            assert!(
-                club.api
-                    .take()
-                    .iter()
-                    .all(|(line, _)| line.starts_with("GET "))
-            );
-        }
+        checked_import_of_free_form_secrets(kind).await;
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs Terraform"]
+async fn terraform_imports_free_form_secrets_without_showing_them() {
+    for kind in ["json", "dynamic"] {
+        let mut club = checked_import_of_free_form_secrets(kind).await;
+        let preview = Preview::start(
+            club.project
+                .command("preview")
+                .env("CLUB_ENDPOINT", &club.api.url),
+        );
+        preview.attach(&mut club.workspace);
+        club.workspace.run(&["fmt", "-check", "-diff"]).success();
+        let applied = club
+            .workspace
+            .run(&["apply", "-auto-approve", "-no-color"])
+            .success()
+            .text();
+        assert!(
+            applied.contains("1 imported") && !applied.contains("hunter2"),
+            "{applied}"
+        );
+        assert!(
+            club.api
+                .take()
+                .iter()
+                .all(|(line, _)| line.starts_with("GET "))
+        );
     }
 }
 

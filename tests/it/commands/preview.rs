@@ -3,7 +3,7 @@
 use super::{Project, assert_has};
 use std::path::Path;
 use tests::preview::Preview;
-use tfsdk_testing::terraform::{Workspace, terraform_available};
+use tfsdk_testing::terraform::Workspace;
 
 const CLUB: &str = include_str!("club.yaml");
 const CONFIGURATION: &str = r#"
@@ -21,10 +21,8 @@ const SENSITIVE: &str =
     "version: 1\nresources: {team: {at: /teams, attributes: {name: {sensitive: true}}}}";
 
 #[test]
+#[ignore = "needs Terraform"]
 fn terraform_sees_each_saved_mapping_and_the_last_good_one_after_an_error() {
-    if !terraform_available("commands::preview") {
-        return;
-    }
     let project = Project::new(CLUB);
     let preview = Preview::start(&mut project.command("preview --watch"));
     let mut workspace = Workspace::new();

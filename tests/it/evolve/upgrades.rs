@@ -6,7 +6,7 @@ use serde_json::{Value as Json, json};
 use std::sync::Arc;
 use tests::mock_api::{Behaviour, MockApi};
 use tfsdk_rest::RestProvider;
-use tfsdk_testing::terraform::{Workspace, terraform_available};
+use tfsdk_testing::terraform::Workspace;
 use tfsdk_testing::{Failure, Source};
 
 const FIRST: &str = "colour: {type: string}, size: {type: string}, tag: {type: string}, \
@@ -101,10 +101,8 @@ async fn served(model: &Provider) -> String {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs Terraform"]
 async fn terraform_upgrades_and_moves_the_state_file_of_the_old_provider() {
-    if !terraform_available("state upgrades") {
-        return;
-    }
     let api = MockApi::start(Behaviour::default());
     let [first, third, renamed] = generations();
     let config = |type_name: &str, values: Json, moved: Json| {

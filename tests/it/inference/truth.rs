@@ -10,7 +10,7 @@ use std::path::PathBuf;
 type Row = BTreeMap<String, String>;
 
 fn shared(path: &str) -> PathBuf {
-    tests::build::root().join("../shared").join(path)
+    tests::build::shared(path)
 }
 
 fn rows(path: &str) -> Vec<Row> {
@@ -196,7 +196,7 @@ fn sends_something(provider: &Provider, row: &Row) -> bool {
 }
 
 #[test]
-#[ignore = "scripts/truth"]
+#[ignore = "a report without assertions: run scripts/truth"]
 fn table() {
     let wanted = std::env::var("APIS").unwrap_or_default();
     let files = std::fs::read_dir(shared("reference/truth")).expect("../shared/reference/truth");
@@ -243,11 +243,8 @@ fn table() {
 }
 
 #[test]
+#[ignore = "needs the corpus"]
 fn the_documented_figures_hold_for_the_smaller_apis() {
-    if !shared("reference/truth").exists() {
-        println!("skipped: no truth tables beside the project");
-        return;
-    }
     let page =
         std::fs::read_to_string(tests::build::root().join("docs/inference.md")).expect("the page");
     for api in ["grafana-cloud", "hcloud", "prefect", "stackit"] {

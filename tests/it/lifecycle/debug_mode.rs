@@ -3,7 +3,7 @@
 use super::{api, program};
 use std::io::{BufRead, BufReader};
 use std::process::{Child, Command, Stdio};
-use tfsdk_testing::terraform::{Workspace, terraform_available};
+use tfsdk_testing::terraform::Workspace;
 
 /// Killed when the test ends, however it ends.
 struct Started(Child);
@@ -16,10 +16,8 @@ impl Drop for Started {
 }
 
 #[test]
+#[ignore = "needs Terraform"]
 fn terraform_takes_the_variable_that_debug_mode_prints() {
-    if !terraform_available("debug mode") {
-        return;
-    }
     let api = api();
     let mut child = Command::new(program())
         .arg("--debug")

@@ -3,7 +3,6 @@
 use super::{api, core, workspace};
 use serde_json::{Map, Value as Json, json};
 use tests::mock_api::MockApi;
-use tfsdk_testing::terraform::terraform_available;
 use tfsdk_testing::{Action, Failure};
 
 /// The life of one object.
@@ -370,10 +369,8 @@ fn configuration(lives: &[Life], config: impl Fn(&Life) -> Json, imports: &[Json
 }
 
 #[test]
+#[ignore = "needs Terraform"]
 fn in_terraform() -> Result<(), std::io::Error> {
-    if !terraform_available("the life of every kiosk resource in terraform") {
-        return Ok(());
-    }
     let api = api();
     let folder = tempfile::tempdir()?;
     let workspace = workspace(folder.path(), &api)?;

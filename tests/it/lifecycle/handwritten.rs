@@ -2,7 +2,7 @@
 
 use serde_json::{Value as Json, json};
 use tests::scripted::Scripted;
-use tfsdk_testing::terraform::{Mirror, Workspace, terraform_available};
+use tfsdk_testing::terraform::{Mirror, Workspace};
 use tfsdk_testing::{Action, Core, Failure, Value};
 
 /// An API that has one blend, one stand and a special.
@@ -58,10 +58,8 @@ async fn a_blend_lives() -> Result<(), Failure> {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs Terraform"]
 async fn terraform_takes_what_is_written_by_hand() -> Result<(), std::io::Error> {
-    if !terraform_available("what is written by hand, in terraform") {
-        return Ok(());
-    }
     let api = api().await;
     let folder = tempfile::tempdir()?;
     let mirror = Mirror::new(folder.path());

@@ -1,7 +1,6 @@
 //! No secret reaches a log, whatever is logged.
 
 use super::{api, workspace};
-use tfsdk_testing::terraform::terraform_available;
 
 const CONFIGURATION: &str = r#"
 terraform {
@@ -23,10 +22,8 @@ resource "kiosk_drink" "a" {
 "#;
 
 #[test]
+#[ignore = "needs Terraform"]
 fn terraform_logs_calls_and_no_secrets() -> Result<(), std::io::Error> {
-    if !terraform_available("the log of terraform") {
-        return Ok(());
-    }
     let api = api();
     let folder = tempfile::tempdir()?;
     let mut workspace = workspace(folder.path(), &api)?;
@@ -66,10 +63,8 @@ fn terraform_logs_calls_and_no_secrets() -> Result<(), std::io::Error> {
 }
 
 #[test]
+#[ignore = "needs Terraform"]
 fn the_level_of_the_providers_own_log_is_the_users() -> Result<(), std::io::Error> {
-    if !terraform_available("the levels of the log") {
-        return Ok(());
-    }
     let api = api();
     let folder = tempfile::tempdir()?;
     let mut workspace = workspace(folder.path(), &api)?;

@@ -9,7 +9,7 @@ use tests::{build, terraform_version};
 use tfsdk::identity::ForImport;
 use tfsdk::provider::Provider as _;
 use tfsdk_rest::RestProvider;
-use tfsdk_testing::terraform::{Workspace, terraform_available};
+use tfsdk_testing::terraform::Workspace;
 
 fn entries(folder: &Path) -> Vec<PathBuf> {
     let entries = folder.read_dir().into_iter().flatten();
@@ -30,15 +30,8 @@ fn snippets(page: &str) -> Vec<&str> {
     starts.filter_map(|rest| rest.split("```").next()).collect()
 }
 
-/// The syntax that the binary does not know yet.
-fn unsupported() -> Vec<&'static str> {
-    let syntax = [(12, "  identity = {"), (14, "action \""), (14, "list \"")];
-    syntax
-        .into_iter()
-        .filter(|(since, text)| !terraform_version::at_least(*since, text))
-        .map(|(_, text)| text)
-        .collect()
-}
+/// The syntax that Terraform 1.11 and OpenTofu do not have.
+const NEWER_SYNTAX: &[&str] = &["  identity = {", "action \"", "list \""];
 
 /// Gives blocks names of their own, so that all examples fit into one module.
 fn numbered(text: &str, number: usize) -> String {
@@ -55,11 +48,19 @@ fn numbered(text: &str, number: usize) -> String {
 }
 
 #[test]
-fn terraform_validates_every_example_and_leaves_its_format_alone() {
-    if !terraform_available("the examples") {
-        return;
-    }
-    let unsupported = unsupported();
+#[ignore = "needs Terraform"]
+fn terraform_validates_the_basic_examples_and_leaves_their_format_alone() {
+    validate_examples(NEWER_SYNTAX);
+}
+
+#[test]
+#[ignore = "needs Terraform 1.14"]
+fn newer_terraform_validates_every_example() {
+    terraform_version::require(14);
+    validate_examples(&[]);
+}
+
+fn validate_examples(unsupported: &[&str]) {
     for folder in entries(&build::root().join("generated")) {
         let package = folder.file_name().expect("a name").to_string_lossy();
         let name = package.trim_start_matches("terraform-provider-");

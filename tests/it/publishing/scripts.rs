@@ -1,25 +1,14 @@
 //! The scripts of a generated crate, run as its workflows run them.
 
 use super::{GENERATE, Repository, assert_has};
-use std::process::Command;
 use tests::build;
-use tfsdk_testing::terraform::{Mirror, Workspace, terraform_available};
+use tfsdk_testing::terraform::{Mirror, Workspace};
 
 const MAPPING: &str = "provider: {registry: acme/prefect}\n";
 
-fn installed(program: &str) -> bool {
-    let found = Command::new(program).arg("--version").output().is_ok();
-    if !found {
-        println!("skipped: `{program}` is not installed");
-    }
-    found
-}
-
 #[test]
+#[ignore = "needs Terraform and zip"]
 fn terraform_installs_the_dry_run() {
-    if !terraform_available("the dry run of a release") || !installed("zip") {
-        return;
-    }
     let repository = Repository::new(MAPPING);
     let binary = build::program("terraform-provider-prefect");
     repository.shell(
@@ -33,10 +22,8 @@ fn terraform_installs_the_dry_run() {
 }
 
 #[test]
+#[ignore = "needs zip, unzip and sha256sum"]
 fn a_release_has_the_names_that_registries_expect() {
-    if !["zip", "unzip", "sha256sum"].into_iter().all(installed) {
-        return;
-    }
     let repository = Repository::new(MAPPING);
     repository.write("scripts/sign.sh", "cp \"$1\" \"$2\"");
     // In place of the compiler's output, the binary holds the version and target that cargo was given.
@@ -69,10 +56,8 @@ fn a_release_has_the_names_that_registries_expect() {
 }
 
 #[test]
+#[ignore = "needs zip and gpg"]
 fn gpg_verifies_the_signature_of_a_mirrored_release() {
-    if !["zip", "gpg", "gpgconf"].into_iter().all(installed) {
-        return;
-    }
     let script = r#"
         export GNUPGHOME=$PWD/keys GPG_FINGERPRINT=a@example.com GPG_PASSPHRASE='two words'
         mkdir -m 700 keys
@@ -135,14 +120,13 @@ fn the_report_follows_a_pull_request() {
 }
 
 #[test]
+#[ignore = "needs shellcheck and actionlint"]
 fn linters_accept_scripts_and_workflows() {
     let repository = Repository::new(MAPPING);
     for (linter, files) in [
         ("shellcheck", "scripts/*.sh"),
         ("actionlint", ".github/workflows/*"),
     ] {
-        if installed(linter) {
-            repository.shell(&format!("{linter} {files}"), 0);
-        }
+        repository.shell(&format!("{linter} {files}"), 0);
     }
 }

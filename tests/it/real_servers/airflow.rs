@@ -3,7 +3,6 @@
 use tests::real_life::{Object, RealLife};
 use tests::real_provider::{RealProvider, document};
 use tests::real_server::RealServer;
-use tfsdk_testing::terraform::terraform_available;
 
 // Teams are off on a fresh server.
 const UNSET: &[&str] = &["team_name"];
@@ -148,17 +147,11 @@ const CONNECTION: Object = Object {
 };
 
 #[test]
+#[ignore = "needs Terraform and Airflow"]
 fn pools_variables_and_connections_live_through_all_steps() {
-    if !terraform_available("real_servers::airflow") {
-        return;
-    }
-    let Some(document) = document("airflow", "openapi.json") else {
-        return;
-    };
+    let document = document("airflow", "openapi.json");
     let provider = RealProvider::generate("airflow", &document, "airflow.mapping.yaml");
-    let Some(server) = RealServer::start("airflow", &[]) else {
-        return;
-    };
+    let server = RealServer::start("airflow", &[]);
     let body = r#"{"username":"admin","password":"admin-pw"}"#;
     let (status, answer) = server.call("POST", "/auth/token", &[], body);
     assert_eq!(status, 201, "{answer}");

@@ -3,7 +3,6 @@
 use tests::real_life::{Gone, Object, RealLife};
 use tests::real_provider::{RealProvider, document};
 use tests::real_server::RealServer;
-use tfsdk_testing::terraform::terraform_available;
 
 const SILENCE: Object = Object {
     address: "alertmanager_silence.main",
@@ -49,17 +48,11 @@ const SILENCE: Object = Object {
 };
 
 #[test]
+#[ignore = "needs Terraform and Alertmanager"]
 fn silences_live_through_successors_and_soft_deletes() {
-    if !terraform_available("real_servers::alertmanager") {
-        return;
-    }
-    let Some(document) = document("alertmanager", "openapi.yaml") else {
-        return;
-    };
+    let document = document("alertmanager", "openapi.yaml");
     let provider = RealProvider::generate("alertmanager", &document, "alertmanager.mapping.yaml");
-    let Some(server) = RealServer::start("alertmanager", &[]) else {
-        return;
-    };
+    let server = RealServer::start("alertmanager", &[]);
     let endpoint = format!("{}/api/v2", server.url());
     RealLife {
         server: &server,

@@ -10,7 +10,6 @@ use std::process::Command;
 use tests::real_life::{Object, RealLife};
 use tests::real_provider::{RealProvider, document};
 use tests::real_server::RealServer;
-use tfsdk_testing::terraform::terraform_available;
 
 /// Most objects go by their names and have a description.
 const NAMED: Object = Object {
@@ -24,17 +23,11 @@ const NAMED: Object = Object {
 };
 
 #[test]
+#[ignore = "needs Terraform and LXD"]
 fn everything_on_a_fresh_lxd_lives_through_all_steps() {
-    if !terraform_available("real_servers::lxd") {
-        return;
-    }
-    let Some(document) = document("lxd", "openapi.yaml") else {
-        return;
-    };
+    let document = document("lxd", "openapi.yaml");
     let provider = RealProvider::generate("lxd", &document, "lxd.mapping.yaml");
-    let Some(server) = RealServer::start("lxd", &[]) else {
-        return;
-    };
+    let server = RealServer::start("lxd", &[]);
     instances::make_originals(&server);
     let pem = |name| std::fs::read_to_string(server.setting(name)).expect("a PEM file");
     let life = RealLife {

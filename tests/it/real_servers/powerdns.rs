@@ -3,7 +3,7 @@
 use serde_json::Value as Json;
 use tests::build;
 use tests::real_server::RealServer;
-use tfsdk_testing::terraform::{Mirror, Workspace, terraform_available};
+use tfsdk_testing::terraform::{Mirror, Workspace};
 
 const KEY: &str = "X-API-Key: changeme";
 const PREAMBLE: &str = r#"
@@ -56,13 +56,9 @@ fn on_server(server: &RealServer, name: &str) -> Json {
 }
 
 #[test]
+#[ignore = "needs Terraform and PowerDNS"]
 fn a_zone_lives_through_everything_that_terraform_does() {
-    if !terraform_available("real_servers::powerdns") {
-        return;
-    }
-    let Some(server) = RealServer::start("powerdns", &[]) else {
-        return;
-    };
+    let server = RealServer::start("powerdns", &[]);
     let binary = build::program("terraform-provider-powerdns");
     let folder = tempfile::tempdir().expect("a folder");
     let mirror = Mirror::new(folder.path());
@@ -134,13 +130,9 @@ fn a_zone_lives_through_everything_that_terraform_does() {
 }
 
 #[test]
+#[ignore = "needs Terraform and PowerDNS"]
 fn a_zone_that_exists_is_imported_and_plans_empty() {
-    if !terraform_available("real_servers::powerdns") {
-        return;
-    }
-    let Some(server) = RealServer::start("powerdns", &[]) else {
-        return;
-    };
+    let server = RealServer::start("powerdns", &[]);
     let body = r#"{"name":"example.com.","kind":"Native","nameservers":["ns1.example.com."]}"#;
     let path = "/api/v1/servers/localhost/zones";
     assert_eq!(server.call("POST", path, &[KEY], body).0, 201);
@@ -182,13 +174,9 @@ resource "powerdns_zone" "main" {{
 }
 
 #[test]
+#[ignore = "needs Terraform and PowerDNS"]
 fn a_wrong_key_is_explained_and_never_shown() {
-    if !terraform_available("real_servers::powerdns") {
-        return;
-    }
-    let Some(server) = RealServer::start("powerdns", &[]) else {
-        return;
-    };
+    let server = RealServer::start("powerdns", &[]);
     let binary = build::program("terraform-provider-powerdns");
     let folder = tempfile::tempdir().expect("a folder");
     let mirror = Mirror::new(folder.path());

@@ -4,7 +4,7 @@ use std::process::Command;
 use tests::build;
 use tests::preview::{Preview, assert_only_imports};
 use tests::real_server::RealServer;
-use tfsdk_testing::terraform::{Workspace, terraform_available};
+use tfsdk_testing::terraform::Workspace;
 
 const KEY: &[&str] = &["X-API-Key: changeme"];
 const ROOT: &str = "/api/v1/servers/localhost";
@@ -28,13 +28,9 @@ const OBJECTS: [(&str, &str); 4] = [
 ];
 
 #[test]
+#[ignore = "needs Terraform and PowerDNS"]
 fn what_exists_is_adopted_without_a_change_and_without_a_compiler() {
-    if !terraform_available("real_servers::powerdns_import") {
-        return;
-    }
-    let Some(server) = RealServer::start("powerdns", &[]) else {
-        return;
-    };
+    let server = RealServer::start("powerdns", &[]);
     for (list, body) in OBJECTS {
         server.tell("POST", &format!("{ROOT}/{list}"), KEY, body);
     }
@@ -77,13 +73,9 @@ fn what_exists_is_adopted_without_a_change_and_without_a_compiler() {
 }
 
 #[test]
+#[ignore = "needs Terraform and PowerDNS"]
 fn records_refer_to_their_zone_and_private_keys_stay_out() {
-    if !terraform_available("real_servers::powerdns_import") {
-        return;
-    }
-    let Some(server) = RealServer::start("powerdns", &[]) else {
-        return;
-    };
+    let server = RealServer::start("powerdns", &[]);
     let zone = r#"{"name": "a.", "kind": "Native", "nameservers": ["ns.a."], "dnssec": true}"#;
     server.tell("POST", &format!("{ROOT}/zones"), KEY, zone);
     let mut workspace = Workspace::new();

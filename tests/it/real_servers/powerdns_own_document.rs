@@ -4,7 +4,6 @@ use tests::real_life::{Gone, Object, RealLife};
 use tests::real_provider::RealProvider;
 use tests::real_server::RealServer;
 use tests::validating_proxy::ValidatingProxy;
-use tfsdk_testing::terraform::terraform_available;
 
 const TSIG_KEY: Object = Object {
     address: "pdns_tsigkey.main",
@@ -167,13 +166,9 @@ const AUTOPRIMARY: Object = Object {
 };
 
 #[test]
+#[ignore = "needs Terraform and PowerDNS"]
 fn everything_on_a_fresh_powerdns_lives_through_all_steps() {
-    if !terraform_available("real_servers::powerdns_own_document") {
-        return;
-    }
-    let Some(server) = RealServer::start("powerdns", &[("API_KEY", "sesame")]) else {
-        return;
-    };
+    let server = RealServer::start("powerdns", &[("API_KEY", "sesame")]);
     let headers = &["X-API-Key: sesame"];
     let document = server.folder().join("openapi.yaml");
     let (_, served) = server.call("GET", "/api/docs", headers, "");

@@ -25,10 +25,9 @@ fn names(server: &RealServer) -> Vec<Json> {
 }
 
 #[tokio::test]
+#[ignore = "needs PowerDNS"]
 async fn only_objects_with_the_prefix_are_deleted() {
-    let Some(server) = RealServer::start("powerdns", &[]) else {
-        return;
-    };
+    let server = RealServer::start("powerdns", &[]);
     for name in ["tf-acc-one", "not-tf-acc-one"] {
         let zone = json!({"name": format!("{name}.example."), "kind": "Native"});
         let key = json!({"name": name, "algorithm": "hmac-sha256"});

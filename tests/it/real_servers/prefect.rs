@@ -3,7 +3,7 @@
 use serde_json::Value as Json;
 use tests::build;
 use tests::real_server::RealServer;
-use tfsdk_testing::terraform::{Workspace, terraform_available};
+use tfsdk_testing::terraform::Workspace;
 
 // `deploy:secret-word` in base 64.
 const ACCOUNT: &str = "Authorization: Basic ZGVwbG95OnNlY3JldC13b3Jk";
@@ -59,13 +59,9 @@ fn pool(server: &RealServer) -> Json {
 }
 
 #[test]
+#[ignore = "needs Terraform and Prefect"]
 fn pools_queues_variables_and_limits_live_through_everything() {
-    if !terraform_available("real_servers::prefect") {
-        return;
-    }
-    let Some(server) = RealServer::start("prefect", &[("BASIC", "deploy:secret-word")]) else {
-        return;
-    };
+    let server = RealServer::start("prefect", &[("BASIC", "deploy:secret-word")]);
     let binary = build::program("terraform-provider-prefect");
     let mut workspace = Workspace::with_override("prefect", &binary);
     workspace.env("PREFECT_ENDPOINT", &format!("{}/api", server.url()));

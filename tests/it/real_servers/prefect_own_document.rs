@@ -10,20 +10,13 @@ use tests::real_life::RealLife;
 use tests::real_provider::{RealProvider, document};
 use tests::real_server::RealServer;
 use tests::validating_proxy::ValidatingProxy;
-use tfsdk_testing::terraform::terraform_available;
 
 #[test]
+#[ignore = "needs Terraform and Prefect"]
 fn everything_on_a_fresh_prefect_lives_through_all_steps() {
-    if !terraform_available("real_servers::prefect_own_document") {
-        return;
-    }
-    let Some(document) = document("prefect", "openapi.json") else {
-        return;
-    };
+    let document = document("prefect", "openapi.json");
     let provider = RealProvider::generate("pf", &document, "prefect.mapping.yaml");
-    let Some(server) = RealServer::start("prefect", &[]) else {
-        return;
-    };
+    let server = RealServer::start("prefect", &[]);
     let proxy = ValidatingProxy::start(&server, "/api", &document);
     RealLife {
         server: &server,

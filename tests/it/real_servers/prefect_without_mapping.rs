@@ -3,7 +3,7 @@
 use std::process::Command;
 use tests::build;
 use tests::real_server::RealServer;
-use tfsdk_testing::terraform::{Workspace, terraform_available};
+use tfsdk_testing::terraform::Workspace;
 
 fn configuration(limit: u32, value: &str) -> String {
     format!(
@@ -34,15 +34,9 @@ resource "prefect_v2_concurrency_limit" "database" {{
 }
 
 #[test]
+#[ignore = "needs Terraform, Prefect and the corpus"]
 fn prefect_works_from_its_own_document_without_a_mapping() {
-    let document = build::root().join("../shared/specs/prefect/schema.json");
-    if !document.exists() {
-        println!("prefect_without_mapping: skipped, ../shared/specs/prefect is not there");
-        return;
-    }
-    if !terraform_available("real_servers::prefect_without_mapping") {
-        return;
-    }
+    let document = build::shared("specs/prefect/schema.json");
     let folder = tempfile::tempdir().expect("a folder");
     let output = folder.path().join("terraform-provider-prefect");
     let generator = build::program("gen");
@@ -64,9 +58,7 @@ fn prefect_works_from_its_own_document_without_a_mapping() {
         String::from_utf8_lossy(&run.stderr)
     );
     let binary = build::standalone(&output, "terraform-provider-prefect");
-    let Some(server) = RealServer::start("prefect", &[]) else {
-        return;
-    };
+    let server = RealServer::start("prefect", &[]);
     let mut workspace = Workspace::with_override("prefect", &binary);
     workspace.env("PREFECT_ENDPOINT", &format!("{}/api", server.url()));
 

@@ -3,7 +3,6 @@
 use tests::real_life::{Gone, Object, RealLife, in_days};
 use tests::real_provider::{RealProvider, document};
 use tests::real_server::RealServer;
-use tfsdk_testing::terraform::terraform_available;
 
 const TOKEN: &str = "*:*.tf-admin-0123456789abcdef0123456789abcdef";
 
@@ -390,17 +389,11 @@ const INVITE_LINK: Object = Object {
 };
 
 #[test]
+#[ignore = "needs Terraform and Unleash"]
 fn everything_on_a_fresh_unleash_lives_through_all_steps() {
-    if !terraform_available("real_servers::unleash") {
-        return;
-    }
-    let Some(document) = document("unleash", "openapi.json") else {
-        return;
-    };
+    let document = document("unleash", "openapi.json");
     let provider = RealProvider::generate("unleash", &document, "unleash.mapping.yaml");
-    let Some(server) = RealServer::start("unleash", &[]) else {
-        return;
-    };
+    let server = RealServer::start("unleash", &[]);
     let endpoint = server.url();
     let life = RealLife {
         server: &server,

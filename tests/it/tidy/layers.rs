@@ -2,26 +2,40 @@
 
 use super::files;
 
-/// The generator's modules in the order of the pipeline; those of one row do not see each other,
-/// but for the first, whose messages need places and whose reading needs messages.
-const ROWS: [&[&str]; 12] = [
-    &["source", "diagnostic", "naming"],
-    &["model"],
-    &["openapi", "mapping"],
-    &["infer"],
-    &["lower"],
-    &["check"],
-    &["replay", "view"],
-    &["evolve", "report", "declared"],
-    &["inputs", "draft", "lifecycle"],
-    &["files"],
-    &["render", "adopt"],
-    &["cli"],
+/// The generator's crates, whose order the compiler enforces, each with its modules in the order of the
+/// pipeline. Modules of one row do not see each other, except those of [`FOUNDATION`].
+const CRATES: [(&str, &[&[&str]]); 5] = [
+    ("generator/model/src/", &[FOUNDATION, &["model"]]),
+    ("generator/input/src/", &[&["openapi", "mapping"]]),
+    (
+        "generator/lower/src/",
+        &[
+            &["infer"],
+            &["lower"],
+            &["check"],
+            &["replay"],
+            &["evolve", "report"],
+            &["inputs"],
+        ],
+    ),
+    ("generator/emit/src/", &[&["view"], &["files"], &["render"]]),
+    (
+        "generator/src/",
+        &[&["declared"], &["draft", "lifecycle"], &["adopt"], &["cli"]],
+    ),
 ];
 
-/// All other modules work from the model alone, which is why `--model` gives the same crate.
-const SEE_OPENAPI: [&str; 7] = [
-    "openapi", "infer", "lower", "report", "inputs", "draft", "cli",
+/// Diagnostics need source locations, and reading a source reports diagnostics.
+const FOUNDATION: &[&str] = &["source", "diagnostic", "naming"];
+
+/// Their crates can see OpenAPI, but they must not, so that `--model` gives the same result.
+const MODEL_ONLY: [&str; 6] = [
+    "check",
+    "replay",
+    "evolve",
+    "declared",
+    "lifecycle",
+    "adopt",
 ];
 
 /// The lines of code of a file before its tests, with their numbers.
@@ -37,13 +51,20 @@ fn is_test(name: &str) -> bool {
     name.ends_with("tests.rs") || name.contains("/tests/")
 }
 
-fn row(module: &str) -> Option<usize> {
-    ROWS.iter().position(|row| row.contains(&module))
+fn generator_sources() -> impl Iterator<Item = (String, String)> {
+    let all = CRATES.iter().flat_map(|(folder, _)| files(folder, ".rs"));
+    all.filter(|(name, _)| !is_test(name))
 }
 
-/// The generator's own module of a file: `generator/src/lower/kind.rs` → `lower`.
+/// The row of `module`, if it is in the same crate as the file `name`.
+fn row(name: &str, module: &str) -> Option<usize> {
+    let (_, rows) = CRATES.iter().find(|(folder, _)| name.starts_with(folder))?;
+    rows.iter().position(|row| row.contains(&module))
+}
+
+/// The top-level module of a file: `generator/emit/src/view/cases.rs` → `view`.
 fn module(name: &str) -> Option<&str> {
-    let rest = name.strip_prefix("generator/src/")?;
+    let (_, rest) = name.split_once("/src/")?;
     let first = rest.split('/').next()?;
     Some(first.strip_suffix(".rs").unwrap_or(first))
 }
@@ -52,7 +73,7 @@ fn layer_faults(name: &str, text: &str) -> Vec<String> {
     let Some(own) = module(name) else {
         return Vec::new();
     };
-    let Some(own_row) = row(own) else {
+    let Some(own_row) = row(name, own) else {
         return Vec::new();
     };
     let mut faults = Vec::new();
@@ -71,9 +92,10 @@ fn layer_faults(name: &str, text: &str) -> Vec<String> {
                 .chars()
                 .take_while(|c| c.is_alphanumeric() || *c == '_')
                 .collect();
-            let Some(used_row) = row(&used) else { continue };
-            let allowed = used == own || used_row < own_row || (used_row == 0 && own_row == 0);
-            if used == "openapi" && !SEE_OPENAPI.contains(&own) {
+            let allowed = used == own
+                || row(name, &used).is_none_or(|used_row| used_row < own_row)
+                || (FOUNDATION.contains(&own) && FOUNDATION.contains(&used.as_str()));
+            if used == "openapi" && MODEL_ONLY.contains(&own) {
                 faults.push(format!(
                     "{name}:{number}: `{own}` uses `openapi`; put what it needs into the model"
                 ));
@@ -96,10 +118,8 @@ fn word_faults(name: &str, text: &str, word: &str, rule: &str) -> Vec<String> {
 
 #[test]
 fn modules_use_only_what_stands_to_their_left() {
-    let faults: Vec<String> = files("generator/src", ".rs")
-        .iter()
-        .filter(|(name, _)| !is_test(name))
-        .flat_map(|(name, text)| layer_faults(name, text))
+    let faults: Vec<String> = generator_sources()
+        .flat_map(|(name, text)| layer_faults(&name, &text))
         .collect();
     assert!(faults.is_empty(), "{}", faults.join("\n"));
 }
@@ -107,10 +127,7 @@ fn modules_use_only_what_stands_to_their_left() {
 #[test]
 fn files_and_processes_have_few_owners() {
     let mut faults = Vec::new();
-    for (name, text) in files("generator/src", ".rs") {
-        if is_test(&name) {
-            continue;
-        }
+    for (name, text) in generator_sources() {
         let owner = module(&name).unwrap_or_default();
         if !["source", "files", "cli", "main"].contains(&owner) {
             let rule = "only `source`, `files` and `cli` touch the file system";
@@ -176,21 +193,30 @@ fn generated_code_uses_the_vocabulary_alone() {
 #[test]
 fn these_rules_can_fail() {
     let fault = |name, text| layer_faults(name, text).len();
-    assert_eq!(fault("generator/src/view/mod.rs", "use crate::cli::x;"), 1);
     assert_eq!(
-        fault("generator/src/check.rs", "let a = crate::view::x();"),
+        fault("generator/emit/src/view/mod.rs", "use crate::render::x;"),
         1
     );
     assert_eq!(
-        fault("generator/src/lower/a.rs", "use crate::openapi::Api;"),
+        fault(
+            "generator/lower/src/check.rs",
+            "let a = crate::evolve::x();"
+        ),
+        1
+    );
+    assert_eq!(
+        fault("generator/lower/src/lower/a.rs", "use crate::openapi::Api;"),
         0
     );
     assert_eq!(
-        fault("generator/src/view/a.rs", "let a = \"crate::cli\";"),
+        fault("generator/src/declared/a.rs", "let a = \"crate::cli\";"),
         0
     );
     assert_eq!(
-        fault("generator/src/view/a.rs", "use crate::{model, openapi};"),
+        fault(
+            "generator/src/declared/a.rs",
+            "use crate::{model, openapi};"
+        ),
         1
     );
     assert_eq!(word_faults("a", "use std::fs;", "std::fs", "no").len(), 1);

@@ -30,18 +30,15 @@ fn licence_faults(package: &str, licence: Option<&str>, accepted: &[String]) -> 
 #[test]
 fn dependencies_have_accepted_licences() {
     let output = Command::new(env!("CARGO"))
-        .args(["metadata", "--format-version", "1", "--offline", "--locked"])
+        .args(["metadata", "--format-version", "1", "--locked"])
         .current_dir(root())
         .output()
         .expect("cargo runs");
-    if !output.status.success() {
-        // Crates of other platforms are fetched by `cargo fetch` only.
-        println!(
-            "licences: skipped, `cargo fetch` was not run: {}",
-            String::from_utf8_lossy(&output.stderr)
-        );
-        return;
-    }
+    assert!(
+        output.status.success(),
+        "`cargo metadata` failed; offline, run `cargo fetch` first:\n{}",
+        String::from_utf8_lossy(&output.stderr)
+    );
     let metadata: serde_json::Value = serde_json::from_slice(&output.stdout).expect("JSON");
     let packages = metadata["packages"].as_array().expect("packages");
     assert!(packages.len() > 50, "the dependencies went missing");

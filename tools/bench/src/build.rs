@@ -5,17 +5,17 @@ use anyhow::{Result, ensure};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-/// Builds a committed provider in the release profile and returns its binary.
+/// Builds a committed provider in the `dist` profile and returns its binary.
 pub fn provider(root: &Path, package: &str) -> Result<PathBuf> {
     ensure!(
         Command::new("cargo")
-            .args(["build", "--release", "--quiet", "--package", package])
+            .args(["build", "--profile=dist", "--quiet", "--package", package])
             .current_dir(root)
             .status()?
             .success(),
         "{package} does not build"
     );
-    Ok(target(root).join("release").join(package))
+    Ok(target(root).join("dist").join(package))
 }
 
 /// Where the workspace's builds are.
@@ -23,7 +23,7 @@ pub fn target(root: &Path) -> PathBuf {
     root.join(std::env::var("CARGO_TARGET_DIR").unwrap_or_else(|_| "target".to_owned()))
 }
 
-/// Builds the generator in the release profile and returns its binary.
+/// Builds the generator in the `dist` profile and returns its binary.
 pub fn generator(root: &Path) -> Result<PathBuf> {
     let gen_binary = provider(root, "generator")?;
     Ok(gen_binary.with_file_name("gen"))

@@ -31,7 +31,7 @@ pub fn write(
         folder.join("Cargo.toml"),
         format!(
             "[package]\nname = \"leaf\"\nversion = \"0.1.0\"\nedition = \"2024\"\n\n[dependencies]\ntfsdk-rest = {{ path = {sdk:?} }}\n\n{}\n[workspace]\n",
-            profile(root)?
+            profiles(root)?
         ),
     )?;
     std::fs::copy(root.join("Cargo.lock"), folder.join("Cargo.lock"))?;
@@ -42,7 +42,7 @@ pub fn write(
 pub fn built(root: &Path, folder: &Path) -> Result<PathBuf> {
     let target = crate::build::target(root);
     let status = Command::new("cargo")
-        .args(["build", "--release", "--quiet"])
+        .args(["build", "--profile=dist", "--quiet"])
         .env("CARGO_TARGET_DIR", &target)
         .current_dir(folder)
         .status()?;
@@ -51,17 +51,16 @@ pub fn built(root: &Path, folder: &Path) -> Result<PathBuf> {
         "the crate in {} does not build",
         folder.display()
     );
-    Ok(target.join("release/leaf"))
+    Ok(target.join("dist/leaf"))
 }
 
-/// The release profile of the workspace, which is that of every generated crate.
-fn profile(root: &Path) -> Result<String> {
+/// The workspace's optimised profiles, which generated crates have too.
+fn profiles(root: &Path) -> Result<String> {
     let manifest = std::fs::read_to_string(root.join("Cargo.toml"))?;
-    let lines = manifest
-        .lines()
-        .skip_while(|line| *line != "[profile.release]")
-        .take_while(|line| !line.contains("generator") && !line.starts_with('#'));
-    Ok(lines.fold(String::new(), |text, line| text + line + "\n"))
+    let tables = manifest
+        .split("\n\n")
+        .filter(|table| table.contains("[profile.release]") || table.contains("[profile.dist]"));
+    Ok(tables.collect::<Vec<_>>().join("\n"))
 }
 
 const MAIN: &str = r#"mod resources;

@@ -41,15 +41,13 @@ fn committed_code_is_fresh() {
     }
 }
 
-/// The facts about the protocol are kept outside the project; where they are present, nothing may be missing.
+/// The facts about the protocol are kept outside the project.
 #[test]
+#[ignore = "needs the reference tables"]
 fn proto_files_have_the_whole_protocol() {
     let table = Path::new(env!("CARGO_MANIFEST_DIR"))
         .join("../../../shared/reference/protocol/tfplugin6.tsv");
-    let Ok(table) = fs::read_to_string(table) else {
-        println!("skipped: the table of the protocol is not beside the project");
-        return;
-    };
+    let table = fs::read_to_string(table).expect("the protocol table in ../shared/reference");
     let descriptors = protox::compile(["tfplugin6.proto"], [wire_crate().join("proto")]).unwrap();
     let mut found = BTreeSet::new();
     for file in descriptors

@@ -1,4 +1,4 @@
-//! Real documents, where they are at hand, and all cases: nothing panics, no model breaks an invariant, and
+//! Real documents and all cases: nothing panics, no model breaks an invariant, and
 //! every operation is called by something or said to be left out.
 
 use super::support::understood;
@@ -9,14 +9,9 @@ use std::path::{Path, PathBuf};
 use std::time::Instant;
 
 #[test]
+#[ignore = "needs the corpus"]
 fn real_documents() {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../shared/specs");
-    let Ok(index) = std::fs::read_to_string(folder.join("INDEX.tsv")) else {
-        println!("skipped: no real documents beside the project");
-        return;
-    };
-    let files = index.lines().skip(1);
-    let files = files.filter_map(|line| Some(folder.join(line.split('\t').nth(2)?)));
+    let files = crate::corpus::documents().into_iter();
     let broken: Vec<String> = files.filter_map(|path| wrong(&path, "")).collect();
     assert!(broken.is_empty(), "{}", broken.join("\n"));
 }

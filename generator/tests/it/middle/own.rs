@@ -133,12 +133,10 @@ fn prefect() {
 }
 
 #[test]
+#[ignore = "needs the corpus"]
 fn prefect_in_its_own_words() {
     let path = project().join("../shared/specs/prefect/schema.json");
-    let Ok(text) = std::fs::read_to_string(path) else {
-        println!("skipped: no real documents beside the project");
-        return;
-    };
+    let text = std::fs::read_to_string(path).expect("the corpus in ../shared/specs");
     let provider = model(&text);
     for name in [
         "variable",

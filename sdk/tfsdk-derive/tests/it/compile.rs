@@ -1,6 +1,7 @@
 //! Where the compiler points when a model is wrong.
 
 #[test]
+#[ignore = "slow: compiles the SDK again"]
 fn mistakes_are_shown_at_the_field() {
     let cases = trybuild::TestCases::new();
     cases.compile_fail("tests/refused/*.rs");

@@ -4,7 +4,7 @@ use crate::kiosk::api::Api;
 use crate::waiting::server;
 use serde_json::json;
 use std::path::PathBuf;
-use tfsdk_testing::terraform::{Workspace, terraform_available};
+use tfsdk_testing::terraform::Workspace;
 
 /// The provider program, beside the tests. A run of these tests alone does not build it.
 fn program() -> PathBuf {
@@ -60,10 +60,8 @@ output "found" {{ value = length(data.kiosk_stands.fixed.stands) }}
 }
 
 #[test]
+#[ignore = "needs Terraform"]
 fn a_whole_life() {
-    if !terraform_available("life cycle of a declared provider") {
-        return;
-    }
     let api = Api::start();
     let mut workspace = Workspace::with_override("kiosk", &program());
     workspace.env("KIOSK_ENDPOINT", &api.address);
@@ -121,10 +119,8 @@ fn a_whole_life() {
 }
 
 #[test]
+#[ignore = "needs Terraform"]
 fn what_is_removed_survives_a_put() {
-    if !terraform_available("values that a replacing PUT must not reset") {
-        return;
-    }
     let api = Api::start();
     let mut workspace = Workspace::with_override("kiosk", &program());
     workspace.env("KIOSK_ENDPOINT", &api.address);
@@ -149,10 +145,8 @@ fn what_is_removed_survives_a_put() {
 }
 
 #[test]
+#[ignore = "needs Terraform"]
 fn another_element_takes_nothing_from_the_one_at_its_place() {
-    if !terraform_available("computed values of list elements") {
-        return;
-    }
     let api = Api::start();
     let mut workspace = Workspace::with_override("kiosk", &program());
     workspace.env("KIOSK_ENDPOINT", &api.address);
@@ -184,10 +178,8 @@ fn another_element_takes_nothing_from_the_one_at_its_place() {
 }
 
 #[test]
+#[ignore = "needs Terraform"]
 fn refusals_reach_the_practitioner_without_secrets() {
-    if !terraform_available("errors of a declared provider") {
-        return;
-    }
     let api = Api::start();
     let mut workspace = Workspace::with_override("kiosk", &program());
     workspace.env("KIOSK_ENDPOINT", &api.address);
@@ -216,10 +208,8 @@ fn refusals_reach_the_practitioner_without_secrets() {
 }
 
 #[test]
+#[ignore = "needs Terraform"]
 fn existing_objects_are_imported() {
-    if !terraform_available("import into a declared provider") {
-        return;
-    }
     let api = Api::start();
     let mut workspace = Workspace::with_override("kiosk", &program());
     workspace.env("KIOSK_ENDPOINT", &api.address);
@@ -262,10 +252,8 @@ fn started(
 }
 
 #[test]
+#[ignore = "needs Terraform"]
 fn sessions_last_for_one_run() {
-    if !terraform_available("ephemeral resources of a declared provider") {
-        return;
-    }
     let server = started(|call| match call.line.as_str() {
         "POST /sessions" => {
             let id = format!("s{}", call.before);
@@ -312,10 +300,8 @@ ephemeral "kiosk_session" "mine" {
 }
 
 #[test]
+#[ignore = "needs Terraform"]
 fn a_provider_block_may_come_from_another_object() {
-    if !terraform_available("a provider block that is not known while terraform plans") {
-        return;
-    }
     let api = Api::start();
     let mut workspace = Workspace::with_override("kiosk", &program());
     workspace.env("KIOSK_ENDPOINT", "");

@@ -8,7 +8,7 @@ pub use mirror::{HOST, Mirror, platform};
 pub use output::Output;
 pub use workspace::Workspace;
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
 
 /// The `terraform` (else `tofu`) on the path. `TERRAFORM_BINARY` names another one.
@@ -29,7 +29,20 @@ pub fn terraform_binary() -> Option<&'static PathBuf> {
         .as_ref()
 }
 
-/// Whether tests can run the real binary. Says on one line what is skipped when they cannot.
+/// [`terraform_binary`], for a test that is marked `#[ignore = "needs Terraform"]`.
+///
+/// # Panics
+/// When there is none.
+#[track_caller]
+pub fn require_terraform() -> &'static Path {
+    terraform_binary().expect(
+        "this test needs Terraform: put `terraform` or `tofu` on the PATH, or set TERRAFORM_BINARY",
+    )
+}
+
+/// Whether tests can run the real binary; if not, prints that `what` is skipped.
+///
+/// A test that returns early counts as passed, so prefer `#[ignore]` and [`require_terraform`].
 pub fn terraform_available(what: &str) -> bool {
     let available = terraform_binary().is_some();
     if !available {

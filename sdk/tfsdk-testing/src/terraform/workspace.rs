@@ -1,6 +1,6 @@
 //! One folder with a configuration, and the commands run in it.
 
-use super::{HOST, Mirror, Output, terraform_binary};
+use super::{HOST, Mirror, Output, require_terraform};
 use serde_json::Value as Json;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -84,8 +84,7 @@ impl Workspace {
 
     /// Runs `terraform` with `arguments`.
     pub fn run(&self, arguments: &[&str]) -> Output {
-        let binary = terraform_binary().expect("terraform on the PATH: ask terraform_available()");
-        let output = Command::new(binary)
+        let output = Command::new(require_terraform())
             .args(arguments)
             .current_dir(self.path())
             .env("TF_CLI_CONFIG_FILE", self.path().join("terraform.rc"))

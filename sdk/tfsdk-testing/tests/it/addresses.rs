@@ -4,7 +4,7 @@ use serde_json::{Value as Json, json};
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk::Value;
 use tfsdk::address::{Address, ImportSource, InstanceKey, Removal};
-use tfsdk_testing::terraform::{Workspace, terraform_available};
+use tfsdk_testing::terraform::Workspace;
 
 /// Keys and ids that a careless writer breaks on.
 const HOSTILE: &[&str] = &[
@@ -59,10 +59,8 @@ fn changes(workspace: &Workspace) -> Vec<Json> {
 }
 
 #[test]
+#[ignore = "needs Terraform"]
 fn terraform_reads_what_is_written() {
-    if !terraform_available("import, moved and removed blocks read by terraform") {
-        return;
-    }
     let workspace = Workspace::new();
     let old = Address::managed("terraform_data", "old");
     let imports: String = HOSTILE
@@ -144,10 +142,8 @@ fn sorted_by_key<'c>(changes: &'c [Json], keys: &[&str]) -> Vec<&'c Json> {
 
 /// Terraform 1.11 knows no identities in blocks, but the same expression is a value elsewhere.
 #[test]
+#[ignore = "needs Terraform"]
 fn terraform_reads_identities() {
-    if !terraform_available("identities of import blocks read by terraform") {
-        return;
-    }
     let members = HOSTILE
         .iter()
         .enumerate()
@@ -235,10 +231,8 @@ const TARGETS: &[&str] = &[
 
 /// Modules by name alone are wildcards only at the end of an address.
 #[test]
+#[ignore = "needs Terraform"]
 fn targets_and_listings_are_terraforms() {
-    if !terraform_available("targets and listings compared with those of terraform") {
-        return;
-    }
     let workspace = Workspace::new();
     std::fs::create_dir_all(workspace.path().join("child/deep")).expect("folders");
     workspace.write("main.tf", TREE);

@@ -12,7 +12,6 @@ use generate::{Chance, UNKNOWN};
 use serde_json::{Value as Json, json};
 use std::collections::BTreeMap;
 use tfsdk_testing::Action;
-use tfsdk_testing::terraform::terraform_available;
 
 const COUNT: usize = 72;
 /// What the configurations are made from. `LAB_SEED` in the environment makes others.
@@ -42,10 +41,8 @@ fn changed(chance: &mut Chance, config: &Json, name: &str) -> Json {
 }
 
 #[tokio::test]
+#[ignore = "needs Terraform"]
 async fn configurations_lead_to_the_same_states() {
-    if !terraform_available("generated configurations compared with terraform") {
-        return;
-    }
     let other = std::env::var("LAB_SEED")
         .ok()
         .and_then(|seed| seed.parse().ok());
@@ -100,10 +97,8 @@ fn wrong() -> Vec<Json> {
 }
 
 #[tokio::test]
+#[ignore = "needs Terraform"]
 async fn verdicts_are_the_same() {
-    if !terraform_available("wrong configurations and providers compared with terraform") {
-        return;
-    }
     let mut lab = Lab::new().await;
     let cases = wrong().into_iter().chain([misbehaviour::in_validation()]);
     let named = |(position, mut config): (usize, Json)| {

@@ -6,7 +6,7 @@ use std::io::Read;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant};
-use tfsdk_testing::terraform::{Workspace, terraform_available, terraform_binary};
+use tfsdk_testing::terraform::{Workspace, require_terraform};
 use tfsdk_testing::{Core, Failure, Fault};
 
 const ADDRESS: &str = "toy_shelf.it";
@@ -180,10 +180,8 @@ async fn a_slow_call_is_waited_for_and_a_hanging_one_does_not_hold_up_the_end()
 
 #[cfg(target_os = "linux")]
 #[test]
+#[ignore = "needs Terraform"]
 fn terraform_stores_the_same() {
-    if !terraform_available("faults compared with those of terraform") {
-        return;
-    }
     let toy = toy();
     for case in CASES {
         let workspace = Workspace::with_override("toy", &toy);
@@ -227,7 +225,7 @@ fn terraform_stores_the_same() {
 fn start(folder: &Path, said: &Path) -> Child {
     use std::os::unix::process::CommandExt;
     let output = std::fs::File::create(said).expect("a file");
-    Command::new(terraform_binary().expect("terraform"))
+    Command::new(require_terraform())
         .args(["apply", "-no-color", "-input=false", "-auto-approve"])
         .current_dir(folder)
         .env("TF_CLI_CONFIG_FILE", folder.join("terraform.rc"))

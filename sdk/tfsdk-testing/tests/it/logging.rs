@@ -2,7 +2,7 @@
 //! provider is `examples/toy.rs` of `tfsdk`.
 
 use tfsdk_testing::cargo::example;
-use tfsdk_testing::terraform::{Workspace, terraform_available};
+use tfsdk_testing::terraform::Workspace;
 
 const CONFIGURATION: &str = r#"
 terraform {
@@ -30,10 +30,8 @@ fn applied(variables: &[(&str, &str)]) -> (Workspace, String) {
 }
 
 #[test]
+#[ignore = "needs Terraform"]
 fn terraform_logs_what_the_author_says() {
-    if !terraform_available("the log of a provider") {
-        return;
-    }
     let (_, log) = applied(&[("TF_LOG_PROVIDER", "INFO")]);
     let said = log.lines().find(|line| line.contains("put up the shelf"));
     let said = said.expect("what the author said");
@@ -70,10 +68,8 @@ fn terraform_logs_what_the_author_says() {
 }
 
 #[test]
+#[ignore = "needs Terraform"]
 fn protocol_data_shows_nothing_that_is_hidden() {
-    if !terraform_available("the folder for protocol data") {
-        return;
-    }
     let home = tempfile::tempdir().expect("a folder");
     let folder = home.path().join("data");
     applied(&[("TF_LOG_SDK_PROTO_DATA_DIR", &folder.to_string_lossy())]);

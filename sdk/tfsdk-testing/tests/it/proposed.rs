@@ -5,7 +5,7 @@ mod recorder;
 use recorder::{FILE, Recorder, TYPE};
 use serde_json::json;
 use std::path::PathBuf;
-use tfsdk_testing::terraform::{Workspace, terraform_available};
+use tfsdk_testing::terraform::Workspace;
 use tfsdk_testing::value::read;
 use tfsdk_testing::{Action, Core, Failure, proposed};
 
@@ -148,10 +148,8 @@ fn bytes(hex: &str) -> Vec<u8> {
 }
 
 #[test]
+#[ignore = "needs Terraform"]
 fn as_terraform_proposes() {
-    if !terraform_available("proposed states compared with those of terraform") {
-        return;
-    }
     let recorder = Recorder::new();
     let ty = recorder.block().ty();
     let mut compared = 0;

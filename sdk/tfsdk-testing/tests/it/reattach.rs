@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 use tempfile::TempDir;
 use tfsdk_testing::cargo::example;
-use tfsdk_testing::terraform::{Workspace, terraform_available};
+use tfsdk_testing::terraform::Workspace;
 use tfsdk_testing::{Core, Failure};
 
 /// A provider in debug mode. Killed when dropped.
@@ -116,10 +116,8 @@ fn write(workspace: &Workspace, home: &Path) {
 
 /// Two configurations of one provider in one run, and two runs at the same time.
 #[test]
+#[ignore = "needs Terraform"]
 fn terraform_does_not_mix_them_up() {
-    if !terraform_available("debug mode with several configurations") {
-        return;
-    }
     let debugged = Debugged::start();
     let homes = [(); 2].map(|()| tempfile::tempdir().expect("a folder"));
     std::thread::scope(|scope| {

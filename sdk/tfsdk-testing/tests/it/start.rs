@@ -2,7 +2,7 @@
 //! provider is `examples/toy.rs` of `tfsdk`.
 
 use tfsdk_testing::cargo::example;
-use tfsdk_testing::terraform::{Workspace, terraform_available};
+use tfsdk_testing::terraform::Workspace;
 use tfsdk_testing::{Core, Failure};
 
 const PLACES: [(&str, &str); 4] = [
@@ -27,10 +27,8 @@ async fn the_core_is_told() {
 }
 
 #[test]
+#[ignore = "needs Terraform"]
 fn terraform_shows_it() {
-    if !terraform_available("panics at the start") {
-        return;
-    }
     let toy = example("toy");
     for (place, said) in PLACES {
         let mut workspace = Workspace::with_override("toy", &toy);

@@ -6,6 +6,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::OnceLock;
+use tfsdk_testing::terraform::require_terraform;
 use tfsdk_testing::{Core, Cycle};
 
 /// The blocks of code in the guide, by language.
@@ -61,11 +62,8 @@ async fn the_example_keeps_terraforms_rules() {
 }
 
 #[test]
+#[ignore = "needs Terraform"]
 fn the_configuration_of_the_guide_is_applied() {
-    if Command::new("terraform").arg("version").output().is_err() {
-        println!("skipped the guide's configuration: no terraform on the path");
-        return;
-    }
     let folder = folder("terraform");
     fs::copy(notes(), folder.join("bin/terraform-provider-notes")).unwrap();
     let hcl = blocks("hcl");
@@ -75,7 +73,7 @@ fn the_configuration_of_the_guide_is_applied() {
     fs::write(folder.join("dev.tfrc"), settings).unwrap();
     fs::write(folder.join("main.tf"), &hcl[1]).unwrap();
     let terraform = |arguments: &[&str]| {
-        let output = Command::new("terraform")
+        let output = Command::new(require_terraform())
             .args(arguments)
             .arg("-no-color")
             .current_dir(&folder)

@@ -25,20 +25,8 @@ use super::key::{TERRAFORM, TERRAFORM_KEY, identity};
 
 pub const PATIENCE: Duration = Duration::from_secs(20);
 
-/// Cargo builds examples beside the tests.
 pub fn example() -> PathBuf {
-    let test = std::env::current_exe().unwrap();
-    let path = test
-        .parent()
-        .unwrap()
-        .parent()
-        .unwrap()
-        .join("examples/echo_provider");
-    assert!(
-        path.exists(),
-        "build the example first: cargo build --package tfplugin6 --example echo_provider"
-    );
-    path
+    tfsdk_testing::cargo::example("echo_provider")
 }
 
 /// The example with a clean environment.

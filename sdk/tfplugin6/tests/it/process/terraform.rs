@@ -1,8 +1,9 @@
-//! The real terraform, where there is one.
+//! The example provider under the real Terraform.
 
 use std::fs;
 use std::path::Path;
 use std::process::{Command, Output};
+use tfsdk_testing::terraform::require_terraform;
 
 use serde_json::Value;
 
@@ -21,7 +22,7 @@ resource "echo_message" "greeting" {
 "#;
 
 fn terraform(directory: &Path, arguments: &[&str]) -> Output {
-    Command::new("terraform")
+    Command::new(require_terraform())
         .args(arguments)
         .current_dir(directory)
         .env("TF_CLI_CONFIG_FILE", directory.join("terraform.tfrc"))
@@ -39,11 +40,8 @@ fn succeeds(directory: &Path, arguments: &[&str]) -> String {
 }
 
 #[test]
+#[ignore = "needs Terraform"]
 fn terraform_accepts_the_example() {
-    if Command::new("terraform").arg("version").output().is_err() {
-        println!("skipped: terraform is not on PATH");
-        return;
-    }
     let directory = tempfile::tempdir().unwrap();
     let directory = directory.path();
     let package = directory.join("package");

@@ -40,10 +40,9 @@ output "has_id" {
 "#;
 
 #[test]
+#[ignore = "needs Terraform"]
 fn a_shelf_lives_its_whole_life() {
-    let Some(workspace) = Workspace::new("life") else {
-        return;
-    };
+    let workspace = Workspace::new("life");
     workspace.configure(SHELF);
     let (code, text) = workspace.run(&["plan"]);
     assert_eq!(code, 0, "{text}");
@@ -102,10 +101,9 @@ fn a_shelf_lives_its_whole_life() {
 }
 
 #[test]
+#[ignore = "needs Terraform"]
 fn drift_and_loss_are_seen() {
-    let Some(workspace) = Workspace::new("drift") else {
-        return;
-    };
+    let workspace = Workspace::new("drift");
     workspace.configure("resource \"library_shelf\" \"it\" {\n  room = \"hall\"\n  number = 1\n}");
     workspace.apply("1 added");
     workspace.rewrite("data/shelf-1.json", |json| json.replace("90.5", "60"));

@@ -7,10 +7,9 @@ fn shelf(more: &str) -> String {
 }
 
 #[test]
+#[ignore = "needs Terraform"]
 fn a_mistake_is_explained_with_its_attribute() {
-    let Some(workspace) = Workspace::new("mistakes") else {
-        return;
-    };
+    let workspace = Workspace::new("mistakes");
     for (more, message) in [
         (
             "motor = \"{\"",
@@ -45,10 +44,9 @@ fn a_mistake_is_explained_with_its_attribute() {
 }
 
 #[test]
+#[ignore = "needs Terraform"]
 fn a_create_that_takes_too_long_leaves_a_tainted_shelf() {
-    let Some(workspace) = Workspace::new("slow") else {
-        return;
-    };
+    let workspace = Workspace::new("slow");
     workspace.configure(&shelf("timeouts = { create = \"1ms\" }"));
     workspace.fails(
         &["apply", "-auto-approve"],

@@ -5,10 +5,9 @@ use super::workspace::Workspace;
 const SHELF: &str = "resource \"library_shelf\" \"it\" {\n  room   = \"hall\"\n  number = 7\n  light { color = \"red\" }\n}";
 
 #[test]
+#[ignore = "needs Terraform"]
 fn an_import_by_template_needs_no_change() {
-    let Some(workspace) = Workspace::new("import") else {
-        return;
-    };
+    let workspace = Workspace::new("import");
     workspace.configure(SHELF);
     workspace.apply("1 added");
     workspace.run(&["state", "rm", "library_shelf.it"]);
@@ -27,10 +26,9 @@ fn an_import_by_template_needs_no_change() {
 }
 
 #[test]
+#[ignore = "needs Terraform"]
 fn a_state_of_an_older_version_is_upgraded() {
-    let Some(workspace) = Workspace::new("upgrade") else {
-        return;
-    };
+    let workspace = Workspace::new("upgrade");
     workspace.configure(SHELF);
     workspace.apply("1 added");
     workspace.rewrite("terraform.tfstate", |state| {
@@ -46,10 +44,9 @@ fn a_state_of_an_older_version_is_upgraded() {
 }
 
 #[test]
+#[ignore = "needs Terraform"]
 fn a_rack_becomes_a_shelf() {
-    let Some(workspace) = Workspace::new("move") else {
-        return;
-    };
+    let workspace = Workspace::new("move");
     workspace.configure("resource \"library_rack\" \"old\" { room = \"cellar\" }");
     workspace.apply("1 added");
     workspace.configure(

@@ -4,6 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::OnceLock;
+use tfsdk_testing::terraform::require_terraform;
 
 /// The provider program. `cargo test --test it` alone does not build examples.
 pub fn program() -> &'static Path {
@@ -17,12 +18,8 @@ pub struct Workspace {
 }
 
 impl Workspace {
-    /// `None`, and one line that says so, when there is no terraform on the path.
-    pub fn new(name: &str) -> Option<Self> {
-        if Command::new("terraform").arg("version").output().is_err() {
-            println!("skipped {name}: no terraform on the path");
-            return None;
-        }
+    /// An empty folder for one test.
+    pub fn new(name: &str) -> Self {
         let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("library_{name}"));
         if folder.exists() {
             fs::remove_dir_all(&folder).unwrap();
@@ -34,7 +31,7 @@ impl Workspace {
             folder.join("bin")
         );
         fs::write(folder.join("cli.tfrc"), overrides).unwrap();
-        Some(Self { folder })
+        Self { folder }
     }
 
     /// Writes the configuration.
@@ -45,7 +42,7 @@ impl Workspace {
 
     /// Runs Terraform: its exit code and all that it printed, with single spaces.
     pub fn run(&self, arguments: &[&str]) -> (i32, String) {
-        let output = Command::new("terraform")
+        let output = Command::new(require_terraform())
             .args(arguments)
             .arg("-no-color")
             .current_dir(&self.folder)

@@ -4,7 +4,7 @@
 use super::workspace::Terraform;
 use std::fs;
 
-fn new(name: &str) -> Option<Terraform> {
+fn new(name: &str) -> Terraform {
     Terraform::new(name, "bookshop", "registry.example/shops/bookshop")
 }
 
@@ -38,10 +38,9 @@ fn book(pages: u32) -> String {
 }
 
 #[test]
+#[ignore = "needs Terraform"]
 fn private_state_outlives_plans_and_runs() {
-    let Some(terraform) = new("private_state") else {
-        return;
-    };
+    let terraform = new("private_state");
     terraform.shop(&book(1));
     terraform.apply();
     terraform.shows(BOOK, &["edits = 0"]);
@@ -59,10 +58,9 @@ fn private_state_outlives_plans_and_runs() {
 }
 
 #[test]
+#[ignore = "needs Terraform"]
 fn functions_are_called() {
-    let Some(terraform) = new("functions") else {
-        return;
-    };
+    let terraform = new("functions");
     let output = |call: &str| {
         terraform.shop(&format!(
             "output \"number\" {{ value = provider::bookshop::{call} }}"
@@ -96,10 +94,9 @@ fn functions_are_called() {
 }
 
 #[test]
+#[ignore = "needs Terraform"]
 fn a_function_waits_for_what_is_not_known_yet() {
-    let Some(terraform) = new("functions_unknown") else {
-        return;
-    };
+    let terraform = new("functions_unknown");
     terraform.shop(&format!(
         "{}output \"number\" {{ value = provider::bookshop::call_number(bookshop_book.it.title, bookshop_book.it.edits) }}",
         book(1)
@@ -112,10 +109,9 @@ fn a_function_waits_for_what_is_not_known_yet() {
 }
 
 #[test]
+#[ignore = "needs Terraform"]
 fn an_ephemeral_value_is_opened_used_renewed_and_closed() {
-    let Some(terraform) = new("ephemeral") else {
-        return;
-    };
+    let terraform = new("ephemeral");
     terraform.shop(
         r#"
 ephemeral "bookshop_pass" "ann" { reader = "ann" }
@@ -147,10 +143,9 @@ resource "terraform_data" "slow" {
 }
 
 #[test]
+#[ignore = "needs Terraform"]
 fn an_import_takes_its_id_apart() {
-    let Some(terraform) = new("import_parts") else {
-        return;
-    };
+    let terraform = new("import_parts");
     fs::create_dir_all(terraform.folder.join("books")).unwrap();
     fs::write(terraform.folder.join("books/b.Persuasion.book"), "7 0").unwrap();
     terraform.shop("import {\n  to = bookshop_book.it\n  id = \"b/Persuasion\"\n}\n");
@@ -172,10 +167,9 @@ fn an_import_takes_its_id_apart() {
 }
 
 #[test]
+#[ignore = "needs Terraform"]
 fn an_object_becomes_one_of_another_kind() {
-    let Some(terraform) = new("move_kinds") else {
-        return;
-    };
+    let terraform = new("move_kinds");
     terraform
         .shop("resource \"bookshop_pamphlet\" \"it\" {\n  title = \"Emma\"\n  pages = 12\n}\n");
     terraform.apply();
@@ -207,10 +201,9 @@ fn an_object_becomes_one_of_another_kind() {
 }
 
 #[test]
+#[ignore = "needs Terraform"]
 fn one_import_may_bring_several_objects() {
-    let Some(terraform) = new("import_several") else {
-        return;
-    };
+    let terraform = new("import_several");
     let books: String = ["Emma", "Persuasion", "Sanditon"]
         .map(|title| {
             book(3)
@@ -237,10 +230,9 @@ fn one_import_may_bring_several_objects() {
 }
 
 #[test]
+#[ignore = "needs Terraform"]
 fn provider_meta_reaches_resources() {
-    let Some(terraform) = new("provider_meta") else {
-        return;
-    };
+    let terraform = new("provider_meta");
     let books = terraform.folder.join("books");
     let blocks = format!(
         "provider \"bookshop\" {{ folder = {books:?} }}\n{}",
@@ -255,10 +247,9 @@ fn provider_meta_reaches_resources() {
 }
 
 #[test]
+#[ignore = "needs Terraform"]
 fn a_provider_is_planned_offline_while_its_configuration_is_unknown() {
-    let Some(terraform) = new("offline") else {
-        return;
-    };
+    let terraform = new("offline");
     let books = terraform.folder.join("books");
     let blocks = format!(
         "resource \"terraform_data\" \"place\" {{\n  input = {books:?}\n}}\nprovider \"bookshop\" {{ folder = terraform_data.place.output }}\n{}",
@@ -290,10 +281,9 @@ fn a_provider_is_planned_offline_while_its_configuration_is_unknown() {
 }
 
 #[test]
+#[ignore = "needs Terraform"]
 fn a_provider_refuses_what_it_must_know() {
-    let Some(terraform) = new("refused") else {
-        return;
-    };
+    let terraform = new("refused");
     let books = terraform.folder.join("books");
     terraform.configure(&format!(
         "resource \"terraform_data\" \"keeper\" {{ input = \"ann\" }}\nprovider \"bookshop\" {{\n  folder = {books:?}\n  keeper = terraform_data.keeper.output\n}}\n{}",

@@ -7,12 +7,10 @@ use std::process::Stdio;
 use std::time::{Duration, Instant};
 
 #[test]
+#[ignore = "needs Terraform"]
 fn what_was_made_when_ctrl_c_came_is_in_the_state() {
     let name = "interrupt";
-    let Some(terraform) = Terraform::new(name, "bookshop", "registry.example/shops/bookshop")
-    else {
-        return;
-    };
+    let terraform = Terraform::new(name, "bookshop", "registry.example/shops/bookshop");
     let books = terraform.folder.join("books");
     terraform.configure(&format!(
         "provider \"bookshop\" {{ folder = {books:?} }}\nresource \"bookshop_book\" \"it\" {{\n  shelf = \"a\"\n  title = \"The Neverending Story\"\n}}\n"

@@ -5,7 +5,7 @@ use std::fs;
 
 const SHELF: &str = "toy_shelf.it";
 
-fn new(name: &str) -> Option<Terraform> {
+fn new(name: &str) -> Terraform {
     Terraform::new(name, "toy", "registry.example/toys/toy")
 }
 
@@ -30,10 +30,9 @@ resource "toy_shelf" "it" {
 "#;
 
 #[test]
+#[ignore = "needs Terraform"]
 fn a_rich_resource_lives_its_whole_life() {
-    let Some(terraform) = new("whole_life") else {
-        return;
-    };
+    let terraform = new("whole_life");
     terraform.configure(RICH);
     terraform.apply();
     terraform.plan_is_empty();
@@ -73,10 +72,9 @@ fn a_rich_resource_lives_its_whole_life() {
 }
 
 #[test]
+#[ignore = "needs Terraform"]
 fn an_imported_object_needs_no_change() {
-    let Some(terraform) = new("import") else {
-        return;
-    };
+    let terraform = new("import");
     terraform.configure("resource \"toy_shelf\" \"it\" { name = \"imported\" }");
     let (code, text) = terraform.run(&["import", "toy_shelf.it", "shelf-7"]);
     assert_eq!(code, 0, "{text}");
@@ -85,10 +83,9 @@ fn an_imported_object_needs_no_change() {
 }
 
 #[test]
+#[ignore = "needs Terraform"]
 fn a_create_that_fails_or_panics_leaves_a_tainted_object() {
-    let Some(terraform) = new("tainted") else {
-        return;
-    };
+    let terraform = new("tainted");
     for (name, message) in [
         ("breaks", "The shelf broke"),
         ("panics", "the shelf fell down"),
@@ -105,10 +102,9 @@ fn a_create_that_fails_or_panics_leaves_a_tainted_object() {
 }
 
 #[test]
+#[ignore = "needs Terraform"]
 fn a_promise_never_to_be_null_decides_expressions_at_plan_time() {
-    let Some(terraform) = new("refined") else {
-        return;
-    };
+    let terraform = new("refined");
     terraform.configure(
         "resource \"toy_shelf\" \"it\" { name = \"x\" }\noutput \"missing\" { value = toy_shelf.it.id == null }",
     );
@@ -118,10 +114,9 @@ fn a_promise_never_to_be_null_decides_expressions_at_plan_time() {
 }
 
 #[test]
+#[ignore = "needs Terraform"]
 fn a_known_prefix_decides_expressions_at_plan_time() {
-    let Some(terraform) = new("prefix") else {
-        return;
-    };
+    let terraform = new("prefix");
     let outputs = "output \"arn\" { value = startswith(toy_shelf.it.arn, \"arn:\") }\noutput \"urn\" { value = startswith(toy_shelf.it.arn, \"urn:\") }\noutput \"missing\" { value = toy_shelf.it.arn == null }";
     terraform.configure(&format!(
         "resource \"toy_shelf\" \"it\" {{ name = \"x\" }}\n{outputs}"
@@ -137,10 +132,9 @@ fn a_known_prefix_decides_expressions_at_plan_time() {
 }
 
 #[test]
+#[ignore = "needs Terraform"]
 fn only_what_depends_on_a_change_is_known_after_apply() {
-    let Some(terraform) = new("depends") else {
-        return;
-    };
+    let terraform = new("depends");
     let books = "[{ title = \"one\" }, { title = \"two\" }]";
     let shelf = |name: &str, books: &str| {
         format!("resource \"toy_shelf\" \"it\" {{\n  name = \"{name}\"\n  books = {books}\n}}")
@@ -169,10 +163,9 @@ fn only_what_depends_on_a_change_is_known_after_apply() {
 }
 
 #[test]
+#[ignore = "needs Terraform"]
 fn attributes_are_validated_beside_each_other_and_unknown_ones_may_turn_out_right() {
-    let Some(terraform) = new("validated") else {
-        return;
-    };
+    let terraform = new("validated");
     let shelf =
         |more: &str| format!("resource \"toy_shelf\" \"it\" {{\n  name = \"x\"\n{more}\n}}");
     let refused = [

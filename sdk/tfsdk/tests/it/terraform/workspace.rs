@@ -4,6 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 pub use tfsdk_testing::cargo::example;
+use tfsdk_testing::terraform::require_terraform;
 
 /// One working folder with one provider.
 pub struct Terraform {
@@ -13,12 +14,8 @@ pub struct Terraform {
 }
 
 impl Terraform {
-    /// `None`, and one line that says so, when there is no terraform on the path.
-    pub fn new(test: &str, name: &'static str, address: &'static str) -> Option<Self> {
-        if Command::new("terraform").arg("version").output().is_err() {
-            println!("skipped {test}: no terraform on the path");
-            return None;
-        }
+    /// An empty folder for one test.
+    pub fn new(test: &str, name: &'static str, address: &'static str) -> Self {
         let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(test);
         if folder.exists() {
             fs::remove_dir_all(&folder).unwrap();
@@ -31,11 +28,11 @@ impl Terraform {
             folder.join("bin")
         );
         fs::write(folder.join("cli.tfrc"), overrides).unwrap();
-        Some(Self {
+        Self {
             folder,
             name,
             address,
-        })
+        }
     }
 
     /// Writes the configuration.
@@ -54,7 +51,7 @@ impl Terraform {
 
     /// A command that is not run yet.
     pub fn command(&self, arguments: &[&str]) -> Command {
-        let mut command = Command::new("terraform");
+        let mut command = Command::new(require_terraform());
         command
             .args(arguments)
             .arg("-no-color")

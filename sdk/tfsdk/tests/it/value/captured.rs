@@ -6,13 +6,11 @@ use tfsdk::Type;
 use tfsdk::value::msgpack;
 
 #[test]
+#[ignore = "needs the reference tables"]
 fn captured_values_come_back_byte_for_byte() {
     let file = Path::new(env!("CARGO_MANIFEST_DIR"))
         .join("../../../shared/reference/protocol/codec-vectors.tsv");
-    let Ok(text) = std::fs::read_to_string(file) else {
-        eprintln!("skipped: the captured values are not beside this project");
-        return;
-    };
+    let text = std::fs::read_to_string(file).expect("the captured values in ../shared/reference");
     let mut count = 0;
     for line in text.lines().skip(2) {
         let columns: Vec<_> = line.split('\t').collect();

@@ -1,0 +1,52 @@
+//! No test is left out unless the summary counts it as ignored, with a reason.
+
+use super::{files, hand_written, report};
+
+/// Text that hides a skip, and what to write instead.
+const HIDDEN_SKIPS: [(&str, &str); 4] = [
+    ("#[ignore]", "give the reason"),
+    ("terraform_available(", "use `#[ignore = …]`"),
+    ("println!(\"skipped", "use `#[ignore = …]`"),
+    ("Command::new(\"terraform\")", "use `require_terraform()`"),
+];
+
+/// Keys of `[lib]` that turn tests off, and the text of such tests.
+const SWITCHES: [(&str, &[&str]); 2] = [
+    ("test", &["#[test]", "#[tokio::test"]),
+    ("doctest", &["/// ```", "//! ```"]),
+];
+
+#[test]
+fn tests_do_not_skip_themselves() {
+    let mut faults = Vec::new();
+    for (name, text) in hand_written() {
+        if name.contains("tests") && name != file!() {
+            let found = HIDDEN_SKIPS.iter().filter(|(skip, _)| text.contains(skip));
+            faults.extend(found.map(|(skip, fix)| format!("{name}: has `{skip}`; {fix}")));
+        }
+    }
+    report(&faults);
+}
+
+#[test]
+fn manifests_turn_off_only_tests_that_do_not_exist() {
+    let mut faults = Vec::new();
+    let folders = ["generator", "sdk", "tools"].into_iter();
+    for (manifest, text) in folders.flat_map(|folder| files(folder, "Cargo.toml")) {
+        let table: toml::Table = text.parse().expect("TOML");
+        let target = table.get("lib").or_else(|| table.get("bin")?.get(0));
+        for (key, markers) in SWITCHES {
+            if target.and_then(|target| target.get(key)?.as_bool()) != Some(false) {
+                continue;
+            }
+            for (name, source) in files(&manifest.replace("Cargo.toml", "src"), ".rs") {
+                if markers.iter().any(|marker| source.contains(marker)) {
+                    faults.push(format!(
+                        "{name}: its tests never run; remove `{key} = false` from {manifest}"
+                    ));
+                }
+            }
+        }
+    }
+    report(&faults);
+}
