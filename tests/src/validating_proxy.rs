@@ -21,10 +21,7 @@ impl ValidatingProxy {
     pub fn start(server: &RealServer, prefix: &str, document: &Path) -> Self {
         let (document, upstream) = (document.to_string_lossy(), server.url() + prefix);
         let prism = server.beside("prism", &[("SPEC", &document), ("UPSTREAM", &upstream)]);
-        let proxy = Self { prism };
-        // Its script stops waiting before a busy machine has read a large document.
-        proxy.log_before("Prism is listening");
-        proxy
+        Self { prism }
     }
 
     /// The endpoint for the provider.
