@@ -65,6 +65,7 @@ fn hand_written() -> Vec<(String, String)> {
         .iter()
         .flat_map(|folder| files(folder, ".rs"))
         .filter(|(name, _)| !name.starts_with("sdk/tfplugin6/src/generated/"))
+        .filter(|(name, _)| !name.starts_with("tests/compatibility/"))
         .collect()
 }
 
