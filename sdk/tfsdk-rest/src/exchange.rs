@@ -1,6 +1,7 @@
 //! One call of an operation and the object in its answer.
 
 mod conditional;
+mod not_found;
 mod reply;
 
 pub(crate) use reply::{Accepted, Refusal, Reply};
@@ -14,8 +15,8 @@ use crate::response::{self, Decoded, Misfit, Weight};
 use crate::secrets::{Secrets, Shown};
 use crate::tag::Tag;
 use conditional::not_the_version;
-use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
+use std::sync::{Arc, Mutex};
 use std::time::Duration;
 use tfsdk::value::json::Json;
 use tfsdk::{Context, Diagnostics, Value};
@@ -34,6 +35,7 @@ pub(crate) struct Exchange<'a> {
     asked: Arc<AtomicU64>,
     /// Whether an earlier attempt of the last request may have been applied.
     doubtful: Arc<AtomicBool>,
+    not_found: Arc<Mutex<Option<(Request, Answer)>>>,
     /// The object's version, where calls may name it.
     object: Option<(&'static Binding, Tag)>,
 }
@@ -60,6 +62,7 @@ impl<'a> Exchange<'a> {
             hooked: None,
             asked: Arc::default(),
             doubtful: Arc::default(),
+            not_found: Arc::default(),
             object: None,
         }
     }
@@ -264,6 +267,7 @@ impl<'a> Exchange<'a> {
 
     /// Classifies the response to `request`.
     pub(crate) fn reply(&self, request: &Request, answer: Answer) -> Reply {
+        self.note_not_found(request, &answer);
         let gone = response::says_gone(request.gone, &answer);
         if answer.is_success() && !gone {
             Reply::Accepted(Box::new(Accepted {

@@ -1,6 +1,7 @@
 //! The API's client: sends requests and brings back answers.
 
 mod answer;
+mod base_url;
 mod limit;
 mod log;
 mod next;

@@ -1,7 +1,7 @@
 //! Paths: templates of the API's document with values put in, each encoded so that it stays one segment.
 
 use crate::failure::Failure;
-use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 
 /// All but the characters that RFC 3986 leaves alone everywhere.
 const SEGMENT: &AsciiSet = &NON_ALPHANUMERIC
@@ -27,14 +27,54 @@ pub(crate) fn expand(
         None => (template, None),
     };
     let mut path = String::new();
+    let mut final_slash = template.ends_with('/');
     for segment in template.split('/').filter(|segment| !segment.is_empty()) {
+        let is_catch_all = segment.ends_with("+}");
+        let expanded = expand_segment(segment, &mut |name| {
+            let text = value(name)?;
+            // A link that is the whole path keeps its final slash.
+            final_slash |= is_catch_all
+                && template.trim_start_matches('/') == segment
+                && is_link(&text)
+                && text.ends_with('/');
+            Ok(below(&path, &text, is_catch_all).unwrap_or(text))
+        })?;
         path.push('/');
-        path.push_str(&expand_segment(segment, &mut value)?);
+        path.push_str(&expanded);
     }
-    if path.is_empty() || template.ends_with('/') {
+    if path.is_empty() || final_slash {
         path.push('/');
     }
     Ok((path, query))
+}
+
+/// Whether `text` is a URL or an absolute path.
+pub(crate) fn is_link(text: &str) -> bool {
+    ["/", "http://", "https://"]
+        .iter()
+        .any(|start| text.starts_with(start))
+}
+
+/// For an id that is the object's whole path or URL, the part after `prefix`. Its host is never used.
+fn below(prefix: &str, id: &str, is_catch_all: bool) -> Option<String> {
+    let url = id.strip_prefix("https://").or(id.strip_prefix("http://"));
+    let path = match url {
+        Some(url) => url[url.find('/')?..].split(['?', '#']).next()?,
+        None => id,
+    };
+    let rest = if is_catch_all {
+        // A file may well be called `/files/a` below `/files`.
+        url.and(path.split_once(&format!("{prefix}/")))?.1
+    } else {
+        let (head, last) = path.trim_end_matches('/').rsplit_once('/')?;
+        // So may a branch be called `branches/a`, but hardly `repos/r/branches/a`.
+        let repeats = match is_link(id) {
+            true => !prefix.is_empty() && head.ends_with(prefix),
+            false => head.matches('/').count() >= 2 && prefix.ends_with(&format!("/{head}")),
+        };
+        repeats.then_some(last)?
+    };
+    Some(percent_decode_str(rest).decode_utf8().ok()?.into_owned())
 }
 
 fn expand_segment(
@@ -109,7 +149,6 @@ pub(crate) fn parameters(template: &str) -> impl Iterator<Item = &str> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use percent_encoding::percent_decode_str;
     use proptest::prelude::*;
 
     fn expand_with(template: &str, text: &str) -> Result<String, Failure> {
@@ -172,6 +211,27 @@ mod tests {
             assert!(expand_with("/files/{path+}", value).is_err(), "{value:?}");
         }
         assert_eq!(parameters("/files/{path+}").collect::<Vec<_>>(), ["path"]);
+    }
+
+    #[test]
+    fn an_id_may_be_the_whole_path_or_url() {
+        for (template, id, path) in [
+            ("/pets/{id}", "/pets/7", "/pets/7"),
+            (
+                "/pets/{id}/toys",
+                "https://h/api/pets/a%20b/?x=1",
+                "/pets/a%20b/toys",
+            ),
+            ("/v1/zoos/z/pets/{id}", "zoos/z/pets/7", "/v1/zoos/z/pets/7"),
+            ("/{href+}", "/api/pets/7/", "/api/pets/7/"),
+            ("/v1/{name+}", "https://h/v1/pets/7", "/v1/pets/7"),
+            ("/pets/{id}", "pets/7", "/pets/pets%2F7"),
+            ("/pets/{id}", "/toys/7", "/pets/%2Ftoys%2F7"),
+            ("/files/{path+}", "/files/a", "/files/files/a"),
+        ] {
+            assert_eq!(expand_with(template, id).unwrap(), path);
+        }
+        assert!(expand_with("/pets/{id}", "/pets/%2e%2e").is_err());
     }
 
     #[test]

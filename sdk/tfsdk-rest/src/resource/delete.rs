@@ -35,7 +35,7 @@ impl RestResource {
             }
             (OnDestroy::Reset(values), _) => {
                 let exchange = self.exchange(self.client()?, request.context, known);
-                self.reset(&exchange, request.prior, values).await
+                self.reset(&exchange, &request, values).await
             }
             (OnDestroy::Delete | OnDestroy::Error, None) | (OnDestroy::Error, Some(_)) => {
                 Err(Failure::new(
@@ -63,7 +63,10 @@ impl RestResource {
                     }
                     reply = send().await?;
                 }
-                if !matches!(reply, Reply::Gone(_)) {
+                if let Reply::Gone(failure) = reply {
+                    self.confirm_deleted(&exchange, delete, &known, request.private, failure)
+                        .await?;
+                } else {
                     let accepted = reply.carried_out()?;
                     let underway = self.underway(Step::Delete, &exchange, &accepted, &known);
                     self.wait_gone(&exchange, &underway, &known).await?;
@@ -109,9 +112,10 @@ impl RestResource {
     async fn reset(
         &self,
         exchange: &Exchange<'_>,
-        prior: &Value,
+        request: &DeleteRequest<'_>,
         values: &[(&'static str, Literal)],
     ) -> Result<(), Failure> {
+        let prior = request.prior;
         let mut plan = prior.clone();
         for (name, literal) in values {
             let mut attributes = self.declaration.attributes.iter();
@@ -129,7 +133,11 @@ impl RestResource {
         let mut main = Main::NotNeeded;
         if let Some(update) = self.update_to_send(content)? {
             match self.send_update(exchange, update, prior, content).await? {
-                Reply::Gone(_) => return Ok(()),
+                Reply::Gone(failure) => {
+                    return self
+                        .confirm_deleted(exchange, update, prior, request.private, failure)
+                        .await;
+                }
                 reply => {
                     let accepted = reply.carried_out()?;
                     let underway = self.underway(Step::Update, exchange, &accepted, prior);

@@ -1,6 +1,7 @@
 //! Objects found among the elements of a list, by what they have.
 
 use super::RestResource;
+use super::read::Lookup;
 use crate::declaration::{Attribute, Equality, Kind, Operation};
 use crate::elements::{Element, Elements, Found};
 use crate::equality::{View, equal};
@@ -73,6 +74,17 @@ impl RestResource {
         list: &'static Operation,
         known: &Value,
     ) -> Result<Option<Decoded>, Failure> {
+        Ok(self.search(exchange, list, known, None).await?.found())
+    }
+
+    /// The same, ignoring the object `except`.
+    pub(super) async fn search(
+        &self,
+        exchange: &Exchange<'_>,
+        list: &'static Operation,
+        known: &Value,
+        except: Option<&Value>,
+    ) -> Result<Lookup, Failure> {
         let attributes = self.declaration.attributes;
         let wanted = wanted(attributes, list, known)?;
         let (mut found, mut count) = (Vec::new(), 0_usize);
@@ -82,7 +94,7 @@ impl RestResource {
             let element = match elements.next().await? {
                 Found::Element(element) => element,
                 // What it is in is gone.
-                Found::Gone(_) => return Ok(None),
+                Found::Gone(_) => return Ok(Lookup::NotFound),
                 Found::End if count != 1 && !repeated && elements.may_have_shifted() => {
                     elements = Elements::new(exchange, list, known, None)?;
                     (found, count, repeated) = (Vec::new(), 0, true);
@@ -94,7 +106,13 @@ impl RestResource {
             if sign.is_some_and(|sign| response::is_deleted(sign, &element.json)) {
                 continue;
             }
-            if wanted.iter().all(|one| one.is_in(&element.json)) {
+            let is_it = |other| {
+                self.has_same_id(
+                    other,
+                    &response::decode(attributes, &element.json, "").value,
+                )
+            };
+            if wanted.iter().all(|one| one.is_in(&element.json)) && !except.is_some_and(is_it) {
                 count += 1;
                 let read = self.declaration.binding.read.as_ref();
                 if read.is_some_and(|read| std::ptr::eq(read, list)) {
@@ -106,9 +124,11 @@ impl RestResource {
             }
         }
         match found.as_slice() {
-            [only] => Ok(Some(response::decode(attributes, &only.json, &only.at))),
+            [only] => Ok(Lookup::Found(response::decode(
+                attributes, &only.json, &only.at,
+            ))),
             [] => match elements.unread() {
-                None => Ok(None),
+                None => Ok(Lookup::Absent),
                 Some(unread) => Err(Failure::new(format!(
                     "{unread} None of those that were read has {}, so it is not known whether the \
                      object exists.",

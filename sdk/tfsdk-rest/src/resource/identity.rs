@@ -50,6 +50,13 @@ impl RestResource {
         identity
     }
 
+    /// Whether two objects of one collection have the same id.
+    pub(super) fn has_same_id(&self, one: &Value, other: &Value) -> bool {
+        self.identity().last().is_some_and(|name| {
+            look_up(one, name).is_some_and(|id| !id.is_null() && look_up(other, name) == Some(id))
+        })
+    }
+
     /// Attributes of the identity for which an answer has other values than they were planned to.
     pub(super) fn other_identity(
         &self,

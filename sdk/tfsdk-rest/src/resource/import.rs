@@ -1,16 +1,16 @@
 //! Import by a text such as `north/7`, as the resource's template says.
 
-use super::RestResource;
-use super::identity::put_into;
-use crate::declaration::{Attribute, Kind, Resource};
+use super::identity::{put, put_into};
+use super::{RestResource, location};
+use crate::declaration::{Attribute, Kind, Presence, Resource};
 use crate::exchange::fitting;
 use crate::failure::Failure;
 use crate::hooks::Known;
 use crate::parameters;
 use crate::plain_text::one_line;
 use crate::reconcile::{Against, reconcile};
-use crate::request::declared;
-use crate::request::path::next_parameter;
+use crate::request::path::{self, next_parameter};
+use crate::request::{declared, look_up, parameter_attribute};
 use crate::response::from_text;
 use tfsdk::resource::{ImportRequest, ImportResponse};
 use tfsdk::value::json::Json;
@@ -34,7 +34,8 @@ impl RestResource {
                 let attributes = self.declaration.attributes;
                 put_into(attributes, &mut response.state, &name, value);
             }
-            return self.provided(&mut response.state);
+            self.provided(&mut response.state)?;
+            return self.resolve_name(&request, &mut response.state).await;
         }
         let exchange = self.exchange(self.client()?, request.context, Known::nothing());
         let Some(decoded) = self.fetch(&exchange, &response.state).await? else {
@@ -52,6 +53,9 @@ impl RestResource {
     /// The parts of an id, which may lack those that the provider gives.
     fn parsed(&self, id: &str) -> Result<Vec<(String, Value)>, Failure> {
         let resource = self.declaration;
+        if let Some(values) = self.parsed_path(id) {
+            return Ok(values);
+        }
         let whole = parse_any(resource, id);
         let short = shortened(resource);
         let parts = names_in(resource.binding.import_id).count();
@@ -61,6 +65,70 @@ impl RestResource {
             }
             whole => whole,
         }
+    }
+
+    /// The parts of an import ID that is the object's path or URL.
+    fn parsed_path(&self, id: &str) -> Option<Vec<(String, Value)>> {
+        let (binding, attributes) = (self.declaration.binding, self.declaration.attributes);
+        let evidence = self.evidence()?;
+        let template = self
+            .item_path()
+            .filter(|path| location::has_fixed_segment(path))?;
+        evidence.id_in(id)?;
+        let found = location::parameters(template, id);
+        // `branches/a` may be a name, and `north/drinks/7` a parent and a name.
+        let is_whole = id.matches('/').count() + 1 >= 2 * found.len();
+        if !path::is_link(id) && !(is_whole && evidence.attribute.presence == Presence::Computed) {
+            return None;
+        }
+        let part = |name: &str| {
+            let is_it = |parameter| {
+                parameter_attribute(parameter, attributes, binding.path_parameters) == Some(name)
+            };
+            let (_, text) = found.iter().find(|(parameter, _)| is_it(parameter))?;
+            Some((
+                name.to_owned(),
+                typed(declared(attributes, name), name, text).ok()?,
+            ))
+        };
+        names_in(binding.import_id).map(part).collect()
+    }
+
+    /// Stores the id as the API spells it, where the import ID was a URL, or a name that a rename would break.
+    async fn resolve_name(
+        &self,
+        request: &ImportRequest<'_>,
+        state: &mut Value,
+    ) -> Result<(), Failure> {
+        let Some(id) = self
+            .evidence()
+            .filter(|id| id.attribute.returned && id.attribute.presence == Presence::Computed)
+        else {
+            return Ok(());
+        };
+        let takes_either = ["_or_", "-or-", "Or"]
+            .iter()
+            .any(|word| id.parameter.contains(word));
+        if !takes_either && self.parsed_path(request.id).is_none() {
+            return Ok(());
+        }
+        let exchange = self.exchange(self.client()?, request.context, Known::nothing());
+        let Some(found) = self.fetch(&exchange, state).await? else {
+            return Ok(());
+        };
+        let mut resolved = state.clone();
+        put(
+            &mut resolved,
+            id.name,
+            look_up(&found.value, id.name).cloned().unwrap_or_default(),
+        );
+        if resolved != *state
+            && let Ok(Some(again)) = self.fetch(&exchange, &resolved).await
+            && self.has_same_id(&found.value, &again.value)
+        {
+            *state = resolved;
+        }
+        Ok(())
     }
 
     /// What neither an id nor an identity tells, from the provider.

@@ -1,6 +1,7 @@
 //! Listing the objects that exist, for `list` blocks and imports of many.
 
 use super::RestResource;
+use super::evidence::Source;
 use super::identity::{fill, identity};
 use crate::client::Client;
 use crate::declaration::{self, Attribute, Operation};
@@ -10,7 +11,7 @@ use crate::failure::Failure;
 use crate::hooks::Known;
 use crate::parameters;
 use crate::reconcile::{Against, reconcile};
-use crate::request::{parameter_attribute, path};
+use crate::request::{argument, look_up, parameter_attribute, path};
 use crate::resource::time_limits;
 use crate::response::decode;
 use crate::schema::{self, Sets};
@@ -160,6 +161,34 @@ impl RestListResource {
         unsound.map_or(Ok(()), Err)
     }
 
+    /// Finds the id of an element that has it in a link or an undocumented property.
+    async fn complete_id(&self, exchange: &Exchange<'_>, element: &Element, object: &mut Value) {
+        let resource = &self.resource;
+        let Some(mut evidence) = resource
+            .evidence()
+            .filter(|id| id.attribute.presence != declaration::Presence::Required)
+        else {
+            return;
+        };
+        // Paths accept an absolute link as an id, but not a relative one such as `drinks/7`.
+        let id = look_up(object, evidence.name).and_then(argument);
+        if id.is_some_and(|id| {
+            path::is_link(&id) || id.matches('/').count() > 1 || evidence.id_in(&id).is_none()
+        }) {
+            return;
+        }
+        evidence.add_body(&element.json, "", Source::Id);
+        if !evidence.attribute.returned {
+            evidence.add_names(object);
+        }
+        if let Some(found) = resource
+            .first_confirmed(exchange, &evidence, object, object)
+            .await
+        {
+            *object = found.state;
+        }
+    }
+
     /// An element as Terraform wants it; `None` when the object is gone meanwhile.
     async fn item(
         &self,
@@ -178,6 +207,8 @@ impl RestListResource {
         fitting(exchange, &decoded)?;
         // Elements need not repeat by what they were asked.
         fill(&mut decoded.value, &names, request.config);
+        self.complete_id(exchange, element, &mut decoded.value)
+            .await;
         let mut state = stored(attributes, &names, &decoded.value);
         if request.include_resource && !decoded.lacks.is_empty() {
             let Some(mut whole) = self.resource.fetch(exchange, &state).await? else {

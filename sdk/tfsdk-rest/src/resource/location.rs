@@ -42,6 +42,21 @@ pub(super) fn parameters(template: &str, location: &str) -> Vec<(String, String)
     found
 }
 
+/// Whether `template` has more than parameters, so that not every path matches it.
+pub(super) fn has_fixed_segment(template: &str) -> bool {
+    template
+        .split('/')
+        .any(|segment| !segment.is_empty() && !segment.contains('{'))
+}
+
+/// The last step of the path in a header, or all of a header that holds no path.
+pub(super) fn last_segment(text: &str) -> Option<String> {
+    let path = text.split(['?', '#']).next().unwrap_or_default();
+    let last = path.rsplit('/').find(|step| !step.is_empty())?;
+    let last = percent_decode_str(last.trim()).decode_utf8().ok()?;
+    Some(last.into_owned())
+}
+
 #[cfg(test)]
 mod tests {
     use super::parameters;

@@ -1,11 +1,12 @@
 //! A managed resource: the life of one kind of object behind the API.
 
-mod conflict;
+mod absence;
 mod create;
 mod delete;
 mod echo;
 mod element;
 mod etag;
+mod evidence;
 mod find;
 mod forms;
 mod identity;
@@ -13,9 +14,9 @@ mod import;
 mod leftover;
 pub(crate) mod listing;
 mod location;
-mod made;
 mod moved;
 mod named;
+mod occupant;
 mod owned;
 mod provided;
 mod read;

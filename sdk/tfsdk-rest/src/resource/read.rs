@@ -11,6 +11,25 @@ use crate::response::{self, Decoded, is_disguised};
 use tfsdk::Value;
 use tfsdk::resource::{ReadRequest, ReadResponse};
 
+/// The result of looking for an object.
+#[derive(Debug)]
+pub(super) enum Lookup {
+    Found(Decoded),
+    /// The API returned a list without the object, or the object marked as deleted.
+    Absent,
+    /// The response was "not found", which need not come from the API.
+    NotFound,
+}
+
+impl Lookup {
+    pub(super) fn found(self) -> Option<Decoded> {
+        match self {
+            Self::Found(decoded) => Some(decoded),
+            Self::Absent | Self::NotFound => None,
+        }
+    }
+}
+
 impl RestResource {
     pub(super) async fn refresh(
         &self,
@@ -27,10 +46,14 @@ impl RestResource {
             return Ok(());
         };
         let prior = &resumed;
-        let Some(mut decoded) = self.fetch(&exchange, prior).await? else {
+        let Some(mut decoded) = self
+            .fetch_unless_gone(&exchange, prior, &response.private)
+            .await?
+        else {
             response.state = None;
             return Ok(());
         };
+        self.remember_endpoint(&mut response.private);
         fitting(&exchange, &decoded)?;
         other_forms(&exchange, &decoded, &mut response.diagnostics);
         // The object was found by these, so they hold, however the API spells them itself.
@@ -52,14 +75,22 @@ impl RestResource {
         exchange: &Exchange<'_>,
         known: &Value,
     ) -> Result<Option<Decoded>, Failure> {
+        Ok(self.look_up(exchange, known).await?.found())
+    }
+
+    pub(super) async fn look_up(
+        &self,
+        exchange: &Exchange<'_>,
+        known: &Value,
+    ) -> Result<Lookup, Failure> {
         let Some(read) = &self.declaration.binding.read else {
-            return Ok(None);
+            return Ok(Lookup::Absent);
         };
         if !read.among.is_empty() {
-            return self.find(exchange, read, known).await;
+            return self.search(exchange, read, known, None).await;
         }
         let accepted = match exchange.call(read, known, None).await? {
-            Reply::Gone(_) => return Ok(None),
+            Reply::Gone(_) => return Ok(Lookup::NotFound),
             reply => reply.accepted()?,
         };
         if let Some(sign) = self.declaration.binding.soft_delete
@@ -67,12 +98,12 @@ impl RestResource {
             && response::unwrap(&json, read.unwraps)
                 .is_some_and(|object| response::is_deleted(sign, object))
         {
-            return Ok(None);
+            return Ok(Lookup::Absent);
         }
         let attributes = self.declaration.attributes;
         if attributes.iter().all(|attribute| !attribute.returned) {
             // That it is there is all that can be known.
-            return Ok(Some(Decoded {
+            return Ok(Lookup::Found(Decoded {
                 value: nothing(attributes),
                 misfits: Vec::new(),
                 lacks: Vec::new(),
@@ -83,7 +114,7 @@ impl RestResource {
             Some(decoded) if is_disguised(attributes, &decoded, &accepted.answer.body) => {
                 Err(exchange.disguised(&accepted, "the object"))
             }
-            Some(decoded) => Ok(Some(decoded)),
+            Some(decoded) => Ok(Lookup::Found(decoded)),
             None => Err(Failure::new(format!(
                 "{} was answered with nothing, although it should return the object.",
                 accepted.call

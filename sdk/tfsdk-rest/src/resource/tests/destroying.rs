@@ -201,7 +201,11 @@ async fn calls_go_before_and_after_a_deletion() {
         .await;
         let front = Front::new(&BY_STEPS, &mock).await;
         let told = text(&front.delete(&kettle(&front, Value::Null)).await);
-        assert_eq!(mock.lines(), all[..done], "{refused} {status}");
+        let mut sent = all[..done].to_vec();
+        if (refused, status) == ("DELETE /kettles", 404) {
+            sent.insert(2, "GET /kettles/k");
+        }
+        assert_eq!(mock.lines(), sent, "{refused} {status}");
         assert!(told.contains(said), "{refused} {status}: {told}");
         assert_eq!(told.is_empty(), said.is_empty(), "{told}");
     }

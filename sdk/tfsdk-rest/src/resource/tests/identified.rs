@@ -54,7 +54,7 @@ async fn a_create_that_tells_nothing_is_followed_by_a_search() {
     let mock = api(|call| match call.line.starts_with("POST") {
         true => answer(204, ""),
         // The list lags behind.
-        false if call.before == 0 => answer(200, r#"{"items": []}"#),
+        false if call.before < 2 => answer(200, r#"{"items": []}"#),
         false => answer(200, ITEMS),
     })
     .await;
@@ -63,7 +63,7 @@ async fn a_create_that_tells_nothing_is_followed_by_a_search() {
     assert_eq!(state.unwrap().attribute("id"), Some(&Value::from(7)));
     let get = "GET /stands/north/drinks";
     let post = r#"POST /stands/north/drinks {"name":"Tea"}"#;
-    assert_eq!(mock.lines(), [post, get, get, get]);
+    assert_eq!(mock.lines(), [get, post, get, get, get]);
 }
 
 #[tokio::test]

@@ -1,16 +1,19 @@
 //! Tests of the life of an object, against an API on the loopback interface.
 
+mod absence;
 mod answers;
 mod creating;
 mod destroying;
 mod existing;
 mod faults;
+mod foreign;
 mod forms;
 mod hostile;
 mod identified;
 mod logging;
 mod open;
 mod planning;
+mod proof;
 mod steps;
 mod trouble;
 mod unfinished;

@@ -15,11 +15,42 @@ const PATIENCE: Duration = Duration::from_secs(60);
 
 /// Where an object is looked for.
 #[derive(Clone, Copy, Debug)]
-pub(in crate::resource) enum Sought {
+pub(in crate::resource) enum Sought<'a> {
     /// Where its id says.
     ByItsId,
-    /// Among the elements of this list.
-    In(&'static Operation),
+    /// Among the elements of a list, apart from one that was there before.
+    In {
+        list: &'static Operation,
+        except: Option<&'a Value>,
+    },
+}
+
+/// The pauses between reads that may lag behind a write.
+pub(in crate::resource) struct Retries<'a> {
+    exchange: &'a Exchange<'a>,
+    started: Instant,
+    limit: Option<Duration>,
+    count: u32,
+    next: Duration,
+}
+
+impl Retries<'_> {
+    /// Waits before the next read; false if there is to be none.
+    pub(in crate::resource) async fn pause(&mut self) -> bool {
+        let Exchange {
+            client, context, ..
+        } = self.exchange;
+        let is_over = self
+            .limit
+            .map_or(self.count >= 3, |limit| self.started.elapsed() >= limit);
+        if is_over || context.is_cancelled() {
+            return false;
+        }
+        client.pause_for(context, self.next).await;
+        self.count += 1;
+        self.next = (self.next * 2).min(LONGEST);
+        true
+    }
 }
 
 impl RestResource {
@@ -42,31 +73,47 @@ impl RestResource {
     pub(in crate::resource) async fn find_later(
         &self,
         exchange: &Exchange<'_>,
-        sought: Sought,
+        sought: Sought<'_>,
         known: &Value,
     ) -> Result<Option<Decoded>, Failure> {
-        let started = Instant::now();
-        let consistency = self.declaration.binding.consistency;
-        let mut pause = exchange.client.first_pause();
-        for repetition in 0.. {
+        let mut retries = self.read_retries(exchange);
+        loop {
             let found = match sought {
                 Sought::ByItsId => self.fetch(exchange, known).await?,
-                Sought::In(list) => self.find(exchange, list, known).await?,
+                Sought::In { list, except } => {
+                    self.search(exchange, list, known, except).await?.found()
+                }
             };
-            if found.is_some() {
+            if found.is_some() || !retries.pause().await {
                 return Ok(found);
             }
-            let over = match consistency {
-                Some(consistency) => started.elapsed() >= consistency.read_retry,
-                None => repetition >= 3,
-            };
-            if over || exchange.context.is_cancelled() {
-                break;
-            }
-            exchange.client.pause_for(exchange.context, pause).await;
-            pause = (pause * 2).min(LONGEST);
         }
-        Ok(None)
+    }
+
+    /// Whether an object that was just read disappears, as it does after a delete that reads lag behind.
+    pub(in crate::resource) async fn vanishes(
+        &self,
+        exchange: &Exchange<'_>,
+        known: &Value,
+    ) -> bool {
+        let mut retries = self.read_retries(exchange);
+        while retries.pause().await {
+            if matches!(self.fetch(exchange, known).await, Ok(None)) {
+                return true;
+            }
+        }
+        false
+    }
+
+    pub(in crate::resource) fn read_retries<'a>(&self, exchange: &'a Exchange<'a>) -> Retries<'a> {
+        let consistency = self.declaration.binding.consistency;
+        Retries {
+            exchange,
+            started: Instant::now(),
+            limit: consistency.map(|consistency| consistency.read_retry),
+            count: 0,
+            next: exchange.client.first_pause(),
+        }
     }
 
     /// Reads again until enough reads in a row are alike.

@@ -7,6 +7,7 @@ mod operation;
 mod remembered;
 mod steps;
 mod track;
+mod undeclared;
 
 pub(crate) use judge::at;
 pub(crate) use operation::{STANDARD, addresses};
@@ -56,6 +57,8 @@ pub(super) struct Done {
     pub object: Option<Decoded>,
     /// What the operations that are done tell of the object.
     pub told: Vec<Json>,
+    /// The last response of each of them.
+    pub finished: Vec<Json>,
     /// Whether an operation was taken for done without saying so.
     pub presumed: bool,
 }
@@ -74,6 +77,23 @@ pub(crate) enum Trouble {
 }
 
 impl Trouble {
+    /// Whether an operation failed because the name is taken.
+    pub(super) fn is_conflict(&self) -> bool {
+        const PHRASES: [&str; 6] = [
+            "already exist",
+            "already_exist",
+            "exists already",
+            "taken",
+            "duplicate",
+            "conflict",
+        ];
+        let Self::Failed(failure, None) = self else {
+            return false;
+        };
+        let text = failure.to_string().to_lowercase();
+        PHRASES.iter().any(|phrase| text.contains(phrase))
+    }
+
     /// As an error of a step that cannot go on later.
     pub(crate) fn failure(self) -> Failure {
         match self {
@@ -116,8 +136,10 @@ impl RestResource {
     fn wait_of(&self, index: usize) -> Option<&'static Wait> {
         let waits = self.declaration.binding.waits;
         waits
-            .get(index)
-            .or_else(|| STANDARD.get(index.checked_sub(waits.len())?))
+            .iter()
+            .chain(STANDARD)
+            .chain([&undeclared::TASK])
+            .nth(index)
     }
 
     /// Whether the answer to a create is that of an operation, which alone tells of the object.
@@ -152,7 +174,13 @@ impl RestResource {
                 let found = addresses(wait, header, None, known);
                 Some((declared + index, found.into_iter().next()?))
             });
-            operations.extend(found);
+            let task = || {
+                let url =
+                    undeclared::task_url(header("Location"), json.as_ref(), self.item_path()?)?;
+                Some((declared + STANDARD.len(), url))
+                    .filter(|_| self.waits(step).all(|(_, wait)| wait.sign == Sign::Gone))
+            };
+            operations.extend(found.or_else(task));
         }
         // Addresses may end up in the state.
         let signing = self.call_of(step).map_or(&[][..], |call| call.signing);
@@ -220,9 +248,14 @@ impl RestResource {
             };
             let what = format!("the operation of {} to be done", self.declaration.type_name);
             let patience = patience(what, wait, exchange, asked.take());
-            let told = track(exchange, patience, wait, (call, address), None).await?;
-            done.presumed |= told.is_none();
-            done.told.extend(told.filter(|told| !told.is_null()));
+            let last = track(exchange, patience, wait, (call, address), None).await?;
+            done.presumed |= last.is_none();
+            let result = last
+                .as_ref()
+                .and_then(|last| at(last, wait.result).into_iter().next());
+            done.told
+                .extend(result.filter(|result| !result.is_null()).cloned());
+            done.finished.extend(last);
         }
         Ok(done)
     }

@@ -7,8 +7,10 @@ use crate::failure::Failure;
 use crate::reconcile::{Against, reconcile};
 use crate::resource::RestResource;
 use crate::resource::create::LOOK;
+use crate::resource::evidence::Source;
 use crate::resource::identity::fill;
 use tfsdk::resource::{CreateResponse, DeleteRequest, ReadResponse, UpdateRequest, UpdateResponse};
+use tfsdk::value::json::Json;
 use tfsdk::{Diagnostics, PrivateState, Value};
 
 const KEPT: &str = "The object is stored as tainted, so that the next apply makes it anew. If it is \
@@ -23,20 +25,20 @@ const STILL_THERE: &str = "The object stays in the state, because it may still e
 impl RestResource {
     /// Waits for the operation that makes an object whose id only that operation tells. The object
     /// is recorded without it when waiting ends early, and the operation with it: the next run
-    /// asks the operation again.
+    /// asks the operation again. Returns the finished operations.
     pub(in crate::resource) async fn identified_by_operation(
         &self,
         exchange: &Exchange<'_>,
         underway: &mut Underway,
         first: &mut Value,
         response: &mut CreateResponse,
-    ) -> Result<(), Failure> {
+    ) -> Result<Vec<Json>, Failure> {
         match self.wait_for_operations(exchange, underway).await {
             Ok(done) => {
                 self.take_told(first, &done.told);
                 underway.operations.clear();
                 underway.told = true;
-                Ok(())
+                Ok(done.finished)
             }
             Err(trouble) => {
                 if !matches!(trouble, Trouble::Failed(..)) {
@@ -55,24 +57,19 @@ impl RestResource {
         }
     }
 
-    /// Waits until a new object is as it should be. `None` when Terraform asked to stop: the object
-    /// is recorded, and the next run goes on with the wait.
-    pub(in crate::resource) async fn wait_made(
+    /// Records a new object whose wait ended early. A stop is no error: the next run resumes the wait.
+    pub(in crate::resource) fn keep_unfinished(
         &self,
-        exchange: &Exchange<'_>,
+        trouble: Trouble,
         underway: &Underway,
         first: &Value,
         response: &mut CreateResponse,
-    ) -> Result<Option<Done>, Failure> {
-        let trouble = match self.wait(exchange, underway, first, &Value::Null).await {
-            Ok(done) => return Ok(Some(done)),
-            Err(trouble) => trouble,
-        };
+    ) -> Result<(), Failure> {
         match trouble {
             Trouble::Stopped => {
                 underway.remember(&mut response.private);
                 self.warn_of_rest("made", &mut response.diagnostics);
-                Ok(None)
+                Ok(())
             }
             Trouble::Failed(failure, object) => {
                 if let Some(mut object) = object {
@@ -160,7 +157,18 @@ impl RestResource {
         let resumed = self.resume(exchange, &underway, prior).await;
         let failed = matches!(resumed, Err(Trouble::Failed(..)));
         match resumed {
-            Ok(done) => self.take_told(&mut known, &done.told),
+            Ok(done) => {
+                self.take_told(&mut known, &done.told);
+                self.take_from_finished(exchange, &done, &mut known).await;
+            }
+            Err(trouble) if underway.step == Step::Create && trouble.is_conflict() => {
+                let summary = format!("{} was not created", self.declaration.type_name);
+                let text = trouble
+                    .failure()
+                    .and("Terraform does not manage the object that has this id.");
+                response.diagnostics.warning(summary, text.to_string());
+                return Ok(None);
+            }
             Err(trouble @ Trouble::Stopped) => return Err(trouble.failure()),
             // Nobody would know of the object any more.
             Err(Trouble::Late(failure) | Trouble::Fault(failure))
@@ -191,6 +199,25 @@ impl RestResource {
                      manage it any more: {LOOK}."));
         }
         Ok(is_found.then_some(known))
+    }
+
+    /// Completes an object without an id from whatever its finished operations have.
+    async fn take_from_finished(&self, exchange: &Exchange<'_>, done: &Done, known: &mut Value) {
+        let Some(mut evidence) = self
+            .evidence()
+            .filter(|_| !self.missing_identity(known).is_empty())
+        else {
+            return;
+        };
+        for operation in &done.finished {
+            evidence.add_body(operation, "", Source::Hint);
+        }
+        if let Some(found) = self
+            .first_confirmed(exchange, &evidence, known, known)
+            .await
+        {
+            *known = found.state;
+        }
     }
 
     /// Lets what an earlier run has left come to its end, whatever that is, before a change.
@@ -227,7 +254,10 @@ impl RestResource {
             return Ok(Some(known));
         };
         match self.wait_for_operations(exchange, &underway).await {
-            Ok(done) => self.take_told(&mut known, &done.told),
+            Ok(done) => {
+                self.take_told(&mut known, &done.told);
+                self.take_from_finished(exchange, &done, &mut known).await;
+            }
             Err(Trouble::Failed(..)) => return Ok(None),
             Err(trouble) => return Err(trouble.failure()),
         }

@@ -1,7 +1,7 @@
 //! Asks for an operation of the API until it is done.
 
 use super::judge::{self, Verdict};
-use super::{STANDARD, Trouble, outcome, pending, pending_or};
+use super::{STANDARD, Trouble, outcome, pending, pending_or, undeclared};
 use crate::declaration::{Operation, Wait};
 use crate::exchange::{Exchange, Reply};
 use crate::failure::Failure;
@@ -16,7 +16,7 @@ use tfsdk::wait::Poll;
 /// How often an operation may be unknown before it is taken for done and forgotten.
 const UNKNOWN: u32 = 3;
 
-/// Asks for one operation until it is done; what it then tells of the object, or null. `None` when it
+/// Asks for one operation until it is done; its last response, or null. `None` when it
 /// never says how it has ended.
 ///
 /// `progress` is told of each new state.
@@ -29,8 +29,15 @@ pub(crate) async fn track(
 ) -> Result<Option<Json>, Trouble> {
     let unknown = AtomicU32::new(0);
     let told_last = Mutex::new(String::new());
+    let is_undeclared = std::ptr::eq(wait, &undeclared::TASK);
     let ask = || async {
         let accepted = match exchange.follow(call, address).await {
+            // Nobody has promised that these credentials can read it.
+            Err(failure) | Ok(Reply::Refused(failure, _) | Reply::Gone(failure))
+                if is_undeclared && !failure.is_passing() =>
+            {
+                return Ok(Poll::Done(Ok(Some(Json::Null))));
+            }
             Err(failure) => return pending_or(exchange, failure),
             Ok(Reply::Refused(failure, _)) => return pending_or(exchange, failure),
             // Many servers forget an operation soon after its end; the object tells more.
@@ -42,14 +49,19 @@ pub(crate) async fn track(
         };
         unknown.store(0, Ordering::Relaxed);
         let json = response::parse_quietly(&accepted.answer.body);
-        let verdict = judge::of_operation(wait, accepted.answer.status, json.as_ref());
-        let told = || {
-            judge::at(json.as_ref()?, wait.result)
-                .first()
-                .map(|json| (*json).clone())
+        let verdict = match is_undeclared {
+            // A finished task may redirect to the object, whose status can be `running` for good.
+            true if json
+                .as_ref()
+                .is_some_and(|json| undeclared::is_object(exchange.attributes, json)) =>
+            {
+                Verdict::Done
+            }
+            true => undeclared::judge(accepted.answer.status, json.as_ref()),
+            false => judge::of_operation(wait, accepted.answer.status, json.as_ref()),
         };
         match verdict {
-            Verdict::Done => Ok(Poll::Done(Ok(Some(told().unwrap_or(Json::Null))))),
+            Verdict::Done => Ok(Poll::Done(Ok(Some(json.unwrap_or(Json::Null))))),
             Verdict::Pending(state) => {
                 if let Some(progress) = progress {
                     tell(

@@ -1,12 +1,13 @@
 //! What happens when there is an object already where one is to be made.
 
-use super::RestResource;
-use super::identity::{fill, nothing, put, put_into};
-use crate::declaration::OnConflict;
+use super::Creation;
+use crate::declaration::{OnConflict, OnDestroy};
 use crate::exchange::{Exchange, fitting};
 use crate::failure::Failure;
 use crate::reconcile::{Against, reconcile};
 use crate::request::{changed, declared, look_up};
+use crate::resource::RestResource;
+use crate::resource::identity::{fill, nothing, put, put_into};
 use crate::response::Decoded;
 use crate::schema::replacement::may_be;
 use tfsdk::Value;
@@ -21,26 +22,120 @@ pub(super) enum Making {
     Done,
 }
 
+/// What was found before the create was sent.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Before {
+    /// Nothing could be checked.
+    Unknown,
+    /// No such object existed.
+    Vacant,
+    /// This object had the same name. The API assigns ids, so it may allow a second one.
+    Namesake(Value),
+    /// An object was adopted, and nothing is left to create.
+    Adopted,
+}
+
+impl Before {
+    pub(super) fn namesake(&self) -> Option<&Value> {
+        match self {
+            Self::Namesake(other) => Some(other),
+            _ => None,
+        }
+    }
+}
+
 impl RestResource {
-    /// Looks for the object before it is made, where the declaration says so.
+    /// Looks for an object that the create would overwrite or be confused with.
     pub(super) async fn look_first(
         &self,
         exchange: &Exchange<'_>,
         request: &CreateRequest<'_>,
         response: &mut CreateResponse,
-    ) -> Result<Making, Failure> {
-        match self.declaration.binding.on_conflict {
-            OnConflict::AsAnswered => Ok(Making::Left),
-            OnConflict::Adopt => self.adopt_existing(exchange, request, response).await,
-            OnConflict::Refuse => match self.existing(exchange, request.plan).await? {
-                None => Ok(Making::Left),
-                Some(decoded) => Err(Failure::new(format!(
-                    "There is such an object already{}, and making it would overwrite that. Import it \
-                     to manage it, or delete it first.",
-                    self.told(exchange, &self.known(request.plan, &decoded))
-                ))),
+    ) -> Result<Before, Failure> {
+        let (binding, plan) = (self.declaration.binding, request.plan);
+        let existing = match binding.on_conflict {
+            OnConflict::Adopt => {
+                return Ok(
+                    match self.adopt_existing(exchange, request, response).await? {
+                        Making::Done => Before::Adopted,
+                        Making::Left => Before::Vacant,
+                    },
+                );
+            }
+            OnConflict::Refuse => self.existing(exchange, plan).await?,
+            OnConflict::AsAnswered if !self.missing_identity(plan).is_empty() => {
+                let namesake = self.existing(exchange, plan).await.ok().flatten();
+                return Ok(namesake.map_or(Before::Unknown, |one| {
+                    Before::Namesake(self.known(plan, &one))
+                }));
+            }
+            OnConflict::AsAnswered if !self.needs_free_id() => return Ok(Before::Unknown),
+            OnConflict::AsAnswered => match self.occupant(exchange, plan).await {
+                Ok(occupant) => occupant,
+                Err(failure)
+                    if failure.is_passing()
+                        && self.is_created_in_place()
+                        && self.is_unavailable(exchange, plan).await =>
+                {
+                    return Err(failure.and(
+                        "Nothing was created, because it could overwrite an existing object.",
+                    ));
+                }
+                // APIs refuse to read a missing object with 400, 403 and even 500.
+                Err(_) => return Ok(Before::Unknown),
             },
+        };
+        let Some(existing) = existing else {
+            return Ok(Before::Vacant);
+        };
+        Err(Failure::new(format!(
+            "The object exists already{}, and creating it could overwrite it. Import it to manage it, or \
+             delete it first. If such objects always exist, the provider's mapping needs `on_conflict: adopt`.",
+            self.told(exchange, &self.known(plan, &existing))
+        )))
+    }
+
+    /// Whether a failed read was an outage, and not the API's usual 500 for a missing object.
+    async fn is_unavailable(&self, exchange: &Exchange<'_>, plan: &Value) -> bool {
+        let read = self.declaration.binding.read.as_ref();
+        let Some(Ok(request)) = read.map(|read| exchange.request(read, plan, None)) else {
+            return false;
+        };
+        !exchange
+            .response(&request)
+            .await
+            .is_ok_and(|response| matches!(response.status, 404 | 500 | 501))
+    }
+
+    /// Settings that are written in place and never deleted always exist. An element is checked when its
+    /// parent is read.
+    fn needs_free_id(&self) -> bool {
+        let binding = self.declaration.binding;
+        let is_deleted =
+            binding.delete.is_some() && !matches!(binding.on_destroy, OnDestroy::Reset(_));
+        self.is_keyed() && binding.element.is_none() && (is_deleted || !self.is_created_in_place())
+    }
+
+    /// Fails if the create has returned the object that had the name before.
+    pub(super) fn refuse_namesake(
+        &self,
+        creation: &Creation<'_>,
+        state: &Value,
+    ) -> Result<(), Failure> {
+        if !creation
+            .before
+            .namesake()
+            .is_some_and(|other| self.has_same_id(other, state))
+        {
+            return Ok(());
         }
+        Err(Failure::new(format!(
+            "{} was accepted, but the only such object{} existed already, and may have been changed. \
+             Terraform does not manage it; import it to do so. With `on_conflict: error` in the provider's \
+             mapping, the request is not sent.",
+            creation.accepted.call,
+            self.told(creation.exchange, state)
+        )))
     }
 
     /// Takes the object that is there into the state, changed to the plan.
@@ -161,7 +256,7 @@ impl RestResource {
     }
 
     /// ` (`id` = 7)`, or nothing where no id tells it.
-    fn told(&self, exchange: &Exchange<'_>, object: &Value) -> String {
+    pub(super) fn told(&self, exchange: &Exchange<'_>, object: &Value) -> String {
         let ids: Vec<_> = self
             .identity()
             .into_iter()

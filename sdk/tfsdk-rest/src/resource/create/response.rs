@@ -1,7 +1,5 @@
 //! What the answer to a create tells of the object: in its body, in a list, in a header.
 
-use super::identity::{nothing, put, put_into};
-use super::{RestResource, location};
 use crate::declaration::{Attribute, Operation, Told};
 use crate::equality::{View, equal};
 use crate::exchange::{Accepted, Exchange};
@@ -9,8 +7,10 @@ use crate::failure::Failure;
 use crate::plain_text::one_line;
 use crate::pointer;
 use crate::request::{declared, look_up, parameter_attribute};
+use crate::resource::RestResource;
+use crate::resource::identity::{nothing, put, put_into};
+use crate::resource::location::{self, last_segment};
 use crate::response::{self, Decoded, from_text};
-use percent_encoding::percent_decode_str;
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
@@ -114,14 +114,18 @@ impl RestResource {
                     Err(_) => plain(&accepted.answer.body).filter(|_| at.is_empty()),
                 };
                 if let Some(told) = told {
-                    self.fill_last(object, &told, plan);
+                    let in_link = self
+                        .evidence()
+                        .filter(|id| !id.attribute.returned)
+                        .and_then(|id| id.id_in(&told));
+                    self.fill_last(object, &in_link.unwrap_or(told), plan);
                 }
             }
         }
     }
 
     /// The id that the answer to an update tells beside the object or without one.
-    pub(super) fn told_id(
+    pub(in crate::resource) fn told_id(
         &self,
         exchange: &Exchange<'_>,
         update: &'static Operation,
@@ -172,7 +176,7 @@ impl RestResource {
     }
 }
 
-fn is_open(plan: &Value, name: &str) -> bool {
+pub(super) fn is_open(plan: &Value, name: &str) -> bool {
     let mut object = plan;
     for step in name.split('.') {
         match object.attribute(step) {
@@ -182,14 +186,6 @@ fn is_open(plan: &Value, name: &str) -> bool {
         }
     }
     object.is_unknown()
-}
-
-/// The last step of the path in a header, or all of a header that holds no path.
-fn last_segment(text: &str) -> Option<String> {
-    let path = text.split(['?', '#']).next().unwrap_or_default();
-    let last = path.rsplit('/').find(|step| !step.is_empty())?;
-    let last = percent_decode_str(last.trim()).decode_utf8().ok()?;
-    Some(last.into_owned())
 }
 
 /// A body that is one word.

@@ -1,0 +1,13 @@
+//! The base URL that an operation is sent to.
+
+use super::Client;
+use crate::declaration::Operation;
+use crate::request::Request;
+use reqwest::Url;
+
+impl Client {
+    /// `None` while the provider's configuration is unknown.
+    pub(crate) fn base_url(&self, operation: &Operation) -> Option<Url> {
+        Some(self.endpoint(&Request::look(operation)).ok()?.join("/"))
+    }
+}

@@ -1,0 +1,285 @@
+//! Evidence that an object is gone. A 404 is not enough: proxies and wrong base paths return it too.
+
+use super::RestResource;
+use super::read::Lookup;
+use crate::client::Answer;
+use crate::declaration::{Method, Operation};
+use crate::exchange::Exchange;
+use crate::failure::Failure;
+use crate::request::{Content, Phase, Request};
+use crate::response::Decoded;
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use ring::digest::{SHA256, digest};
+use tfsdk::{PrivateState, Value};
+
+/// Private state: a digest of the base URL at which the object was last seen.
+const SEEN_AT: &str = "endpoint";
+
+/// Phrases of gateways that return their own 404 as JSON.
+const GATEWAY: [&str; 5] = ["route", "backend", "upstream", "gateway", "proxy"];
+
+impl RestResource {
+    /// Records that the object exists at the configured endpoint.
+    pub(super) fn remember_endpoint(&self, private: &mut PrivateState) {
+        if let Some(digest) = self.endpoint_digest() {
+            // Neither the key nor the JSON can be refused.
+            let _ = private.set_key(SEEN_AT, digest.as_bytes());
+        }
+    }
+
+    /// A JSON string. The URL itself is not stored, because its path may hold a secret.
+    fn endpoint_digest(&self) -> Option<String> {
+        let binding = self.declaration.binding;
+        let operation = binding.read.as_ref().or(binding.delete.as_ref())?;
+        let url = self.client().ok()?.base_url(operation)?;
+        let digest = digest(&SHA256, url.as_str().as_bytes());
+        Some(format!(
+            "\"{}\"",
+            URL_SAFE_NO_PAD.encode(&digest.as_ref()[..9])
+        ))
+    }
+
+    fn endpoint_changed(&self, private: &PrivateState) -> bool {
+        let seen = private.get_key(SEEN_AT).ok().flatten();
+        seen.zip(self.endpoint_digest())
+            .is_some_and(|(seen, now)| seen != now.as_bytes())
+    }
+
+    /// Reads the object; `None` only on evidence that it is gone.
+    pub(super) async fn fetch_unless_gone(
+        &self,
+        exchange: &Exchange<'_>,
+        known: &Value,
+        private: &PrivateState,
+    ) -> Result<Option<Decoded>, Failure> {
+        let lookup = self.look_up(exchange, known).await?;
+        let (Lookup::NotFound, Some(read)) = (&lookup, &self.declaration.binding.read) else {
+            return Ok(lookup.found());
+        };
+        let missing = exchange.take_not_found();
+        let Some(missing) = missing.filter(|missing| self.is_suspect(exchange, missing, private))
+        else {
+            return Ok(None);
+        };
+        self.reach_api(exchange, read, &missing, known, private)
+            .await?;
+        // The route may have come back between the read and the probe.
+        self.fetch(exchange, known).await
+    }
+
+    /// Checks that the object is gone after `write` was refused with `not_found` during a destroy.
+    pub(super) async fn confirm_deleted(
+        &self,
+        exchange: &Exchange<'_>,
+        write: &'static Operation,
+        known: &Value,
+        private: &PrivateState,
+        not_found: Failure,
+    ) -> Result<(), Failure> {
+        let Some(missing) = exchange.take_not_found() else {
+            return Ok(());
+        };
+        if self.is_suspect(exchange, &missing, private) {
+            self.reach_api(exchange, write, &missing, known, private)
+                .await?;
+        }
+        // A singleton stays readable. Some APIs return 404 for a missing permission.
+        if self.is_keyed() && matches!(self.occupant(exchange, known).await, Ok(Some(_))) {
+            return Err(not_found.and(&format!(
+                "The object can still be read, so it stays in the state. Check the permission to delete it. {FORGET}"
+            )));
+        }
+        Ok(())
+    }
+
+    /// Whether a 404 needs more evidence.
+    fn is_suspect(
+        &self,
+        exchange: &Exchange<'_>,
+        (request, response): &(Request, Answer),
+        private: &PrivateState,
+    ) -> bool {
+        // A list without parents is a cheap witness: it cannot be missing because its parent is.
+        self.collection()
+            .is_some_and(|list| !list.path.contains('{'))
+            || self.endpoint_changed(private)
+            || !Wording::of(exchange, response, &request.path).is_like_an_api()
+    }
+
+    /// Checks that the API itself responds near the path that returned 404.
+    async fn reach_api(
+        &self,
+        exchange: &Exchange<'_>,
+        operation: &Operation,
+        (request, response): &(Request, Answer),
+        known: &Value,
+        private: &PrivateState,
+    ) -> Result<(), Failure> {
+        let moved = self.endpoint_changed(private);
+        let mut tried = String::new();
+        for probe in self.probes(exchange, operation, request, known) {
+            let Ok(other) = exchange.response(&probe).await else {
+                continue;
+            };
+            // A proxy has one 404 for all paths; an API distinguishes objects from routes.
+            let paths = format!(
+                "{} {} {} {}",
+                request.http_method(),
+                request.path,
+                probe.http_method(),
+                probe.path
+            );
+            let differs = other.status == 404
+                && Wording::of(exchange, &other, &paths) != Wording::of(exchange, response, &paths);
+            if is_routed(&other) || differs && !moved {
+                return Ok(());
+            }
+            tried += &format!(", {} returned {}", exchange.describe(&probe), other.status);
+        }
+        Err(Failure::new(format!(
+            "{} returned 404 Not Found{tried}, and nothing shows that the API was reached. The object \
+             stays in the state. Check the provider's `{}`{} and any proxy in front of the API. {FORGET}",
+            exchange.describe(request),
+            request.address(),
+            if moved {
+                ", which has changed since the object was last read,"
+            } else {
+                ""
+            }
+        )))
+    }
+
+    fn collection(&self) -> Option<&'static Operation> {
+        let binding = self.declaration.binding;
+        binding.list.as_ref().or(binding.find)
+    }
+
+    /// The list, then each path above `item` up to the first without parameters: parents may be gone too.
+    fn probes(
+        &self,
+        exchange: &Exchange<'_>,
+        operation: &Operation,
+        item: &Request,
+        known: &Value,
+    ) -> Vec<Request> {
+        let list = self
+            .collection()
+            .and_then(|list| query(exchange, list, known).ok());
+        let mut probes = Vec::from_iter(list);
+        let create = self.declaration.binding.create.iter();
+        let create = create.filter(|create| create.server == operation.server);
+        let create =
+            create.filter_map(|create| Some(exchange.request(create, known, None).ok()?.path));
+        for path in ancestors(operation.path, &item.path)
+            .into_iter()
+            .chain(create)
+        {
+            let is_tried = |probe: &Request| probe.path == path && probe.query.is_empty();
+            if (path != item.path || item.method != Method::Get) && !probes.iter().any(is_tried) {
+                probes.push(Request {
+                    path,
+                    headers: item
+                        .headers
+                        .iter()
+                        .filter(|(name, _)| name != http::header::IF_MATCH)
+                        .cloned()
+                        .collect(),
+                    ..Request::look(operation)
+                });
+            }
+        }
+        probes
+    }
+}
+
+const FORGET: &str = "If the object is really gone, remove it with `terraform state rm`.";
+
+/// The request of a read or a list, which has a body if it is a search.
+fn query(
+    exchange: &Exchange<'_>,
+    operation: &'static Operation,
+    known: &Value,
+) -> Result<Request, Failure> {
+    let content = Content {
+        phase: Phase::Create,
+        config: known,
+        plan: known,
+        prior: &Value::Null,
+    };
+    let is_search = operation.method == Method::Post;
+    exchange.request(operation, known, is_search.then_some(content))
+}
+
+/// The paths above `path`, nearest first, down to the fixed start of its `template`.
+fn ancestors(template: &str, path: &str) -> Vec<String> {
+    let fixed = template.split('/').filter(|segment| !segment.is_empty());
+    let fixed = fixed.take_while(|segment| !segment.contains('{')).count();
+    let segments: Vec<_> = path
+        .split('/')
+        .filter(|segment| !segment.is_empty())
+        .collect();
+    let lengths = fixed.min(segments.len().saturating_sub(1))..segments.len();
+    let join = |length| {
+        let slash = if length > 0 && path.ends_with('/') {
+            "/"
+        } else {
+            ""
+        };
+        format!("/{}{slash}", segments[..length].join("/"))
+    };
+    lengths.rev().map(join).collect()
+}
+
+/// Whether the API has a route for the path, even one that it refuses.
+fn is_routed(response: &Answer) -> bool {
+    match response.status {
+        200..=299 => !is_html(response),
+        status => matches!(status, 400 | 401 | 403 | 405 | 406 | 410 | 415 | 422 | 501),
+    }
+}
+
+fn is_html(response: &Answer) -> bool {
+    response.content_type.contains("html") && response.body.trim_ascii_start().starts_with(b"<")
+}
+
+/// The part of a 404 that does not vary with the request.
+#[derive(Debug, PartialEq, Eq)]
+struct Wording {
+    is_json_or_empty: bool,
+    is_html: bool,
+    words: Vec<String>,
+}
+
+impl Wording {
+    fn of(exchange: &Exchange<'_>, response: &Answer, paths: &str) -> Self {
+        let message = exchange
+            .message(response)
+            .map(|message| message.as_str().to_lowercase());
+        let message = message.unwrap_or_default();
+        let paths = percent_encoding::percent_decode_str(paths)
+            .decode_utf8_lossy()
+            .to_lowercase();
+        let is_separator = |c: char| !c.is_alphanumeric() && !matches!(c, '-' | '_');
+        // Echoed paths, times and request ids differ between two responses of one proxy.
+        let words = message.split(is_separator).filter(|word| {
+            !word.contains(char::is_numeric) && !paths.split(is_separator).any(|part| part == *word)
+        });
+        Self {
+            is_json_or_empty: matches!(
+                response.body.trim_ascii_start().first(),
+                None | Some(b'{' | b'[' | b'"')
+            ),
+            is_html: is_html(response),
+            words: words.map(str::to_owned).collect(),
+        }
+    }
+
+    fn is_like_an_api(&self) -> bool {
+        self.is_json_or_empty
+            && !self
+                .words
+                .iter()
+                .any(|word| GATEWAY.contains(&word.as_str()))
+    }
+}

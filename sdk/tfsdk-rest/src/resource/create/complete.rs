@@ -1,0 +1,137 @@
+//! Completing a new object: waiting for it, setting what only an update can set, reading it back.
+
+use super::Creation;
+use super::conflict::Before;
+use super::identify::NewObject;
+use super::response::is_open;
+use crate::declaration::{Sent, Step, When};
+use crate::exchange::{Exchange, fitting};
+use crate::failure::Failure;
+use crate::request::{Content, Phase, configured, look_up};
+use crate::resource::RestResource;
+use crate::resource::identity::{fill, put};
+use crate::resource::waiting::{Done, Trouble};
+use tfsdk::Value;
+use tfsdk::resource::{CreateRequest, CreateResponse};
+
+impl RestResource {
+    /// Waits until the object is ready; `None` when Terraform asked to stop.
+    pub(super) async fn await_created(
+        &self,
+        creation: &Creation<'_>,
+        object: &NewObject,
+        response: &mut CreateResponse,
+    ) -> Result<Option<Done>, Failure> {
+        let (underway, state) = (&object.underway, &object.state);
+        let trouble = match self
+            .wait(creation.exchange, underway, state, &Value::Null)
+            .await
+        {
+            Ok(done) => return Ok(Some(done)),
+            Err(trouble) => trouble,
+        };
+        // After a failed job, an object with the configured id is ours only if the id was free.
+        let may_be_foreign = matches!(trouble, Trouble::Failed(_, None))
+            && self.missing_identity(creation.request.plan).is_empty()
+            && (creation.before != Before::Vacant || trouble.is_conflict());
+        if may_be_foreign {
+            response.created(Value::Null);
+            return Err(trouble.failure().and(&format!(
+                "Nothing is stored, because an object with this id{} may belong to someone else. If \
+                 there is one, import it to manage it.",
+                self.told(creation.exchange, state)
+            )));
+        }
+        self.keep_unfinished(trouble, underway, state, response)?;
+        Ok(None)
+    }
+
+    /// Sets what only an update can set.
+    pub(super) async fn follow_up(
+        &self,
+        exchange: &Exchange<'_>,
+        request: &CreateRequest<'_>,
+        created: &Value,
+    ) -> Result<bool, Failure> {
+        let Some(update) = &self.declaration.binding.update else {
+            return Ok(false);
+        };
+        let late: Vec<_> = self
+            .declaration
+            .attributes
+            .iter()
+            .filter(|attribute| attribute.sent == Sent::OnUpdate)
+            .filter(|attribute| !self.follows(When::Create, attribute))
+            .filter(|attribute| !configured(attribute, request.config).is_null())
+            .collect();
+        if late.is_empty() {
+            return Ok(false);
+        }
+        let mut prior = created.clone();
+        for attribute in late {
+            put(&mut prior, attribute.name, Value::Null);
+        }
+        let content = Content {
+            phase: Phase::Update,
+            config: request.config,
+            plan: request.plan,
+            prior: &prior,
+        };
+        let reply = self.send_update(exchange, update, created, content).await?;
+        let unset = |failure: Failure| {
+            failure.and("The object exists, but what only an update can set is not set yet.")
+        };
+        let accepted = reply.accepted().map_err(unset)?;
+        let underway = self.underway(Step::Update, exchange, &accepted, created);
+        let waited = self.wait(exchange, &underway, created, &Value::Null).await;
+        waited.map_err(|trouble| unset(trouble.failure()))?;
+        Ok(true)
+    }
+
+    /// The object as the API has it now. It is read unless a response already showed all of it.
+    pub(super) async fn read_back(
+        &self,
+        creation: &Creation<'_>,
+        object: &mut NewObject,
+        followed: bool,
+    ) -> Result<Option<Value>, Failure> {
+        let (exchange, state) = (creation.exchange, &object.state);
+        let returned = object.returned.take();
+        let is_complete = returned
+            .as_ref()
+            .is_some_and(|decoded| decoded.lacks.is_empty())
+            && !object.underway.has_operations()
+            && !self.reads_must_agree();
+        let read = object.read.take().filter(|_| !followed);
+        let last = if self.declaration.binding.read.is_none()
+            || is_complete && !followed && read.is_none()
+        {
+            returned
+        } else {
+            let found = match read {
+                Some(decoded) => Some(decoded),
+                None => self.find_made(exchange, state).await?,
+            };
+            let found = found.ok_or_else(|| self.not_read_back(creation, state, None))?;
+            let found = self.agreed(exchange, state, found).await?;
+            fitting(exchange, &found)?;
+            Some(found)
+        };
+        Ok(last.map(|last| self.with_identity(last.value, state, creation.request.plan)))
+    }
+
+    /// A server-assigned id stays as it was confirmed, whatever the body calls `id`.
+    fn with_identity(&self, mut object: Value, confirmed: &Value, plan: &Value) -> Value {
+        self.take_useless(&mut object);
+        let identity = self.identity();
+        for name in identity.iter().filter(|name| is_open(plan, name)) {
+            put(
+                &mut object,
+                name,
+                look_up(confirmed, name).cloned().unwrap_or_default(),
+            );
+        }
+        fill(&mut object, &identity, confirmed);
+        object
+    }
+}

@@ -1,0 +1,357 @@
+//! Proving the id of a new object by reading the object back.
+
+use super::identify::NewObject;
+use super::response::is_open;
+use super::{Creation, LOOK};
+use crate::declaration::{Step, Told};
+use crate::exchange::Exchange;
+use crate::failure::Failure;
+use crate::request::{argument, declared, look_up};
+use crate::resource::RestResource;
+use crate::resource::evidence::{Candidate, Evidence, Likeness, Source};
+use crate::resource::identity::put_into;
+use crate::response::{Decoded, parse_quietly};
+use tfsdk::Value;
+use tfsdk::resource::CreateResponse;
+
+/// Bounds the requests that one response can cause.
+const MOST_CANDIDATES: usize = 4;
+
+/// An id by which the object was read.
+pub(in crate::resource) struct Confirmed<'e> {
+    candidate: &'e Candidate,
+    /// The state with that id.
+    pub state: Value,
+    read: Decoded,
+}
+
+impl RestResource {
+    /// The candidates in the response; `None` if the request decided the id, or nothing can be read.
+    pub(super) fn evidence_of(&self, creation: &Creation<'_>) -> Option<Evidence> {
+        self.declaration.binding.read.as_ref()?;
+        let mut evidence = self.evidence().filter(|_| !self.is_created_in_place())?;
+        let response = &creation.accepted.answer;
+        let own = match creation.operation.told {
+            Some(Told::Header(name)) => Some(*name),
+            _ => None,
+        };
+        for header in own.into_iter().chain(["Location", "Content-Location"]) {
+            if let Some(url) = response.header(header) {
+                evidence.add_link(&url, &format!("header:{header}"));
+            }
+        }
+        if let Some(json) = parse_quietly(&response.body) {
+            let root = if response.status == 202 {
+                Source::Hint
+            } else {
+                Source::Id
+            };
+            evidence.add_body(&json, creation.operation.unwraps, root);
+        }
+        Some(evidence)
+    }
+
+    /// Reads the object by the id in its state, unless that is certain, and else by the other candidates.
+    pub(super) async fn confirm_id(
+        &self,
+        creation: &Creation<'_>,
+        evidence: &Evidence,
+        object: &mut NewObject,
+        response: &mut CreateResponse,
+    ) -> Result<(), Failure> {
+        // An object that is still being created is read back after its operation.
+        if object.underway.has_operations() || is_certain(creation, evidence, &object.state) {
+            return Ok(());
+        }
+        let exchange = creation.exchange;
+        let link = rivals(evidence, &object.state).find(|one| one.source == Source::Link);
+        let linked = link.and_then(|link| self.with_id(evidence, link, &object.state));
+        response.created(linked.clone().unwrap_or_else(|| object.state.clone()));
+        let expected = expected(creation, object);
+        let likeness = |read: &Decoded| {
+            Likeness::of(
+                self.declaration.attributes,
+                evidence.name,
+                &expected,
+                &read.value,
+            )
+        };
+        let waits = self
+            .declaration
+            .binding
+            .waits
+            .iter()
+            .any(|wait| wait.is_after(Step::Create) && !wait.is_of_operation());
+        let mut retries = self.read_retries(exchange);
+        loop {
+            let mut read = self.fetch(exchange, &object.state).await;
+            let is_match = matches!(&read, Ok(Some(read)) if likeness(read).different == 0 && (link.is_none() || likeness(read).same > 0));
+            if !is_match
+                && let Some(other) = self
+                    .first_confirmed(exchange, evidence, &object.state, &expected)
+                    .await
+            {
+                // Both ids may be valid, and the first read too early.
+                if !matches!(read, Ok(Some(_))) {
+                    read = self.fetch(exchange, &object.state).await;
+                }
+                match &read {
+                    Ok(Some(read))
+                        if is_same_object(
+                            evidence,
+                            (read, likeness(read)),
+                            (&other.read, likeness(&other.read)),
+                        ) => {}
+                    Err(failure) if failure.is_passing() => {}
+                    _ => return self.switch_id(creation, evidence, other, object, response),
+                }
+            }
+            match read {
+                Ok(Some(read)) if is_foreign(evidence, object, likeness(&read)) => {
+                    response.created(linked.unwrap_or_default());
+                    return Err(self.read_another(creation, &object.state, evidence));
+                }
+                Ok(Some(read)) => {
+                    object.read = Some(read);
+                    return Ok(());
+                }
+                // The wait has more patience.
+                _ if waits => return Ok(()),
+                Err(failure) => {
+                    return Err(failure
+                        .and(&format!("The object was created{}.", self.label(creation)))
+                        .and(&self.mapping_help(exchange, Some(evidence))));
+                }
+                Ok(None) if retries.pause().await => {}
+                Ok(None) => {
+                    return Err(self.not_read_back(creation, &object.state, Some(evidence)));
+                }
+            }
+        }
+    }
+
+    /// Gives an object without an id the first candidate by which it can be read.
+    pub(super) async fn take_candidate(
+        &self,
+        creation: &Creation<'_>,
+        evidence: &Evidence,
+        object: &mut NewObject,
+    ) {
+        let expected = expected(creation, object);
+        let mut retries = self.read_retries(creation.exchange);
+        let is_promising = evidence
+            .candidates
+            .iter()
+            .any(|one| one.source <= Source::Id)
+            || self.declaration.binding.find.is_none();
+        while !evidence.candidates.is_empty() {
+            if let Some(found) = self
+                .first_confirmed(creation.exchange, evidence, &object.state, &expected)
+                .await
+            {
+                (object.state, object.read) = (found.state, Some(found.read));
+                return;
+            }
+            if !is_promising || !retries.pause().await {
+                return;
+            }
+        }
+    }
+
+    /// The best candidate, other than the id in `state`, that reads an object like `expected`.
+    pub(in crate::resource) async fn first_confirmed<'e>(
+        &self,
+        exchange: &Exchange<'_>,
+        evidence: &'e Evidence,
+        state: &Value,
+        expected: &Value,
+    ) -> Option<Confirmed<'e>> {
+        let candidates: Vec<_> = rivals(evidence, state).take(MOST_CANDIDATES).collect();
+        for candidate in candidates {
+            // APIs refuse an id of the wrong format with all kinds of statuses.
+            if let Some(state) = self.with_id(evidence, candidate, state)
+                && let Ok(Some(read)) = self.fetch(exchange, &state).await
+                && Likeness::of(
+                    self.declaration.attributes,
+                    evidence.name,
+                    expected,
+                    &read.value,
+                )
+                .confirms(candidate.source)
+            {
+                return Some(Confirmed {
+                    candidate,
+                    state,
+                    read,
+                });
+            }
+        }
+        None
+    }
+
+    fn with_id(&self, evidence: &Evidence, id: &Candidate, state: &Value) -> Option<Value> {
+        let mut state = state.clone();
+        put_into(
+            self.declaration.attributes,
+            &mut state,
+            evidence.name,
+            evidence.value(id)?,
+        );
+        Some(state)
+    }
+
+    /// Terraform accepts another value than the configured one only from a create that fails.
+    fn switch_id(
+        &self,
+        creation: &Creation<'_>,
+        evidence: &Evidence,
+        found: Confirmed<'_>,
+        object: &mut NewObject,
+        response: &mut CreateResponse,
+    ) -> Result<(), Failure> {
+        let exchange = creation.exchange;
+        if is_open(creation.request.plan, evidence.name) {
+            (object.state, object.read) = (found.state, Some(found.read));
+            return Ok(());
+        }
+        let failure = Failure::new(format!(
+            "The API created the object under another id{} than the configured one{}. It is stored as \
+             tainted under the API's id, so that destroying it works. If the API assigns ids, leave `{}` \
+             out, or add `id: {}` to this resource in the provider's mapping.",
+            self.told(exchange, &found.state),
+            self.told(exchange, &object.state),
+            evidence.name,
+            exchange.shown_text(&found.candidate.selector)
+        ));
+        response.created(found.state);
+        Err(failure)
+    }
+
+    pub(super) fn not_read_back(
+        &self,
+        creation: &Creation<'_>,
+        state: &Value,
+        evidence: Option<&Evidence>,
+    ) -> Failure {
+        Failure::new(format!(
+            "{} was accepted, but reading the object back says that it does not exist{}. If that id is \
+             wrong, Terraform cannot destroy the object{}: {LOOK}. {} If reads lag behind writes, add \
+             `consistency: {{read_retry: 1m}}` instead.",
+            creation.accepted.call,
+            self.told(creation.exchange, state),
+            self.label(creation),
+            self.mapping_help(creation.exchange, evidence)
+        ))
+    }
+
+    fn read_another(&self, creation: &Creation<'_>, state: &Value, evidence: &Evidence) -> Failure {
+        Failure::new(format!(
+            "{} was accepted, but its id{} reads a different object, which is left alone. The new object \
+             probably exists{}: {LOOK}. {}",
+            creation.accepted.call,
+            self.told(creation.exchange, state),
+            self.label(creation),
+            self.mapping_help(creation.exchange, Some(evidence))
+        ))
+    }
+
+    /// ` (`name` = "Tea")`: a configured value by which a person can find the object.
+    pub(super) fn label(&self, creation: &Creation<'_>) -> String {
+        let attributes = self.declaration.attributes;
+        let names = ["name", "title", "label"]
+            .into_iter()
+            .chain(attributes.iter().map(|one| one.name));
+        let mut shown =
+            names.filter(|name| declared(attributes, name).is_some_and(|one| !one.sensitive));
+        let label = shown.find_map(|name| {
+            let value = creation
+                .request
+                .plan
+                .attribute(name)
+                .filter(|value| value.as_str().is_some())?;
+            Some(format!(" (`{name}` = {})", creation.exchange.shown(value)))
+        });
+        label.unwrap_or_default()
+    }
+
+    /// The mapping lines that may identify the object.
+    pub(super) fn mapping_help(
+        &self,
+        exchange: &Exchange<'_>,
+        evidence: Option<&Evidence>,
+    ) -> String {
+        let public = evidence.filter(|evidence| !evidence.attribute.sensitive);
+        let candidates = public.iter().flat_map(|evidence| &evidence.candidates);
+        let lines = candidates
+            .filter(|one| one.source != Source::Name)
+            .take(MOST_CANDIDATES)
+            .map(|one| {
+                format!(
+                    "`id: {}` for \"{}\", ",
+                    exchange.shown_text(&one.selector),
+                    exchange.shown_text(&one.text)
+                )
+            });
+        format!(
+            "In the provider's mapping, say where the id of {} is: {}`id: ATTRIBUTE`, `id: /POINTER`, \
+             `id: header:NAME` or `find: {{where: {{PROPERTY: ATTRIBUTE}}}}`.",
+            self.declaration.type_name,
+            lines.collect::<String>()
+        )
+    }
+}
+
+/// The candidates that differ from the id in `state`.
+fn rivals<'e>(
+    evidence: &'e Evidence,
+    state: &Value,
+) -> impl Iterator<Item = &'e Candidate> + use<'e> {
+    let id = look_up(state, evidence.name).and_then(argument);
+    evidence
+        .candidates
+        .iter()
+        .filter(move |one| Some(&one.text) != id.as_ref())
+}
+
+/// Whether the mapping or a link states the id, or the parameter names it and nothing competes.
+fn is_certain(creation: &Creation<'_>, evidence: &Evidence, state: &Value) -> bool {
+    let id = look_up(state, evidence.name).and_then(argument);
+    let best = evidence.candidates.first();
+    creation.operation.told.is_some() && is_open(creation.request.plan, evidence.name)
+        || best.is_some_and(|best| best.source == Source::Link && Some(&best.text) == id.as_ref())
+        || evidence.is_named_alike() && rivals(evidence, state).next().is_none()
+}
+
+/// The configured values, as the API has spelled them in its response.
+fn expected(creation: &Creation<'_>, object: &NewObject) -> Value {
+    let mut expected = creation.request.config.clone();
+    for (name, value) in expected.as_object_mut().into_iter().flatten() {
+        let returned = object
+            .returned
+            .as_ref()
+            .and_then(|one| one.value.attribute(name));
+        if let Some(returned) = returned.filter(|returned| !returned.is_null() && !value.is_null())
+        {
+            value.clone_from(returned);
+        }
+    }
+    expected
+}
+
+fn is_same_object(
+    evidence: &Evidence,
+    one: (&Decoded, Likeness),
+    other: (&Decoded, Likeness),
+) -> bool {
+    one.1 == other.1
+        && look_up(&one.0.value, evidence.name) == look_up(&other.0.value, evidence.name)
+}
+
+/// Whether a guessed id reads an object that shares nothing with the one in the create's response.
+fn is_foreign(evidence: &Evidence, object: &NewObject, likeness: Likeness) -> bool {
+    let is_complete = object
+        .returned
+        .as_ref()
+        .is_some_and(|one| one.lacks.is_empty());
+    is_complete && !evidence.is_named_alike() && likeness.same == 0 && likeness.different > 0
+}

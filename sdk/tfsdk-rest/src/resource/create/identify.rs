@@ -1,0 +1,300 @@
+//! Which object a create has made: from its response, its operation or a list.
+
+use super::conflict::Before;
+use super::response::is_open;
+use super::{Creation, LOOK};
+use crate::declaration::Step;
+use crate::exchange::{Accepted, Exchange, fitting};
+use crate::failure::Failure;
+use crate::reconcile::{Against, reconcile};
+use crate::request::{argument, look_up};
+use crate::resource::evidence::{Evidence, Likeness, Source};
+use crate::resource::identity::{fill, nothing, put};
+use crate::resource::waiting::{Sought, Underway};
+use crate::resource::{RestResource, location};
+use crate::response::Decoded;
+use tfsdk::Value;
+use tfsdk::resource::CreateResponse;
+
+/// What is known of the new object.
+pub(super) struct NewObject {
+    /// The plan, completed from the response to the create.
+    pub state: Value,
+    /// The object in that response.
+    pub returned: Option<Decoded>,
+    /// The object as it was last read.
+    pub read: Option<Decoded>,
+    pub underway: Underway,
+}
+
+impl RestResource {
+    /// Finds the id of the new object and records the object under it.
+    pub(super) async fn identify_created(
+        &self,
+        creation: &Creation<'_>,
+        response: &mut CreateResponse,
+    ) -> Result<NewObject, Failure> {
+        let (exchange, plan) = (creation.exchange, creation.request.plan);
+        let mut evidence = self.evidence_of(creation);
+        let (mut object, unusable) = self.decode_created(creation, evidence.as_ref());
+        if !self.missing_identity(&object.state).is_empty() {
+            self.discover_id(creation, &mut evidence, &mut object, response)
+                .await?;
+            if !self.missing_identity(&object.state).is_empty() {
+                return Err(self.unidentified(
+                    creation,
+                    &object.state,
+                    unusable,
+                    evidence.as_ref(),
+                ));
+            }
+        } else {
+            self.refuse_namesake(creation, &object.state)?;
+            let returned = object.returned.as_ref();
+            let mut other =
+                returned.map_or_else(Vec::new, |one| self.other_identity(plan, &one.value));
+            // The `type` of an operation is not the `{type}` of a parent.
+            if object.underway.has_operations() {
+                other.retain(|(name, ..)| self.identity().last() == Some(name));
+            }
+            match evidence.filter(|_| other.is_empty()) {
+                Some(evidence) => {
+                    self.confirm_id(creation, &evidence, &mut object, response)
+                        .await?
+                }
+                None => {
+                    self.settle_identity(exchange, &other, &object.state, response)
+                        .await?
+                }
+            }
+        }
+        response.created(object.state.clone());
+        if let Some(returned) = object
+            .returned
+            .as_ref()
+            .filter(|_| !object.underway.has_operations())
+        {
+            fitting(exchange, returned)?;
+        }
+        Ok(object)
+    }
+
+    /// What the response says of the object where the declaration expects it.
+    fn decode_created(
+        &self,
+        creation: &Creation<'_>,
+        evidence: Option<&Evidence>,
+    ) -> (NewObject, Unusable) {
+        let Creation {
+            exchange,
+            operation,
+            accepted,
+            ..
+        } = creation;
+        let (binding, attributes) = (self.declaration.binding, self.declaration.attributes);
+        let plan = creation.request.plan;
+        let underway = self.underway(Step::Create, exchange, accepted, plan);
+        // For an element, the response is its parent.
+        let decoded = match self.is_told_by_operation(&underway) || binding.element.is_some() {
+            true => Ok(None),
+            false => self.answered(exchange, operation, accepted, plan),
+        };
+        let (mut returned, body) =
+            decoded.map_or_else(|why| (None, Some(why)), |found| (found, None));
+        returned.take_if(|one| {
+            evidence.is_some_and(|id| self.is_receipt(id, &underway, plan, &one.value))
+        });
+        let ids = returned
+            .as_mut()
+            .map_or_else(Vec::new, |one| self.take_useless(&mut one.value));
+        let mut known = returned
+            .as_ref()
+            .map_or_else(|| nothing(attributes), |one| one.value.clone());
+        self.add_told(exchange, operation, accepted, plan, &mut known);
+        let mut state = reconcile(attributes, plan, &known, Against::Plan).value;
+        if operation.path.contains('{') || binding.element.is_some() {
+            fill(&mut state, &self.identity(), plan);
+        }
+        (
+            NewObject {
+                state,
+                returned,
+                read: None,
+                underway,
+            },
+            Unusable { body, ids },
+        )
+    }
+
+    /// Whether the response is a task, whose `id` would address an unrelated object.
+    fn is_receipt(
+        &self,
+        evidence: &Evidence,
+        underway: &Underway,
+        plan: &Value,
+        returned: &Value,
+    ) -> bool {
+        let id = look_up(returned, evidence.name).and_then(argument);
+        let is_task =
+            |url: &str| evidence.id_in(url).is_none() && location::last_segment(url) == id;
+        (is_open(plan, evidence.name) || look_up(plan, evidence.name).and_then(argument) != id)
+            && underway.operations.iter().any(|(_, url)| is_task(url))
+            && Likeness::of(self.declaration.attributes, evidence.name, plan, returned).same == 0
+    }
+
+    /// Looks for an id that is not where the declaration expects it.
+    async fn discover_id(
+        &self,
+        creation: &Creation<'_>,
+        evidence: &mut Option<Evidence>,
+        object: &mut NewObject,
+        response: &mut CreateResponse,
+    ) -> Result<(), Failure> {
+        let (exchange, plan) = (creation.exchange, creation.request.plan);
+        let is_missing = |object: &NewObject| !self.missing_identity(&object.state).is_empty();
+        let mut finished = Vec::new();
+        if object.underway.has_operations() {
+            finished = self
+                .identified_by_operation(
+                    exchange,
+                    &mut object.underway,
+                    &mut object.state,
+                    response,
+                )
+                .await?;
+        }
+        let find = self.declaration.binding.find;
+        if let Some(evidence) = evidence
+            .as_mut()
+            .filter(|_| is_missing(object) && creation.operation.told.is_none())
+        {
+            for operation in &finished {
+                evidence.add_body(operation, "", Source::Hint);
+            }
+            // A name is the id only of an API that shows no other.
+            if find.is_none() && !evidence.attribute.returned {
+                evidence.add_names(plan);
+            }
+            self.take_candidate(creation, evidence, object).await;
+        }
+        if let Some(list) = find.filter(|_| is_missing(object)) {
+            let sought = Sought::In {
+                list,
+                except: creation.before.namesake(),
+            };
+            let found = self.find_later(exchange, sought, plan).await;
+            if let Some(found) = found.map_err(|why| unfound(&creation.accepted, &why))? {
+                fill(&mut object.state, &self.identity(), &found.value);
+            } else if let Before::Namesake(other) = &creation.before {
+                return self.refuse_namesake(creation, other);
+            }
+        }
+        self.refuse_namesake(creation, &object.state)
+    }
+
+    /// Makes sure that the object which has just been made is found where it was planned to be, if
+    /// the API says that it is elsewhere. If it is not, it is stored under the API's own id, because
+    /// reading by the other would take it for gone.
+    async fn settle_identity(
+        &self,
+        exchange: &Exchange<'_>,
+        other: &[(&'static str, Value, Value)],
+        first: &Value,
+        response: &mut CreateResponse,
+    ) -> Result<(), Failure> {
+        if other.is_empty() || self.declaration.binding.read.is_none() {
+            return Ok(());
+        }
+        let mut there = first.clone();
+        for (name, _, answered) in other {
+            put(&mut there, name, answered.clone());
+        }
+        // Known from here on, whatever comes after.
+        response.created(there.clone());
+        if let Some(decoded) = self.fetch(exchange, first).await? {
+            let is_it = other.iter().all(|(name, _, answered)| {
+                look_up(&decoded.value, name).is_none_or(|found| found == answered)
+            });
+            if is_it {
+                return Ok(());
+            }
+        }
+        let ids = |of: for<'v> fn(&'v (&'static str, Value, Value)) -> &'v Value| {
+            let ids = other
+                .iter()
+                .map(|id| format!("`{}` = {}", id.0, exchange.shown(of(id))));
+            ids.collect::<Vec<_>>().join(" and ")
+        };
+        let (planned, answered) = (ids(|id| &id.1), ids(|id| &id.2));
+        let fate = match self.find_made(exchange, &there).await? {
+            Some(decoded) => {
+                fitting(exchange, &decoded)?;
+                "is stored under that id"
+            }
+            None => "is stored under that id, although reading it by that finds nothing either yet",
+        };
+        Err(Failure::new(format!(
+            "The object was to be made with {planned}, but the API has made it with {answered}, and \
+             does not find it by what was planned. It {fate}. Write {answered} in the configuration, \
+             as the API spells it; then `terraform untaint` keeps the object, and without that it \
+             is made anew."
+        )))
+    }
+
+    /// The error for an accepted create whose response does not lead to the object.
+    fn unidentified(
+        &self,
+        creation: &Creation<'_>,
+        state: &Value,
+        unusable: Unusable,
+        evidence: Option<&Evidence>,
+    ) -> Failure {
+        let Creation {
+            exchange, accepted, ..
+        } = creation;
+        let answered = format!(
+            "{} was answered {}",
+            accepted.call,
+            accepted.answer.status_text()
+        );
+        let (which, fix) = (self.label(creation), self.mapping_help(exchange, evidence));
+        if let Some(why) = unusable.body {
+            return Failure::new(format!(
+                "{answered}, but the answer cannot be used, so it is not known whether the object \
+                 exists now{which}. If it does, Terraform does not manage it: {LOOK}. {why}"
+            ));
+        }
+        let names: Vec<_> = self
+            .missing_identity(state)
+            .iter()
+            .map(|name| format!("`{name}`"))
+            .collect();
+        let found = unusable
+            .ids
+            .iter()
+            .map(|(name, id)| format!(" (it has {} as `{name}`)", exchange.shown(id)));
+        Failure::new(format!(
+            "{answered}, but the answer does not tell {}{}, by which the object is read. The object \
+             probably exists{which}, and Terraform does not manage it: {LOOK}. {fix}",
+            names.join(" and "),
+            found.collect::<String>()
+        ))
+    }
+}
+
+/// Why a response may lack the id.
+struct Unusable {
+    body: Option<Failure>,
+    /// Ids that no path can hold.
+    ids: Vec<(&'static str, Value)>,
+}
+
+/// A create was accepted, its answer does not tell the id, and looking for the object has failed.
+fn unfound(accepted: &Accepted, why: &Failure) -> Failure {
+    Failure::new(format!(
+        "{} was answered {}, so the object probably exists, but the answer does not tell its id, \
+         and looking for it has failed: {why} Terraform does not manage the object: {LOOK}.",
+        accepted.call,
+        accepted.answer.status_text()
+    ))
+}

@@ -1,0 +1,132 @@
+//! Creating an object, in steps: check that its id is free, send, identify, complete, store.
+
+mod complete;
+mod confirm;
+mod conflict;
+mod identify;
+mod response;
+mod store;
+
+use super::RestResource;
+use crate::client::Client;
+use crate::declaration::{OnConflict, Operation};
+use crate::exchange::{Accepted, Exchange, Refusal, Reply};
+use crate::failure::Failure;
+use crate::hooks::{Known, Owner};
+use crate::request::{Content, Phase};
+use conflict::{Before, Making};
+use tfsdk::resource::{CreateRequest, CreateResponse};
+use tfsdk::{Context, Value};
+
+pub(super) const LOOK: &str = "look it up in the API, and delete it there or import it";
+
+/// A create that the API has accepted.
+struct Creation<'a> {
+    exchange: &'a Exchange<'a>,
+    request: &'a CreateRequest<'a>,
+    operation: &'static Operation,
+    content: Content<'a>,
+    before: Before,
+    accepted: Accepted,
+}
+
+impl RestResource {
+    pub(super) fn exchange<'a>(
+        &self,
+        client: &'a Client,
+        context: &'a Context,
+        known: Known<'a>,
+    ) -> Exchange<'a> {
+        Exchange::new(
+            client,
+            context,
+            self.declaration.attributes,
+            self.declaration.binding.path_parameters,
+            &known.values(),
+        )
+        .about(self.declaration.binding, self.tag.clone())
+        .hooked(Owner::Resource(self.declaration), known)
+    }
+
+    pub(super) async fn make(
+        &self,
+        request: CreateRequest<'_>,
+        response: &mut CreateResponse,
+    ) -> Result<(), Failure> {
+        let binding = self.declaration.binding;
+        let Some(create) = &binding.create else {
+            return Err(Failure::new(
+                "The API has no operation that makes such an object. Import an existing one.",
+            ));
+        };
+        let exchange = self.exchange(
+            self.client()?,
+            request.context,
+            Known::nothing().config(request.config).plan(request.plan),
+        );
+        let _turns = self.turns(request.context, &[request.plan]).await?;
+        let content = Content {
+            phase: Phase::Create,
+            config: request.config,
+            plan: request.plan,
+            prior: &Value::Null,
+        };
+        self.remember_endpoint(&mut response.private);
+        let before = self.look_first(&exchange, &request, response).await?;
+        if before == Before::Adopted {
+            return Ok(());
+        }
+        let reply = self.send_create(&exchange, create, content).await?;
+        let Some(accepted) = self
+            .accepted_or_adopted(&exchange, &request, reply, response)
+            .await?
+        else {
+            return Ok(());
+        };
+        let creation = Creation {
+            exchange: &exchange,
+            request: &request,
+            operation: create,
+            content,
+            before,
+            accepted,
+        };
+        let mut object = self.identify_created(&creation, response).await?;
+        let Some(waited) = self.await_created(&creation, &object, response).await? else {
+            return self.stopped_create(request.config, object.state, response);
+        };
+        object.read = waited.object.or(object.read);
+        let followed = self.follow_up(&exchange, &request, &object.state).await?
+            | self
+                .then_after_create(&exchange, content, &object.state)
+                .await?;
+        if let Some(last) = self.read_back(&creation, &mut object, followed).await? {
+            self.store_created(&creation, &object.state, last, followed, response);
+        }
+        Ok(())
+    }
+
+    /// The response to the create; `None` if a conflict was resolved by adopting the other object.
+    async fn accepted_or_adopted(
+        &self,
+        exchange: &Exchange<'_>,
+        request: &CreateRequest<'_>,
+        reply: Reply,
+        response: &mut CreateResponse,
+    ) -> Result<Option<Accepted>, Failure> {
+        match reply {
+            Reply::Refused(failure, Refusal::Conflict) => {
+                if self.declaration.binding.on_conflict == OnConflict::Adopt
+                    && self.adopt_existing(exchange, request, response).await? == Making::Done
+                {
+                    return Ok(None);
+                }
+                Err(failure.and("If the object exists already, import it instead of creating it."))
+            }
+            Reply::Refused(failure, Refusal::Fault) => Err(failure.and(&format!(
+                "The API may have made the object all the same: {LOOK}."
+            ))),
+            reply => reply.accepted().map(Some),
+        }
+    }
+}

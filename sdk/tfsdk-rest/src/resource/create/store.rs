@@ -1,0 +1,62 @@
+//! The last step of a create: the state, from the plan and what the API has.
+
+use super::Creation;
+use crate::reconcile::{Against, reconcile};
+use crate::request::{Content, Phase, Sending};
+use crate::resource::identity::put;
+use crate::resource::{RestResource, warn};
+use tfsdk::Value;
+use tfsdk::resource::CreateResponse;
+
+impl RestResource {
+    /// `first` is the state after the create's response, `last` the object as the API has it now.
+    /// `followed` is whether other writes came in between.
+    pub(super) fn store_created(
+        &self,
+        creation: &Creation<'_>,
+        first: &Value,
+        mut last: Value,
+        followed: bool,
+        response: &mut CreateResponse,
+    ) {
+        let (binding, content) = (self.declaration.binding, creation.content);
+        let plan = self.with_shown_once(content.plan, first);
+        let attributes = self.declaration.attributes;
+        self.take_foreign(&plan, &mut last);
+        let reconciled = reconcile(attributes, &plan, &last, Against::Plan);
+        let sending = |operation, phase| Sending {
+            operation,
+            attributes,
+            content: Content { phase, ..content },
+        };
+        let update = binding.update.as_ref().filter(|_| followed);
+        let then = binding.then.iter().map(|then| Some(&then.operation));
+        let mut sent = vec![
+            sending(Some(creation.operation), Phase::Create),
+            sending(update, Phase::Update),
+        ];
+        sent.extend(then.map(|operation| sending(operation, Phase::Update)));
+        let diagnostics = &mut response.diagnostics;
+        warn(
+            creation.exchange,
+            reconciled.differences,
+            &sent,
+            diagnostics,
+        );
+        response.created(reconciled.value);
+    }
+
+    /// The plan with what the answer to the create alone has shown, so that reading does not lose it.
+    fn with_shown_once(&self, plan: &Value, created: &Value) -> Value {
+        let mut plan = plan.clone();
+        for attribute in self.declaration.attributes.iter().filter(|a| !a.returned) {
+            let is_unknown = plan
+                .attribute(attribute.name)
+                .is_some_and(Value::is_unknown);
+            if let Some(value) = created.attribute(attribute.name).filter(|_| is_unknown) {
+                put(&mut plan, attribute.name, value.clone());
+            }
+        }
+        plan
+    }
+}

@@ -1,0 +1,287 @@
+//! Where a response may name an object's id, documented or not. Pure, no IO.
+
+use super::{RestResource, location};
+use crate::declaration::{Attribute, Presence};
+use crate::request::{argument, declared, look_up, parameter_attribute, path};
+use crate::response::{self, from_text};
+use tfsdk::Value;
+use tfsdk::value::json::Json;
+
+/// Properties that wrap the object or its links. Others, such as `owner`, hold other objects.
+const ENVELOPES: [&str; 12] = [
+    "data", "result", "response", "item", "object", "resource", "entity", "created", "metadata",
+    "meta", "links", "self",
+];
+const SELF_LINKS: [&str; 9] = [
+    "self",
+    "selflink",
+    "href",
+    "url",
+    "uri",
+    "location",
+    "id",
+    "resourcelocation",
+    "targetlink",
+];
+/// `key` is missing because it is often a secret, which must not reach a URL.
+const IDS: [&str; 7] = ["id", "uuid", "uid", "guid", "pk", "identifier", "slug"];
+const NAMES: [&str; 5] = ["name", "key", "slug", "code", "label"];
+
+/// How directly a value points at the object; the best first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Source {
+    /// A URL of the object itself.
+    Link,
+    /// A property that is named like its id.
+    Id,
+    /// A value that may belong to another object, such as the id of a task.
+    Hint,
+    /// A configured name.
+    Name,
+}
+
+/// A value that may be the id.
+#[derive(Clone, Debug)]
+pub(super) struct Candidate {
+    pub text: String,
+    pub source: Source,
+    /// The value of the mapping's `id` key that selects it.
+    pub selector: String,
+}
+
+/// The last path parameter of an object, and the candidates for its value.
+#[derive(Debug)]
+pub(super) struct Evidence {
+    /// The attribute that fills the parameter; it may be nested.
+    pub name: &'static str,
+    pub attribute: &'static Attribute,
+    pub parameter: &'static str,
+    pub candidates: Vec<Candidate>,
+    template: &'static str,
+    resource: &'static crate::declaration::Resource,
+}
+
+impl RestResource {
+    /// No candidates yet; `None` if no path parameter identifies the object.
+    pub(super) fn evidence(&self) -> Option<Evidence> {
+        let resource = self.declaration;
+        let template = self
+            .item_path()
+            .filter(|_| resource.binding.element.is_none())?;
+        let parameter = path::parameters(template).last()?;
+        let name = parameter_attribute(
+            parameter,
+            resource.attributes,
+            resource.binding.path_parameters,
+        )
+        .filter(|name| self.identity().last() == Some(name))?;
+        let attribute = declared(resource.attributes, name)?;
+        Some(Evidence {
+            name,
+            attribute,
+            parameter,
+            candidates: Vec::new(),
+            template,
+            resource,
+        })
+    }
+}
+
+impl Evidence {
+    /// Whether the parameter is named after the attribute, as `{drink_id}` is after `id`.
+    pub(super) fn is_named_alike(&self) -> bool {
+        let wire = self.attribute.wire.in_response().rsplit('/').next();
+        let names = wire.into_iter().chain([self.attribute.name]).map(fold);
+        names
+            .filter(|name| !name.is_empty())
+            .any(|name| fold(self.parameter).ends_with(&name))
+    }
+
+    /// The candidate as a value of the attribute, if the type allows it.
+    pub(super) fn value(&self, candidate: &Candidate) -> Option<Value> {
+        Some(from_text(&self.attribute.kind, &candidate.text)).filter(|value| !value.is_null())
+    }
+
+    pub(super) fn add(&mut self, text: String, source: Source, selector: String) {
+        let is_known = |known: &Candidate| known.text == text && known.source <= source;
+        if matches!(text.trim(), "" | "." | "..") || self.candidates.iter().any(is_known) {
+            return;
+        }
+        self.candidates.retain(|known| known.text != text);
+        let at = self
+            .candidates
+            .partition_point(|known| known.source <= source);
+        self.candidates.insert(
+            at,
+            Candidate {
+                text,
+                source,
+                selector,
+            },
+        );
+    }
+
+    /// The id in `url`, if that is the path of such an object.
+    pub(super) fn id_in(&self, url: &str) -> Option<String> {
+        if !url.trim_matches('/').contains('/') {
+            return None;
+        }
+        let mut found = location::parameters(self.template, url).into_iter();
+        found
+            .find(|(name, _)| name == self.parameter)
+            .map(|(_, id)| id)
+    }
+
+    pub(super) fn add_link(&mut self, url: &str, selector: &str) {
+        match (self.id_in(url), location::last_segment(url)) {
+            (Some(id), _) => self.add(id, Source::Link, selector.to_owned()),
+            (None, Some(last)) if !self.template.split('/').any(|fixed| fixed == last) => {
+                self.add(last, Source::Hint, selector.to_owned());
+            }
+            _ => {}
+        }
+    }
+
+    /// Searches a body, whose object is at `unwraps`. `root` is the weight of a plain `id` at its root.
+    pub(super) fn add_body(&mut self, json: &Json, unwraps: &str, root: Source) {
+        // Of a list, only a single element is sure to be the object.
+        let unwraps = unwraps.split("/0").next().unwrap_or_default();
+        if let Some(object) = response::unwrap(json, unwraps).filter(|_| !unwraps.is_empty()) {
+            self.search(object, &crate::pointer::of(unwraps), root);
+        }
+        match json {
+            Json::String(_) | Json::Number(_) => {
+                self.add_property("id", json, "/".to_owned(), Source::Hint)
+            }
+            _ => self.search(json, "", root),
+        }
+    }
+
+    fn search(&mut self, json: &Json, at: &str, weight: Source) {
+        let members = match json {
+            _ if at.matches('/').count() > 4 => return,
+            Json::Array(only) if only.len() == 1 => {
+                return self.search(&only[0], &format!("{at}/0"), weight);
+            }
+            Json::Object(members) => members,
+            _ => return,
+        };
+        for (key, value) in members {
+            let mut attributes = self.resource.attributes.iter();
+            let own = attributes.find(|one| one.name == key || one.wire.in_response() == key);
+            if own.is_some_and(|own| own.sensitive || own.write_only) {
+                continue;
+            }
+            let (name, pointer) = (fold(key), format!("{at}{}", crate::pointer::of(key)));
+            let is_argument = own.is_some_and(|own| own.presence != Presence::Computed);
+            match value {
+                // An argument may refer to another object of the same type.
+                Json::String(_) | Json::Number(_) if is_argument => {
+                    self.add_property(&name, value, pointer, Source::Hint)
+                }
+                Json::String(_) | Json::Number(_) => {
+                    self.add_property(&name, value, pointer, weight)
+                }
+                _ if is_argument => {}
+                _ if self.is_noun(&name) || name == "result" => {
+                    self.search(value, &pointer, Source::Id)
+                }
+                _ if ENVELOPES.contains(&name.as_str()) => self.search(value, &pointer, weight),
+                _ if members.len() == 1 => self.search(value, &pointer, Source::Hint),
+                _ => {}
+            }
+        }
+    }
+
+    fn add_property(&mut self, name: &str, value: &Json, pointer: String, weight: Source) {
+        let Some(text) = value.scalar_text() else {
+            return;
+        };
+        let mut owners = IDS.iter().filter_map(|id| name.strip_suffix(id));
+        let is_own = owners.any(|owner| {
+            self.is_noun(owner) || matches!(owner, "resource" | "object" | "entity" | "target")
+        });
+        let is_plain = IDS.contains(&name);
+        if let Some(id) = self.id_in(&text) {
+            let is_self = SELF_LINKS.contains(&name) && weight == Source::Id;
+            self.add(
+                id,
+                if is_self { Source::Link } else { Source::Hint },
+                pointer,
+            );
+        } else if is_plain || is_own || name == fold(self.parameter) {
+            self.add(text, if is_plain { weight } else { Source::Hint }, pointer);
+        }
+    }
+
+    fn is_noun(&self, name: &str) -> bool {
+        name.len() > 2 && fold(self.resource.type_name).ends_with(name)
+    }
+
+    /// Some APIs call the parameter `id` and take the name.
+    pub(super) fn add_names(&mut self, object: &Value) {
+        for name in NAMES {
+            let attribute = declared(self.resource.attributes, name).filter(|one| !one.sensitive);
+            let configured = attribute.filter(|one| one.presence != Presence::Computed);
+            if let Some(text) = configured
+                .and_then(|_| look_up(object, name))
+                .and_then(argument)
+            {
+                self.add(text, Source::Name, name.to_owned());
+            }
+        }
+    }
+}
+
+/// How the configured scalars of an object compare with those of one that was read.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) struct Likeness {
+    pub same: usize,
+    pub different: usize,
+}
+
+impl Likeness {
+    /// Booleans and defaults are left out, as many objects share them; so is the attribute `id`.
+    pub(super) fn of(attributes: &[Attribute], id: &str, expected: &Value, found: &Value) -> Self {
+        let mut likeness = Self::default();
+        let arguments = attributes.iter().filter(|one| {
+            one.name != id
+                && one.presence != Presence::Computed
+                && !one.sensitive
+                && one.default.is_none()
+        });
+        for attribute in arguments {
+            let text = |object: &Value| {
+                let value = object
+                    .attribute(attribute.name)
+                    .filter(|value| !matches!(value, Value::Bool(_)));
+                value
+                    .and_then(argument)
+                    .map(|text| fold(&text))
+                    .filter(|text| !text.is_empty())
+            };
+            match text(expected).zip(text(found)) {
+                Some((expected, found)) if expected == found => likeness.same += 1,
+                Some(_) => likeness.different += 1,
+                None => {}
+            }
+        }
+        likeness
+    }
+
+    /// Whether this is enough to accept a candidate from `source`.
+    pub(super) fn confirms(self, source: Source) -> bool {
+        match source {
+            Source::Link => true,
+            Source::Id => self.different == 0 || self.same > self.different,
+            Source::Hint => self.different == 0 && self.same > 0,
+            Source::Name => self.different == 0,
+        }
+    }
+}
+
+/// Letters and digits in lower case, so that spellings and normalised values compare equal.
+fn fold(text: &str) -> String {
+    let kept = text.chars().filter(|c| c.is_alphanumeric());
+    kept.flat_map(char::to_lowercase).collect()
+}
