@@ -1,9 +1,9 @@
 //! Objects around the object: `{"drink": {…}}`, `{"data": {…}, "errors": []}`.
 
-use super::Proposal;
+use super::{Proposal, json_pointer};
 use crate::naming::fold;
 use crate::openapi::{Api, Envelope, Object, Property, Shape};
-use crate::source::{Position, Tree};
+use crate::source::{Pointer, Position, Tree};
 
 /// Names that stand beside the object in an answer.
 const BESIDE: [&str; 13] = [
@@ -91,11 +91,11 @@ pub fn payload(api: &Api, schema: &Position) -> Option<(String, Position)> {
     match api.envelope.as_ref()? {
         Envelope::Undocumented(pointer) => Some((pointer.clone(), schema.clone())),
         Envelope::Documented(pointer) => {
-            let mut steps = pointer.split('/').skip(1);
-            let inner = steps.try_fold(schema.clone(), |outer, step| {
-                let name = step.replace("~1", "/").replace("~0", "~");
-                Some(api.schema(&outer).property(&name)?.schema.clone())
-            });
+            let inner = Pointer::parse(pointer)
+                .segments()
+                .try_fold(schema.clone(), |outer, name| {
+                    Some(api.schema(&outer).property(&name)?.schema.clone())
+                });
             Some((pointer.clone(), inner?))
         }
     }
@@ -104,10 +104,7 @@ pub fn payload(api: &Api, schema: &Position) -> Option<(String, Position)> {
 /// As `unwrap`, of a part of a response.
 pub fn unwrap_part(api: &Api, schema: &Position, object: &Inside<'_>) -> (String, Position) {
     match envelope(api, schema, object, Beside::Reports) {
-        Some((name, inner)) => (
-            format!("/{}", name.replace('~', "~0").replace('/', "~1")),
-            inner,
-        ),
+        Some((name, inner)) => (json_pointer::of(&[name]), inner),
         None => (String::new(), schema.clone()),
     }
 }
@@ -262,8 +259,7 @@ pub fn elements_of_part(api: &Api, schema: &Position) -> Option<(String, Positio
                 })
                 .collect();
             let pointer = |(name, element): &(&String, Position)| {
-                let name = name.replace('~', "~0").replace('/', "~1");
-                Some((format!("/{name}"), element.clone()))
+                Some((json_pointer::of(&[name]), element.clone()))
             };
             let main = arrays
                 .iter()

@@ -1,30 +1,43 @@
-//! Proposes resources from paths: which operations make, read, change and delete one kind of object.
+//! Guesses from the document alone: resources and their operations, envelopes, ids, pagination and waits.
+//!
+//! Nothing here reads the mapping, builds an attribute or reports a diagnostic. [`crate::lower`] weighs these
+//! guesses against the mapping, vendor extensions and the previous model.
 
 mod actions;
-mod classify;
 mod create;
 mod envelope;
+pub(crate) mod id_names;
+mod json_patch;
+pub(crate) mod json_pointer;
+pub(crate) mod keywords;
+pub(crate) mod login;
+pub(crate) mod long_running;
 mod names;
 mod operations;
-mod paging;
-mod patch;
+mod pagination;
+mod path_template;
 mod paths;
+mod request_fields;
+pub(crate) mod responses;
+pub(crate) mod roles;
 mod score;
-mod taken;
-mod variants;
+pub(crate) mod secret_description;
+pub(crate) mod server_fields;
+pub(crate) mod status;
+mod unions;
 mod version;
 
 pub use actions::actions;
-pub use classify::{fixed_segments, key, parameters, shared_parameters};
 pub use envelope::{
     Inside, elements, elements_of_part, inside, is_mask, payload, possible, unwrap, unwrap_part,
     wrap,
 };
+pub use json_patch::commands;
 pub use names::noun;
 pub use operations::{is_single, takes_object};
-pub use paging::{is_page_parameter, paging};
-pub use patch::commands;
-pub use variants::flat;
+pub use pagination::{is_page_parameter, paging};
+pub use path_template::{fixed_segments, key, parameters, shared_parameters};
+pub use unions::flat;
 pub use version::{pin_versions, with_version_of};
 
 use crate::model::{Doubt, Reason};
@@ -103,7 +116,7 @@ pub fn propose(api: &Api) -> Vec<Proposal> {
         proposals.extend(singleton.or_else(|| operations::collection_only(api, group)));
     }
     for proposal in &mut proposals {
-        proposal.at = classify::selector(path(api, proposal)).to_owned();
+        proposal.at = path_template::selector(path(api, proposal)).to_owned();
     }
     everywhere(api, &mut proposals);
     names::assign(api, &mut proposals);

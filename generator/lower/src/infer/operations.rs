@@ -1,7 +1,7 @@
 //! Chooses the operations of a group by score.
 
+use super::request_fields::Taken;
 use super::score::{self, Scored};
-use super::taken::Taken;
 use super::{Form, Proposal, create, reason};
 use crate::model::Reason;
 use crate::openapi::{Api, Location, Method, Shape};

@@ -1,0 +1,55 @@
+//! The property names that may stand for a path parameter.
+
+use crate::naming;
+use crate::openapi::Schema;
+
+/// The attributes that may stand for the last parameter, best first.
+pub fn candidates(parameter: &str, noun: &str) -> Vec<String> {
+    let name = naming::attribute(parameter).unwrap_or_default();
+    let stripped = |name: &str| -> Vec<String> {
+        [noun.to_owned(), noun.replace('_', "")]
+            .iter()
+            .filter_map(|noun| name.strip_prefix(&format!("{noun}_")))
+            .map(str::to_owned)
+            .collect()
+    };
+    let mut candidates = vec![name.clone()];
+    if let Some((id, other)) = name.split_once("_or_") {
+        // Either is accepted: the id stays when the other one is changed.
+        candidates.push(id.to_owned());
+        candidates.extend(stripped(id));
+        candidates.extend(id.rsplit_once('_').map(|(_, tail)| tail.to_owned()));
+        candidates.push(other.to_owned());
+    }
+    candidates.extend(stripped(&name));
+    if let Some((_, tail)) = name.rsplit_once('_') {
+        candidates.push(tail.to_owned());
+    }
+    candidates.extend(["id", "uuid", "pk", "name", "key", "slug", "code"].map(str::to_owned));
+    if name == noun {
+        candidates.push("label".to_owned());
+    }
+    candidates
+}
+
+/// The property of an element that has the value of `parameter`: `user_id` is the `user_id` or the `id` of
+/// the element. Another one would find nothing, and what is not found counts as gone.
+pub fn in_element(element: &Schema, parameter: &str) -> Option<String> {
+    const TAILS: [&str; 6] = ["id", "uuid", "name", "key", "slug", "code"];
+    let name = naming::attribute(parameter).ok()?;
+    if name.contains("_or_") {
+        return None;
+    }
+    let tail = name.rsplit_once('_').map(|(_, tail)| tail);
+    let tail = tail.filter(|tail| TAILS.contains(tail));
+    let named = |wanted: &str| {
+        let mut properties = element.properties().iter();
+        let same = |name: &str| naming::attribute(name).is_ok_and(|name| name == wanted);
+        properties.find(|property| same(&property.name))
+    };
+    let found = [Some(name.as_str()), tail]
+        .into_iter()
+        .flatten()
+        .find_map(named);
+    found.map(|property| property.name.clone())
+}

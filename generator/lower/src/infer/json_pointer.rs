@@ -1,0 +1,75 @@
+//! JSON Pointers and property paths into the values that a schema describes.
+
+use crate::openapi::{Api, Property, Schema, Shape};
+use crate::source::{Pointer, Position};
+
+/// `result` and `/data/item` as JSON Pointers.
+pub fn normalize(name: &str) -> String {
+    match name.is_empty() || name.starts_with('/') {
+        true => name.to_owned(),
+        false => format!("/{name}"),
+    }
+}
+
+/// The schema at a JSON pointer below another one.
+pub fn schema_at(api: &Api, schema: &Position, pointer: &str) -> Option<Position> {
+    Pointer::parse(pointer)
+        .segments()
+        .try_fold(schema.clone(), |place, step| {
+            let element = match &api.schema(&place).shape {
+                Shape::Array(element) if step.parse::<usize>().is_ok() => element.clone(),
+                _ => None,
+            };
+            element.or_else(|| member(api, &place, &step))
+        })
+}
+
+pub fn member(api: &Api, schema: &Position, name: &str) -> Option<Position> {
+    let outer = api.schema(schema);
+    outer.property(name).map(|found| found.schema.clone())
+}
+
+/// What could have been meant by `name`: what its parent has, else what the whole has.
+pub fn suggestions(api: &Api, schema: &Position, name: &str) -> Vec<String> {
+    let parent = name.rsplit_once('/').map_or("", |(parent, _)| parent);
+    match schema_at(api, schema, parent) {
+        Some(inner) if name.starts_with('/') => names(api, &inner, &format!("{parent}/")),
+        _ => names(api, schema, ""),
+    }
+}
+
+pub fn names(api: &Api, schema: &Position, before: &str) -> Vec<String> {
+    let outer = api.schema(schema);
+    let names = outer.properties().iter();
+    names
+        .map(|found| format!("{before}{}", found.name))
+        .collect()
+}
+
+/// The names in a JSON Pointer, or between dots.
+pub fn steps(text: &str) -> Vec<String> {
+    match text.starts_with('/') {
+        true => Pointer::parse(text).segments().collect(),
+        false => text.split('.').map(str::to_owned).collect(),
+    }
+}
+
+/// The JSON Pointer with these segments.
+pub fn of(path: &[impl AsRef<str>]) -> String {
+    path.iter()
+        .fold(Pointer::root(), |above, name| above.child(name.as_ref()))
+        .to_string()
+}
+
+/// The property at `path`, required if everything on the way is.
+pub fn property(api: &Api, schema: &Schema, path: &[String]) -> Option<Property> {
+    let (first, rest) = path.split_first()?;
+    let outer = schema.property(first)?;
+    if rest.is_empty() {
+        return Some(outer.clone());
+    }
+    let object = api.schema(&outer.schema);
+    let mut inner = property(api, &object, rest)?;
+    inner.required &= outer.required && !object.nullable;
+    Some(inner)
+}

@@ -1,0 +1,82 @@
+//! Waits for an operation object, where the document shows how to poll it and which states end it.
+//! The runtime follows `Operation-Location` without being told.
+
+use super::keywords;
+use crate::model::{Sign, Wait};
+use crate::naming;
+use crate::openapi::{Api, Method, Operation};
+
+const NOUNS: [&str; 4] = ["action", "operation", "task", "job"];
+const DONE: [&str; 7] = [
+    "success",
+    "succeeded",
+    "successful",
+    "done",
+    "complete",
+    "completed",
+    "finished",
+];
+const FAILED: [&str; 7] = [
+    "error",
+    "errored",
+    "failed",
+    "failure",
+    "canceled",
+    "cancelled",
+    "aborted",
+];
+
+/// `blank` with what polls the operation that `call` starts, and the reason.
+pub fn wait(api: &Api, call: &Operation, blank: Wait) -> Option<(Wait, String)> {
+    let response = api.schema(call.success()?);
+    // Beside an id, a `job` is a property of the object and not the work on it.
+    let noun = NOUNS
+        .into_iter()
+        .find(|noun| response.property(noun).is_some())
+        .filter(|_| response.property("id").is_none())?;
+    api.schema(&response.property(noun)?.schema)
+        .property("id")?;
+    let (poll, collection) = api.operations.iter().find_map(|one| {
+        let (collection, item) = one.path.split_once("/{")?;
+        let fits = one.method == Method::Get
+            && !item.contains('/')
+            && collection.ends_with(&format!("/{noun}s"));
+        // Of `/actions` and `/servers/actions`, only the first is above every call.
+        let base = collection.rsplit_once('/')?.0;
+        (fits && call.path.starts_with(base) && !call.path.starts_with(collection))
+            .then_some((one, collection))
+    })?;
+    let polled = api.schema(poll.success()?);
+    let (polled, envelope) = match polled.property(noun) {
+        Some(inner) => (api.schema(&inner.schema), format!("{noun}.")),
+        None => (polled, String::new()),
+    };
+    let status = polled.property("status").or(polled.property("state"))?;
+    let states = keywords::enum_values(api, &status.schema);
+    let among = |words: &[&str]| -> Vec<String> {
+        states
+            .iter()
+            .filter(|state| words.contains(&naming::fold(state).as_str()))
+            .cloned()
+            .collect()
+    };
+    let error = polled
+        .property("error")
+        .filter(|error| api.schema(&error.schema).property("message").is_some());
+    let wait = Wait {
+        sign: Sign::Path(format!("{collection}/{{{noun}.id}}")),
+        field: format!("{envelope}{}", status.name),
+        done: among(&DONE),
+        fail: among(&FAILED),
+        message: error
+            .map(|_| format!("{envelope}error.message"))
+            .unwrap_or_default(),
+        ..blank
+    };
+    let because = format!(
+        "`{}` returns `{noun}`, whose state `{}` reads",
+        call.call(),
+        poll.call()
+    );
+    (!wait.done.is_empty()).then_some((wait, because))
+}

@@ -1,0 +1,55 @@
+//! Fills the provider with its resources, data sources, actions and ephemeral resources.
+
+pub mod custom;
+mod proposals;
+mod split;
+
+use crate::diagnostic::Sink;
+use crate::infer;
+use crate::lower::context::Context;
+use crate::lower::data_source::named_sources;
+use crate::lower::invocation::{action, ephemeral, sessions};
+use crate::lower::lint::unused_operations;
+use crate::lower::overrides::documentation;
+use crate::lower::provider::authentication;
+use crate::lower::reference::{lookup, operation_index};
+use crate::lower::selection::{self, entities, extent};
+use crate::model::Provider;
+use std::collections::BTreeSet;
+
+/// Adds all generated types, and lists every other operation under `skipped`.
+pub fn add_types(context: Context<'_>, provider: &mut Provider, sink: &mut Sink) {
+    let Context { api, mapping, .. } = context;
+    let mut decided = vec![None; api.operations.len()];
+    let proposals = entities::apply(api, infer::propose(api), sink);
+    authentication::decide(api, mapping, &mut decided);
+    let proposals = context.objects.pinned.proposals(api, mapping, proposals);
+    let proposals = selection::select(api, proposals, mapping, &mut decided, sink);
+    let mut proposals = selection::without_claimed(api, proposals, mapping);
+    let named = named_sources::claim(context, &mut proposals, sink);
+    let mut used = vec![false; api.operations.len()];
+    let mut of_forms = BTreeSet::new();
+    for proposal in &proposals {
+        of_forms.extend(proposals::add(context, proposal, provider, &mut used, sink));
+    }
+    for (name, own) in &mapping.resources {
+        documentation::add(provider, name, own);
+    }
+    named_sources::add(context, provider, &named, &mut used, sink);
+    let is_ignored = |index: usize| {
+        let mut entries = mapping.ignore.iter();
+        entries.any(|entry| lookup::means(&entry.value, &api.operations[index]))
+    };
+    let is_open = |index: usize| !is_ignored(index) && decided[index].is_none();
+    ephemeral::add(context, provider, &mut used, sink);
+    sessions::add(context, provider, &mut used, is_open, sink);
+    action::add(context, provider, &mut used, is_open, sink);
+    let called = operation_index::called(provider);
+    extent::apply(provider, mapping, &of_forms);
+    let before = unused_operations::Before {
+        chosen: &used,
+        decided: &decided,
+        called: &called,
+    };
+    unused_operations::report(context, provider, before);
+}

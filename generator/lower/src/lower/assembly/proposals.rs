@@ -1,0 +1,152 @@
+//! Turns each proposal into a resource with its data sources, or into data sources alone.
+
+use super::split;
+use crate::diagnostic::{Code, Diagnostic, Sink};
+use crate::infer::{self, Proposal, line};
+use crate::lower::attribute::tree;
+use crate::lower::body::shared_envelope;
+use crate::lower::context::{Context, Subject};
+use crate::lower::data_source;
+use crate::lower::lifecycle::then;
+use crate::lower::lint::confidence;
+use crate::lower::provider::path_defaults;
+use crate::lower::resource::{self, list_resource, missing_create};
+use crate::lower::selection::extent;
+use crate::mapping::Extent;
+use crate::model::{Candidate, Confidence, Provider, Resource, Skipped};
+
+/// Adds the types of one proposal. Returns the names of resources that were split off by variant.
+pub fn add(
+    context: Context<'_>,
+    proposal: &Proposal,
+    provider: &mut Provider,
+    used: &mut [bool],
+    sink: &mut Sink,
+) -> Vec<String> {
+    context.objects.pinned.enter(proposal.operations());
+    let own = context.mapping.resources.get(&proposal.name);
+    let spread = own.and_then(|own| shared_envelope::spread(context.api, proposal, own, sink));
+    let own = spread.as_ref().or(own);
+    for index in proposal.operations().chain(then::used(context.api, own)) {
+        used[index] = true;
+    }
+    let subject = Subject {
+        context,
+        proposal,
+        own,
+    };
+    let mut discarded = Sink::default();
+    let sink = if is_wanted(subject) {
+        sink
+    } else {
+        &mut discarded
+    };
+    if let Some(names) = split::lower(subject, provider, sink) {
+        return names;
+    }
+    match lower_if_confident(subject, provider, sink) {
+        Ok(resource) => add_resource(subject, resource, provider, sink),
+        Err(because) => add_read_only(subject, &because, provider, sink),
+    }
+    Vec::new()
+}
+
+/// Whether the mapping's `generate` may keep its types.
+fn is_wanted(subject: Subject<'_>) -> bool {
+    subject.own.is_some() || !extent::takes_only_listed(subject.context.mapping)
+}
+
+fn add_resource(
+    subject: Subject<'_>,
+    mut resource: Resource,
+    provider: &mut Provider,
+    sink: &mut Sink,
+) {
+    let (context, type_name) = (subject.context, subject.type_name(provider));
+    path_defaults::resource(&context.mapping.provider, &mut resource);
+    context.share(&mut resource.attributes);
+    tree::record_dropped(provider, &type_name, &resource.reasons);
+    list_resource::add(context, subject.proposal, subject.own, &mut resource);
+    data_source::of_one(subject, provider, &resource, sink);
+    data_source::of_list(subject, provider, Some(&resource), sink);
+    provider.resources.insert(type_name, resource);
+}
+
+/// Adds the data sources of a proposal that cannot be a resource, and records why it cannot.
+fn add_read_only(subject: Subject<'_>, because: &str, provider: &mut Provider, sink: &mut Sink) {
+    let (context, proposal, own) = (subject.context, subject.proposal, subject.own);
+    let steps = [proposal.create, proposal.update, proposal.delete];
+    for index in steps {
+        let because = format!("`{}` cannot be a resource: {because}", proposal.name);
+        context.uncalled.note(index, &because);
+    }
+    let path = infer::path(context.api, proposal).to_owned();
+    let before = provider.data_sources.len();
+    data_source::without_resource(subject, provider, sink);
+    let found = provider.data_sources.len() > before;
+    // Of what can only be read, a list of data sources asks for no more.
+    let listed = context.mapping.generate.data_sources == Extent::Listed
+        || own.is_some_and(|own| own.list.is_some());
+    let enough = found && listed;
+    if let Some(own) = own.filter(|_| !enough) {
+        sink.push(
+            Diagnostic::error(
+                Code::ResourceIncomplete,
+                format!("`{}` cannot be a resource: {because}", proposal.name),
+            )
+            .at(&own.position, "asked for here")
+            .help(missing_create::help(context, proposal)),
+        );
+    }
+    let what = match (found, proposal.read) {
+        (true, Some(_)) => "only a data source",
+        (true, None) => "only a data source of all of them",
+        (false, _) => "neither resource nor data source",
+    };
+    // What the line of the call says is why, and all there is to say.
+    if !found && because == missing_create::NOTHING && context.uncalled.has(proposal.read) {
+        return;
+    }
+    provider.skipped.push(Skipped {
+        subject: path,
+        reason: format!("{what}: {because}"),
+        // Nothing could be made there: what can be read is.
+        deliberate: !is_wanted(subject) || found && proposal.create.is_none(),
+    });
+}
+
+/// The resource, unless it is below the threshold and not listed. It is then added to the candidates.
+pub fn lower_if_confident(
+    subject: Subject<'_>,
+    provider: &mut Provider,
+    sink: &mut Sink,
+) -> Result<Resource, String> {
+    let (context, proposal, own) = (subject.context, subject.proposal, subject.own);
+    let threshold = context.mapping.generate.confidence;
+    // Only for a free-form object can lowering add a doubt below medium.
+    let worst = match confidence::is_free_form(context, proposal) {
+        true => Confidence::Low,
+        false => Confidence::despite(&proposal.doubts).min(Confidence::Medium),
+    };
+    if own.is_none()
+        && worst < threshold
+// What is released stays, whatever doubts the document raises later.
+&& context.objects.pinned.bound(proposal).is_none()
+        && let Ok(Resource { at, doubts, .. }) =
+            resource::lower(subject, None, &mut Sink::default())
+        && let Some(gravest) = doubts.iter().min_by_key(|doubt| doubt.confidence)
+        && gravest.confidence < threshold
+    {
+        let because = format!(
+            "confidence is {}, because {}; `{}` under `resources` confirms it",
+            gravest.confidence.as_str(),
+            gravest.because,
+            line(&proposal.name, &at)
+        );
+        provider
+            .candidates
+            .insert(proposal.name.clone(), Candidate { at, doubts });
+        return Err(because);
+    }
+    resource::lower(subject, None, sink)
+}

@@ -1,0 +1,230 @@
+//! One resource for each form of an object, where the mapping wants it so.
+
+use crate::diagnostic::{Code, Diagnostic, Sink};
+use crate::infer::{self, Proposal, json_pointer};
+use crate::lower::attribute::address;
+use crate::lower::body::envelope;
+use crate::lower::context::{Context, Subject};
+use crate::lower::data_source;
+use crate::lower::field::per_body::Shapes;
+use crate::lower::overrides::{documentation, renaming};
+use crate::lower::provider::path_defaults;
+use crate::lower::reference::lookup::unmatched;
+use crate::lower::resource::{self, list_resource, missing_create};
+use crate::lower::union::variant;
+use crate::mapping::{OperationMapping, ResourceMapping, Variants};
+use crate::model::{Presence, Provider, Resource};
+use crate::openapi::Api;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// Adds the resources and data sources, and tells their names. `None` when the mapping does not ask
+/// for them.
+pub fn lower(
+    subject: Subject<'_>,
+    provider: &mut Provider,
+    sink: &mut Sink,
+) -> Option<Vec<String>> {
+    let (context, proposal, own) = (subject.context, subject.proposal, subject.own);
+    let (own, names) = own.and_then(|own| match &own.variants.as_ref()?.value {
+        Variants::Split(names) => Some((own, names)),
+        _ => None,
+    })?;
+    let place = own
+        .variants
+        .as_ref()
+        .map_or(&own.position, |placed| &placed.position);
+    let forms = variant_names(context.api, proposal, own);
+    if forms.is_empty() {
+        let message = format!("`{}` has no forms to split it by", proposal.name);
+        sink.push(
+            Diagnostic::error(Code::MappingUnmatched, message)
+                .at(place, "asked for here")
+                .help("remove `variants`"),
+        );
+        return Some(Vec::new());
+    }
+    for form in names.keys().filter(|form| !forms.contains(form)) {
+        let message = format!("`{}` has no form `{form}`", proposal.name);
+        let position = place.child("split").child(form);
+        unmatched(sink, &position, message, form, forms.clone());
+    }
+    let mut made = Vec::new();
+    let mut matched = BTreeSet::new();
+    let mut addresses = BTreeSet::new();
+    for form in &forms {
+        let name = names.get(form).cloned();
+        let mut reasons = proposal.reasons.clone();
+        reasons.push(crate::infer::reason(
+            "variants.mapping",
+            format!("it is the variant `{form}` of `{}`", proposal.name),
+        ));
+        let proposal = Proposal {
+            reasons,
+            name: name.unwrap_or_else(|| format!("{}_{form}", proposal.name)),
+            ..proposal.clone()
+        };
+        made.push(proposal.name.clone());
+        let own = of_form(context, &proposal, own, form, &mut matched, &mut addresses);
+        let subject = Subject {
+            context,
+            proposal: &proposal,
+            own: Some(&own),
+        };
+        match resource::lower(subject, Some(form), sink) {
+            Ok(resource) => add(subject, provider, &own, resource, sink),
+            Err(because) => sink.push(
+                Diagnostic::error(
+                    Code::ResourceIncomplete,
+                    format!("`{}` cannot be a resource: {because}", proposal.name),
+                )
+                .at(place, "asked for here")
+                .help(missing_create::help(context, &proposal)),
+            ),
+        }
+    }
+    report_unmatched(proposal, own, &matched, &addresses, sink);
+    data_source::of_list(subject, provider, None, sink);
+    Some(made)
+}
+
+fn add(
+    subject: Subject<'_>,
+    provider: &mut Provider,
+    own: &ResourceMapping,
+    mut resource: Resource,
+    sink: &mut Sink,
+) {
+    let (context, proposal) = (subject.context, subject.proposal);
+    let type_name = subject.type_name(provider);
+    if provider.resources.contains_key(&type_name) {
+        let message = format!("there is another resource `{}`", proposal.name);
+        sink.push(
+            Diagnostic::error(Code::NameCollision, message)
+                .at(&own.position, "one of its forms has that name")
+                .help("give the form a name of its own: `variants: {split: {FORM: NAME}}`"),
+        );
+        return;
+    }
+    path_defaults::resource(&context.mapping.provider, &mut resource);
+    context.share(&mut resource.attributes);
+    // Only what tells the forms apart keeps the others out of its list.
+    if resource
+        .attributes
+        .values()
+        .any(|one| one.presence == Presence::Constant)
+    {
+        list_resource::add(context, proposal, Some(own), &mut resource);
+    }
+    data_source::of_one(subject, provider, &resource, sink);
+    provider.resources.insert(type_name, resource);
+    documentation::add(provider, &proposal.name, own);
+}
+
+/// What the mapping says of the attributes that this form has.
+fn of_form(
+    context: Context<'_>,
+    proposal: &Proposal,
+    own: &ResourceMapping,
+    form: &str,
+    matched: &mut BTreeSet<String>,
+    addresses: &mut BTreeSet<String>,
+) -> ResourceMapping {
+    if own.attributes.is_empty() && own.relations.is_empty() {
+        return own.clone();
+    }
+    let plain = ResourceMapping {
+        attributes: BTreeMap::new(),
+        ..own.clone()
+    };
+    // What is wrong is told when the entries are there.
+    let mut quiet = Sink::default();
+    let subject = Subject {
+        context,
+        proposal,
+        own: Some(&plain),
+    };
+    let found = resource::lower(subject, Some(form), &mut quiet);
+    let attributes = found
+        .map(|resource| resource.attributes)
+        .unwrap_or_default();
+    addresses.extend(attributes.keys().cloned());
+    let mut own = own.clone();
+    own.attributes.retain(|address, entry| {
+        let first = address.split('.').next().unwrap_or_default();
+        let wire = |wire: &String| {
+            let steps = json_pointer::steps(wire);
+            attributes
+                .values()
+                .any(|one| one.wire == *wire || steps.first() == Some(&one.wire))
+        };
+        let has = entry.extra
+            || attributes.contains_key(first)
+            || entry.from.iter().chain(&entry.to).any(wire);
+        if has {
+            matched.insert(address.clone());
+        }
+        has
+    });
+    let known = address::all(&attributes);
+    let known: Vec<_> = known
+        .iter()
+        .chain(own.attributes.keys())
+        .map(|name| renaming::followed(name, &own))
+        .collect();
+    own.relations
+        .retain(|one| one.names.iter().all(|name| known.contains(&name.value)));
+    matched.extend(
+        own.relations
+            .iter()
+            .map(|one| one.names[0].position.pointer.to_string()),
+    );
+    own
+}
+
+/// The names of the forms that the object itself may have.
+fn variant_names(api: &Api, proposal: &Proposal, own: &ResourceMapping) -> Vec<String> {
+    let flat = |operation: Option<usize>, own: Option<&OperationMapping>| {
+        let operation = &api.operations[operation?];
+        let (_, schema) = envelope::request(api, operation, &infer::inside(api, proposal), own);
+        Some(infer::flat(api, &schema?))
+    };
+    let shapes = Shapes {
+        create: flat(proposal.create, own.create.as_ref()),
+        update: flat(proposal.update, own.update.as_ref()),
+        ..Shapes::default()
+    };
+    variant::names(api, &shapes)
+}
+
+/// Reports the attribute entries and relations that fit no variant.
+fn report_unmatched(
+    proposal: &Proposal,
+    own: &ResourceMapping,
+    matched: &BTreeSet<String>,
+    addresses: &BTreeSet<String>,
+    sink: &mut Sink,
+) {
+    for (address, entry) in &own.attributes {
+        if !matched.contains(address) {
+            let message = format!(
+                "no form of `{}` has an attribute `{address}`",
+                proposal.name
+            );
+            let known = addresses.iter().cloned().collect();
+            unmatched(sink, &entry.position, message, address, known);
+        }
+    }
+    for first in own.relations.iter().map(|one| &one.names[0].position) {
+        if !matched.contains(first.pointer.as_str()) {
+            let message = format!(
+                "no form of `{}` has all attributes of this relation",
+                proposal.name
+            );
+            sink.push(
+                Diagnostic::error(Code::MappingUnmatched, message)
+                    .at(first, "")
+                    .help("name attributes of one form"),
+            );
+        }
+    }
+}

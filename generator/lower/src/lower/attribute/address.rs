@@ -1,0 +1,103 @@
+//! Finds attributes by dotted address, such as `metadata.name`.
+
+use crate::model::{Attribute, AttributeMap, Kind};
+
+/// The attribute at `address`, also inside the elements of collections.
+pub fn find<'a>(attributes: &'a AttributeMap, address: &str) -> Option<&'a Attribute> {
+    match address.split_once('.') {
+        None => attributes.get(address),
+        Some((first, rest)) => find(attributes.get(first)?.kind.object()?, rest),
+    }
+}
+
+/// The attribute `name`, which may lead into objects, if it has a single value.
+pub fn find_id<'a>(attributes: &'a AttributeMap, name: &str) -> Option<&'a Attribute> {
+    match name.split_once('.') {
+        None => attributes.get(name).filter(|one| is_id_kind(&one.kind)),
+        Some((first, rest)) => match &attributes.get(first)?.kind {
+            Kind::Object(inner) => find_id(inner, rest),
+            _ => None,
+        },
+    }
+}
+
+pub fn find_mut<'a>(attributes: &'a mut AttributeMap, name: &str) -> Option<&'a mut Attribute> {
+    match name.split_once('.') {
+        None => attributes.get_mut(name),
+        Some((first, rest)) => match &mut attributes.get_mut(first)?.kind {
+            Kind::Object(inner) => find_mut(inner, rest),
+            _ => None,
+        },
+    }
+}
+
+pub fn is_id_kind(kind: &Kind) -> bool {
+    matches!(
+        kind,
+        Kind::String | Kind::Scalar(_) | Kind::Integer | Kind::Number
+    )
+}
+
+/// Whether it is a string, a number or a boolean.
+pub fn is_scalar(kind: &Kind) -> bool {
+    is_id_kind(kind) || *kind == Kind::Boolean
+}
+
+/// All names that an id can have, also in objects.
+pub fn id_addresses(attributes: &AttributeMap, before: &str) -> Vec<String> {
+    let mut names = Vec::new();
+    for (name, attribute) in attributes {
+        match &attribute.kind {
+            kind if is_id_kind(kind) => names.push(format!("{before}{name}")),
+            Kind::Object(inner) => names.extend(id_addresses(inner, &format!("{before}{name}."))),
+            _ => {}
+        }
+    }
+    names
+}
+
+/// The paths of all that have a single value.
+pub fn scalars(all: &AttributeMap) -> Vec<String> {
+    let mut known = Vec::new();
+    collect_scalars(all, "", &mut known);
+    known
+}
+
+fn collect_scalars(all: &AttributeMap, path: &str, known: &mut Vec<String>) {
+    for (name, attribute) in all {
+        match &attribute.kind {
+            Kind::Object(inner) => collect_scalars(inner, &format!("{path}{name}."), known),
+            Kind::List(_) | Kind::Set(_) | Kind::Map(_) | Kind::Json | Kind::Dynamic => {}
+            _ => known.push(format!("{path}{name}")),
+        }
+    }
+}
+
+/// Whether there is such an attribute, perhaps in an object, and it has a single value.
+pub fn has_scalar(attributes: &AttributeMap, name: &str) -> bool {
+    let (first, rest) = match name.split_once('.') {
+        Some((first, rest)) => (first, Some(rest)),
+        None => (name, None),
+    };
+    match (attributes.get(first).map(|one| &one.kind), rest) {
+        (Some(Kind::Object(inner)), Some(rest)) => has_scalar(inner, rest),
+        (Some(Kind::List(_) | Kind::Set(_) | Kind::Map(_) | Kind::Object(_)), None) => false,
+        (Some(_), None) => true,
+        _ => false,
+    }
+}
+
+/// The dotted addresses of all attributes.
+pub fn all(attributes: &AttributeMap) -> Vec<String> {
+    let mut all = Vec::new();
+    for (name, attribute) in attributes {
+        all.push(name.clone());
+        let nested = attribute
+            .kind
+            .object()
+            .into_iter()
+            .flat_map(|nested| self::all(nested));
+        all.extend(nested.map(|inner| format!("{name}.{inner}")));
+    }
+    all
+}

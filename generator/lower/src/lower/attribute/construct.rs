@@ -1,0 +1,102 @@
+//! Attributes that do not come from a field.
+
+use crate::lower::schema::description;
+use crate::model::{
+    Attribute, Clear, Equality, Kind, Literal, PlanRule, Presence, Reason, Returned, Sent,
+};
+use crate::{naming, openapi};
+
+/// An optional text, to be changed.
+pub fn plain() -> Attribute {
+    Attribute {
+        wire: String::new(),
+        kind: Kind::String,
+        presence: Presence::Optional,
+        plan: PlanRule::AsConfigured,
+        replaces: false,
+        sent: Sent::Always,
+        returned: Returned::Always,
+        sensitive: false,
+        write_only: false,
+        inline: false,
+        whole: false,
+        sent_at: String::new(),
+        replaces_when: Vec::new(),
+        clear: Clear::ByBody,
+        equality: Equality::Exact,
+        default: None,
+        validators: Vec::new(),
+        example: None,
+        description: String::new(),
+        deprecated: String::new(),
+        reasons: Default::default(),
+    }
+}
+
+/// An attribute that has one value and is not shown.
+pub fn constant(wire: &str, value: Literal, reason: Reason) -> Attribute {
+    Attribute {
+        wire: wire.to_owned(),
+        kind: match &value {
+            Literal::Number(_) => Kind::Number,
+            Literal::Boolean(_) => Kind::Boolean,
+            Literal::Json(_) => Kind::Json,
+            Literal::String(_) => Kind::String,
+        },
+        equality: match &value {
+            Literal::Json(_) => Equality::Json,
+            _ => Equality::Exact,
+        },
+        presence: Presence::Constant,
+        default: Some(value),
+        reasons: vec![reason].into(),
+        ..plain()
+    }
+}
+
+pub fn path_argument(
+    operation: &openapi::Operation,
+    parameter: &str,
+    noun: &str,
+) -> Option<(String, Attribute)> {
+    let name = naming::root_attribute(parameter, noun).ok()?.name;
+    Some((name, path_parameter(operation, parameter)))
+}
+
+/// A required string for a path parameter.
+pub fn path_parameter(operation: &openapi::Operation, parameter: &str) -> Attribute {
+    let declared = operation
+        .parameters
+        .iter()
+        .find(|one| one.name == parameter);
+    Attribute {
+        wire: parameter.to_owned(),
+        presence: Presence::Required,
+        sent: Sent::Never,
+        returned: Returned::Never,
+        description: description::clean(declared.map_or("", |one| &one.description)),
+        ..plain()
+    }
+}
+
+/// Why a call has no data source.
+pub fn unnamed(parameter: &str) -> String {
+    format!("no Terraform name can be made of `{{{parameter}}}`")
+}
+
+/// An attribute of a resource as something to look it up by.
+pub fn argument(attribute: &Attribute) -> Attribute {
+    Attribute {
+        presence: Presence::Required,
+        plan: PlanRule::AsConfigured,
+        replaces: false,
+        sent: Sent::Never,
+        returned: attribute.returned,
+        replaces_when: Vec::new(),
+        default: None,
+        validators: Vec::new(),
+        example: None,
+        reasons: Default::default(),
+        ..attribute.clone()
+    }
+}

@@ -1,0 +1,181 @@
+//! The attribute of one field: type, presence, comparison, validators and documentation.
+
+use super::presence::{self, Decided, Facts};
+use super::scope::Scope;
+use super::{construct, equality, examples, extensions, kind, schema_warnings, server_default};
+use crate::infer;
+use crate::lower::field::per_body::Shapes;
+use crate::lower::field::usage::Usage;
+use crate::lower::field::{Field, compatibility};
+use crate::lower::schema::{description, formats, minimal_example, validators, values};
+use crate::model::{Attribute, Kind, Literal, Presence};
+use crate::openapi::{Api, Schema};
+use std::rc::Rc;
+
+/// The attribute `name` for `field` of the object `parent`.
+pub fn lower(
+    api: &Api,
+    field: &Field,
+    parent: &Shapes,
+    scope: &Scope,
+    name: &str,
+) -> Option<Attribute> {
+    if scope.budget.is_spent() {
+        return None;
+    }
+    let mut usage = Usage::of(api, field);
+    usage.shapes = examples::inherit(usage.shapes, parent, &field.wire);
+    let Some(schema) = compatibility::widened(&usage.shapes) else {
+        if parent.request().is_some() {
+            let because = "requests must not have it, and answers do not";
+            let mut dropped = scope.dropped.borrow_mut();
+            dropped.push((field.wire.clone(), because.to_owned()));
+        }
+        return None;
+    };
+    if !scope.budget.take(1) {
+        return None;
+    }
+    let (kind, why_json) = kind::lower(api, &usage.shapes, scope, name);
+    let default_fault = schema
+        .default
+        .as_ref()
+        .and_then(|default| values::fault(api, default, &schema));
+    let typed = TypedField {
+        api,
+        scope,
+        parent,
+        name,
+        wire: &field.wire,
+        usage,
+        schema,
+        kind,
+        why_json,
+        default_fault,
+    };
+    let decided = presence::decide(&typed.facts());
+    let mut attribute = typed
+        .constant(&decided)
+        .unwrap_or_else(|| typed.attribute(decided));
+    extensions::apply(api, field, &mut attribute);
+    attribute.sent_at = field.sent_at.clone().unwrap_or_default();
+    Some(attribute)
+}
+
+/// A field whose Terraform type is decided.
+struct TypedField<'a> {
+    api: &'a Api,
+    scope: &'a Scope,
+    parent: &'a Shapes,
+    name: &'a str,
+    wire: &'a str,
+    usage: Usage,
+    /// The schema that configured values are validated against.
+    schema: Rc<Schema>,
+    kind: Kind,
+    why_json: Option<&'static str>,
+    default_fault: Option<String>,
+}
+
+impl TypedField<'_> {
+    fn facts(&self) -> Facts<'_> {
+        let default = self
+            .schema
+            .default
+            .as_ref()
+            .filter(|_| self.default_fault.is_none());
+        Facts {
+            name: self.name,
+            required: self.usage.required,
+            read_back: self.usage.read_back,
+            masked: self.usage.is_masked(),
+            default: default.and_then(|default| values::literal(default, &self.kind)),
+            ..Facts::of(
+                self.api,
+                &self.usage.shapes,
+                &self.schema,
+                &self.kind,
+                self.scope,
+            )
+        }
+    }
+
+    fn constant(&self, decided: &Decided) -> Option<Attribute> {
+        if decided.presence != Presence::Constant {
+            return None;
+        }
+        let reason = decided.reasons.first().cloned().unwrap_or_default();
+        let mut constant = construct::constant(self.wire, values::only(&self.schema)?, reason);
+        if self
+            .parent
+            .update
+            .as_deref()
+            .is_some_and(compatibility::is_closed)
+        {
+            constant.sent = decided.sent;
+        }
+        Some(constant)
+    }
+
+    fn attribute(self, decided: Decided) -> Attribute {
+        let (api, schema, kind) = (self.api, &self.schema, &self.kind);
+        let configured = decided.presence != Presence::Computed;
+        let (inner, single) = validators::scalar(api, schema, kind);
+        let seen = schema_warnings::Seen {
+            api,
+            contrary: formats::contrary(&inner, single),
+            inner: &inner,
+            name: self.name,
+            schema,
+            changed: self.usage.declared_update.as_deref(),
+            kind,
+            why_json: self.why_json,
+            default_fault: self.default_fault.as_deref(),
+            decided: &decided,
+        };
+        schema_warnings::collect(self.scope, &seen);
+        let (format, validators) = match configured {
+            true => (
+                formats::meaning(&inner, single),
+                validators::lower(api, schema, kind),
+            ),
+            false => Default::default(),
+        };
+        let (equality, why_equal) = equality::of_json_text(&self.usage.shapes, kind)
+            .unwrap_or_else(|| {
+                equality::equality(schema, kind, format, self.scope.collections_of(self.name))
+            });
+        let why_json = self
+            .why_json
+            .map(|because| infer::reason("kind.json", because));
+        let reasons = why_json.into_iter().chain(why_equal).collect();
+        let mut attribute = Attribute {
+            equality,
+            validators,
+            example: (configured && !decided.sensitive)
+                .then(|| self.example())
+                .flatten(),
+            description: self.description(),
+            deprecated: description::deprecation(schema.deprecated),
+            ..decided.attribute(self.wire, self.kind, reasons)
+        };
+        server_default::describe(api, &mut attribute, schema);
+        attribute
+    }
+
+    fn example(&self) -> Option<Literal> {
+        let own = &self.usage.shapes;
+        let documented = || examples::choose(self.api, self.parent, own, self.wire, &self.kind);
+        match self.usage.required {
+            true => documented()
+                .or_else(|| minimal_example::example(self.api, &self.schema, &self.kind)),
+            false => examples::before_switching(own).or_else(documented),
+        }
+    }
+
+    fn description(&self) -> String {
+        let own = &self.usage.shapes;
+        let all = [&own.create, &own.read, &own.update].into_iter().flatten();
+        description::first(all.map(|schema| &schema.description))
+    }
+}

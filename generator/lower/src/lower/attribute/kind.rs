@@ -1,0 +1,184 @@
+//! The type of an attribute from the schemas that describe it.
+
+use super::equality::{self, Order};
+use super::examples;
+use super::scope::{Contradicted, Scope};
+use crate::infer::keywords;
+use crate::lower::field::per_body::Shapes;
+use crate::lower::union::layout;
+use crate::model::{Kind, Scalar};
+use crate::openapi::{Additional, Api, Contradiction, Scalars, Schema, Shape};
+use std::rc::Rc;
+
+/// Deeper nesting is given as JSON text.
+pub const DEEPEST: usize = 10;
+
+/// Why a value is JSON text whose schema says nothing.
+pub const ANYTHING: &str = "the schema allows any value";
+
+/// Why a schema that is met inside itself is JSON text.
+pub const RECURSION: &str = "the schema contains itself";
+
+/// Why a schema far inside others is JSON text.
+pub const TOO_DEEP: &str = "it is nested too deep";
+
+/// The kind of a value that the shapes describe, and why when it is JSON text. `name` is that of the
+/// attribute; an element or a value of a map has none.
+pub fn lower(
+    api: &Api,
+    shapes: &Shapes,
+    scope: &Scope,
+    name: &str,
+) -> (Kind, Option<&'static str>) {
+    let Some(schema) = shapes.first() else {
+        return (Kind::Json, Some("no schema describes it"));
+    };
+    let unrolled = scope.depth_of(name).map(|depth| Scope {
+        unrolled: Some((depth, scope.open.len())),
+        ..scope.clone()
+    });
+    let scope = unrolled.as_ref().unwrap_or(scope);
+    scope.objects.meet(schema);
+    if let Some(why) = cut_off(shapes, schema, scope, name) {
+        return (Kind::Json, Some(why));
+    }
+    if let Some(objects) = union_as_objects(api, shapes, scope, name) {
+        return (object(api, &objects, scope, name, schema).0, None);
+    }
+    match &schema.shape {
+        Shape::Boolean => (Kind::Boolean, None),
+        Shape::Integer => (Kind::Integer, None),
+        Shape::Number => (Kind::Number, None),
+        Shape::String => (Kind::String, None),
+        Shape::Scalar(several) => (scalar(*several, shapes), None),
+        Shape::Any => (Kind::Json, Some(ANYTHING)),
+        Shape::Union(choice) => (Kind::Json, Some(layout::why_json(choice, scope.forms))),
+        Shape::Array(None) => (Kind::Json, Some("the elements have no schema")),
+        Shape::Array(Some(place)) => {
+            let elements = shapes.map(|side| match &side.shape {
+                Shape::Array(Some(element)) => {
+                    Some(examples::of_element(api.schema(element), side))
+                }
+                _ => None,
+            });
+            let (element, why) = lower(api, &elements, &scope.inside(schema, name), "");
+            if element == Kind::Json && api.is_any_of(place) {
+                return (
+                    Kind::Json,
+                    Some("each place of the list has a type of its own"),
+                );
+            }
+            let kind = match equality::of_array(schema, &element, scope.collections_of(name)).0 {
+                Order::Set => Kind::Set(Box::new(element)),
+                _ => Kind::List(Box::new(element)),
+            };
+            (kind, why)
+        }
+        Shape::Object(object) if object.properties.is_empty() && object.choice.is_none() => {
+            match &object.additional {
+                Additional::Schema(_) => {
+                    let values = shapes.map(|side| keywords::map_value(api, side));
+                    let (element, why) = lower(api, &values, &scope.inside(schema, name), "");
+                    (Kind::Map(Box::new(element)), why)
+                }
+                _ => (Kind::Json, Some("the object has no named properties")),
+            }
+        }
+        Shape::Object(_) => object(api, shapes, scope, name, schema),
+    }
+}
+
+/// Why the value is JSON text whatever its type: recursion, depth or a contradiction.
+fn cut_off(shapes: &Shapes, schema: &Schema, scope: &Scope, name: &str) -> Option<&'static str> {
+    if scope.ends_at(schema, name) {
+        scope.objects.cut();
+        return Some(RECURSION);
+    }
+    // A list of objects is two levels.
+    let deepest = scope
+        .unrolled
+        .map_or(DEEPEST, |(depth, open)| DEEPEST.max(open + 2 * depth));
+    if scope.open.len() > deepest {
+        scope.objects.cut();
+        return Some(TOO_DEEP);
+    }
+    if let Some(contradiction) = &schema.contradiction {
+        let by = match shapes.request().is_some() {
+            true => Contradicted::Request,
+            false => Contradicted::Answer,
+        };
+        scope.contradictions.borrow_mut().push((
+            format!("{}{name}", scope.address),
+            by,
+            Contradiction::clone(contradiction),
+        ));
+        if by == Contradicted::Request || contradiction.is_meant() {
+            return Some("no value can be what the document says of it");
+        }
+    }
+    None
+}
+
+/// The schemas of a union as objects with variants, if it can be expressed so.
+fn union_as_objects(api: &Api, shapes: &Shapes, scope: &Scope, name: &str) -> Option<Shapes> {
+    let schema = shapes.first()?;
+    let is_choice = |side: &&Rc<Schema>| match &side.shape {
+        Shape::Union(_) => true,
+        Shape::Object(object) => object.choice.is_some(),
+        _ => false,
+    };
+    let has_union = shapes
+        .all()
+        .any(|side| matches!(side.shape, Shape::Union(_)));
+    if has_union && is_choice(&schema) && scope.forms < layout::DEEPEST {
+        let configured = shapes.request().is_some();
+        let mut objects = shapes.map(|side| layout::as_object(side, configured));
+        // An attribute can keep its configured value unread, but the elements of a collection cannot.
+        if let ("", None, Some(read)) = (name, &objects.read, &shapes.read) {
+            objects.read = layout::as_only_form(api, schema, read);
+        }
+        if objects
+            .first()
+            .is_some_and(|first| first.position == schema.position)
+        {
+            return Some(objects);
+        }
+    }
+    None
+}
+
+/// Text that stands for several types. Where nobody sets it, it is text and nothing else.
+fn scalar(several: Scalars, shapes: &Shapes) -> Kind {
+    if shapes.request().is_none() {
+        return Kind::String;
+    }
+    let number = several.integer || several.number;
+    Kind::Scalar(match (several.text, number, several.boolean) {
+        (true, true, false) => Scalar::TextOrNumber,
+        (true, false, _) => Scalar::TextOrBoolean,
+        (false, ..) => Scalar::NumberOrBoolean,
+        (true, true, true) => Scalar::Any,
+    })
+}
+
+fn object(
+    api: &Api,
+    shapes: &Shapes,
+    scope: &Scope,
+    name: &str,
+    schema: &Schema,
+) -> (Kind, Option<&'static str>) {
+    if scope.budget.ends_at(scope.open.len()) {
+        return (Kind::Json, Some("the whole would have too many attributes"));
+    }
+    let attributes = scope
+        .objects
+        .lower(api, schema, shapes, &scope.inside(schema, name));
+    match attributes.is_empty() {
+        true => (Kind::Json, Some("none of its properties can be named")),
+        false => {
+            let attributes = attributes.called(schema.name().as_deref());
+            (Kind::Object(attributes), None)
+        }
+    }
+}

@@ -1,0 +1,78 @@
+//! The note about attributes that may be secrets and are not sensitive.
+
+use super::scope::Scope;
+use crate::diagnostic::{Code, Diagnostic, Sink};
+use crate::mapping::ResourceMapping;
+use crate::source::Position;
+
+/// Asks about likely secrets of a resource or data source: one note with all of them.
+pub fn report(scope: &Scope, resource: &str, own: Option<&ResourceMapping>, sink: &mut Sink) {
+    let section = if own.is_some_and(|own| own.is_data_source) {
+        "data_sources"
+    } else {
+        "resources"
+    };
+    report_under(section, scope, resource, own, sink);
+}
+
+/// The same for what stands under `section` of the mapping.
+pub fn report_under(
+    section: &str,
+    scope: &Scope,
+    resource: &str,
+    own: Option<&ResourceMapping>,
+    sink: &mut Sink,
+) {
+    let answered = |address: &str| {
+        own.and_then(|own| own.attributes.get(address))
+            .is_some_and(|entry| entry.sensitive.is_some() || entry.ignore)
+    };
+    let mut likely: Vec<(String, Position)> = scope.likely.take();
+    likely.retain(|(address, _)| !answered(address));
+    likely.sort_by(|a, b| a.0.cmp(&b.0));
+    let Some((first, _)) = likely.first() else {
+        return;
+    };
+    let message = match likely.len() {
+        1 => format!("`{first}` of `{resource}` may be a secret, and Terraform shows it"),
+        count => {
+            format!("{count} attributes of `{resource}` may be secrets, and Terraform shows them")
+        }
+    };
+    let mut note = Diagnostic::note(Code::LikelySecret, message);
+    note.subjects = likely
+        .iter()
+        .map(|(address, _)| format!("{resource}.{address}"))
+        .collect();
+    const MOST: usize = 5;
+    for (address, position) in likely.iter().take(MOST) {
+        note = note.at(position, format!("`{address}`"));
+    }
+    if likely.len() > MOST {
+        let others: Vec<String> = likely[MOST..]
+            .iter()
+            .map(|(address, _)| format!("`{address}`"))
+            .collect();
+        note = note.help(format!(
+            "{}; the others are {}",
+            typed(first, section, resource),
+            others.join(", ")
+        ));
+    } else {
+        note = note.help(typed(first, section, resource));
+    }
+    sink.push(note);
+}
+
+fn typed(address: &str, section: &str, resource: &str) -> String {
+    if section == "rules" {
+        return format!(
+            "add `{{match: \"{resource}:{address}\", sensitive: true}}` to the mapping's `rules` to hide it, \
+             or `sensitive: false` if it is none"
+        );
+    }
+    format!(
+        "write `{address}: {{sensitive: true}}` in the mapping under `{section}: {resource}: \
+         attributes:` to hide it, or `{{sensitive: false}}` if it is none"
+    )
+}

@@ -1,0 +1,29 @@
+//! Turns fields into Terraform attributes.
+//!
+//! `tree` is the entry point; `object`, `from_field` and `kind` recurse; `presence` decides whether an
+//! attribute is required, optional or computed.
+
+pub mod additional_properties;
+pub mod address;
+mod budget;
+pub mod cache;
+pub mod collision;
+pub mod construct;
+mod contradiction;
+mod equality;
+pub mod examples;
+pub mod extensions;
+mod from_field;
+pub mod kind;
+pub mod likely_secrets;
+pub mod max_depth;
+pub mod object;
+pub mod presence;
+pub mod relocated;
+pub mod required_in_tests;
+mod schema_warnings;
+pub mod scope;
+mod server_default;
+pub mod tree;
+pub mod undescribed;
+mod variants;

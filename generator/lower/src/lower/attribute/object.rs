@@ -1,0 +1,142 @@
+//! The attributes of an object: one for each field, variant and map of additional properties.
+
+use super::collision::{Claim, Collision};
+use super::scope::Scope;
+use super::{
+    additional_properties, extensions, from_field, relocated, required_in_tests, undescribed,
+    variants,
+};
+use crate::lower::field::per_body::Shapes;
+use crate::lower::field::{Field, Fields, compatibility};
+use crate::lower::schema::relations;
+use crate::lower::union::layout;
+use crate::model::AttributeMap;
+use crate::naming;
+use crate::openapi::Api;
+use std::collections::BTreeMap;
+
+/// The attributes of an object by name. What cannot be named is noted in `scope.dropped`.
+pub fn lower(api: &Api, shapes: &Shapes, scope: &Scope) -> AttributeMap {
+    let parts = layout::split(api, &compatibility::of_object(api, shapes), scope.layout());
+    let unsplit = shapes.create.as_deref();
+    let shapes = parts.shapes;
+    if let Some(create) = &shapes.create {
+        let is_named = |wire: &str| {
+            let stated = || extensions::name(api, Fields::of(&shapes).get(wire)?);
+            scope.given_name(wire).or_else(stated).is_some()
+        };
+        scope
+            .notes
+            .borrow_mut()
+            .extend(undescribed::properties(api, create, is_named));
+    }
+    let (moved, left) = relocated::take(api, &shapes, scope);
+    let mut attributes = named(api, &left, scope);
+    relocated::add(moved, scope, &mut attributes);
+    additional_properties::add(api, &shapes, scope, &mut attributes);
+    for relation in shapes
+        .request()
+        .iter()
+        .flat_map(|request| &request.relations)
+    {
+        relations::add_one(relation, &mut attributes);
+    }
+    if let (Some(forms), Some(schema)) = (parts.variants, shapes.first()) {
+        variants::add(api, &forms, schema, scope, &mut attributes);
+    }
+    if let Some(flat) = parts.flat {
+        flat.check(&mut attributes);
+    }
+    if let Some(tag) = parts.tag {
+        variants::add_tag(&tag, &mut attributes);
+    }
+    if let Some(create) = unsplit.filter(|_| !scope.address.is_empty()) {
+        required_in_tests::note_first_form(api, create, &mut attributes);
+    }
+    attributes
+}
+
+/// The attributes of the object's own fields.
+fn named(api: &Api, shapes: &Shapes, scope: &Scope) -> AttributeMap {
+    let fields = Fields::of(shapes);
+    let mut claims: BTreeMap<String, Vec<&Field>> = BTreeMap::new();
+    let mut dropped = Vec::new();
+    for field in fields.iter() {
+        match name_of(api, field, scope) {
+            Some(name) => claims.entry(name).or_default().push(field),
+            None => dropped.push((
+                field.wire.clone(),
+                "no Terraform name can be made of it".to_owned(),
+            )),
+        }
+    }
+    let mut attributes = AttributeMap::default();
+    for (name, mut rivals) in claims {
+        rivals.sort_by_key(|field| precedence(api, field, &name, scope));
+        let mut lowered = rivals.into_iter().filter_map(|field| {
+            Some((field, from_field::lower(api, field, shapes, scope, &name)?))
+        });
+        let Some((kept, attribute)) = lowered.next() else {
+            continue;
+        };
+        for (left, attribute) in lowered {
+            let because = format!("`{}` has the same Terraform name `{name}`", kept.wire);
+            dropped.push((left.wire.clone(), because));
+            let address = format!("{}{name}", scope.address);
+            if !scope.wishes.given.contains_key(&address)
+                && attribute.deprecated.is_empty()
+                && let (Some(kept), Some(left)) = (claim(kept), claim(left))
+            {
+                scope.collisions.borrow_mut().push(Collision {
+                    address,
+                    kept,
+                    left,
+                });
+            }
+        }
+        attributes.insert(name, attribute);
+    }
+    scope.dropped.borrow_mut().extend(dropped);
+    attributes
+}
+
+/// The Terraform name: from the mapping, an extension or the property.
+fn name_of(api: &Api, field: &Field, scope: &Scope) -> Option<String> {
+    let stated = extensions::name(api, field);
+    let called = stated.as_deref().unwrap_or(&field.wire);
+    scope
+        .given_name(&field.wire)
+        .or_else(|| match scope.open.len() <= 1 {
+            true => Some(naming::root_attribute(called, &scope.noun).ok()?.name),
+            false => naming::attribute(called).ok(),
+        })
+}
+
+/// Of fields with one Terraform name, the least by this key keeps it.
+fn precedence(api: &Api, field: &Field, name: &str, scope: &Scope) -> [bool; 7] {
+    let Field { wire, bodies, .. } = field;
+    let all = [&bodies.create, &bodies.update, &bodies.read]
+        .map(|one| Some(api.schema(&one.as_ref()?.schema)));
+    let mapped = scope.wishes.given.get(&format!("{}{name}", scope.address)) == Some(wire);
+    let released = scope.objects.pinned.had(&scope.address, wire);
+    let deprecated = all.iter().flatten().any(|schema| schema.deprecated);
+    let sent = all[..2].iter().flatten().any(|schema| !schema.read_only);
+    let required = sent && bodies.create.as_ref().is_some_and(|one| one.required);
+    let odd = !wire.starts_with(char::is_alphabetic);
+    [
+        !mapped,
+        !released,
+        !required,
+        deprecated,
+        !sent,
+        wire != name,
+        odd,
+    ]
+}
+
+fn claim(field: &Field) -> Option<Claim> {
+    Some(Claim {
+        wire: field.wire.clone(),
+        position: field.bodies.all().next()?.schema.clone(),
+    })
+}

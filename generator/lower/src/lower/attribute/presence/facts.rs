@@ -1,0 +1,94 @@
+//! What the tables of presence are asked with, and what they answer.
+
+use crate::lower::attribute::construct;
+use crate::lower::attribute::scope::{Scope, Updatable};
+use crate::lower::field::nested_secrets;
+use crate::lower::field::per_body::Shapes;
+use crate::lower::field::usage::ReadBack;
+use crate::mapping::ServerDefaults;
+use crate::model::{Attribute, Clear, Kind, Literal, PlanRule, Presence, Reason, Returned, Sent};
+use crate::openapi::{Api, Schema};
+
+/// What the operations say of one property.
+#[derive(Clone, Debug)]
+pub struct Facts<'a> {
+    pub name: &'a str,
+    /// Of what is sent, or else of what is answered.
+    pub schema: &'a Schema,
+    pub kind: &'a Kind,
+    pub updatable: Updatable,
+    pub server_defaults: ServerDefaults,
+    pub in_create: bool,
+    pub in_update: bool,
+    pub read_back: ReadBack,
+    pub required: bool,
+    /// Answers show something else in its place.
+    pub masked: bool,
+    /// It is one of several forms of the object that has it.
+    pub is_form: bool,
+    /// A secret is in it and has no attribute of its own that could be hidden.
+    pub holds_secret: bool,
+    /// The default of the document, if it is one that the schema allows.
+    pub default: Option<Literal>,
+}
+
+impl<'a> Facts<'a> {
+    /// Of a value that the operations of `shapes` have, when nothing else is known of it.
+    pub fn of(
+        api: &Api,
+        shapes: &Shapes,
+        schema: &'a Schema,
+        kind: &'a Kind,
+        scope: &Scope,
+    ) -> Self {
+        Self {
+            name: "",
+            schema,
+            kind,
+            updatable: scope.updatable,
+            server_defaults: scope.server_defaults,
+            in_create: shapes.create.is_some(),
+            in_update: shapes.update.is_some(),
+            read_back: ReadBack::if_read(shapes.read.is_some()),
+            required: false,
+            masked: false,
+            is_form: false,
+            holds_secret: nested_secrets::is_inside(api, shapes, kind),
+            default: None,
+        }
+    }
+}
+
+/// The answers to all questions.
+#[derive(Clone, Debug)]
+pub struct Decided {
+    pub presence: Presence,
+    pub plan: PlanRule,
+    pub replaces: bool,
+    pub sent: Sent,
+    pub clear: Clear,
+    pub returned: Returned,
+    pub sensitive: bool,
+    pub default: Option<Literal>,
+    pub reasons: Vec<Reason>,
+}
+
+impl Decided {
+    /// An attribute with these answers, and with `more` reasons after theirs.
+    pub fn attribute(self, wire: &str, kind: Kind, more: Vec<Reason>) -> Attribute {
+        Attribute {
+            wire: wire.to_owned(),
+            kind,
+            presence: self.presence,
+            plan: self.plan,
+            replaces: self.replaces,
+            sent: self.sent,
+            clear: self.clear,
+            returned: self.returned,
+            sensitive: self.sensitive,
+            default: self.default,
+            reasons: self.reasons.into_iter().chain(more).collect(),
+            ..construct::plain()
+        }
+    }
+}

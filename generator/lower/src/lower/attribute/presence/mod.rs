@@ -1,0 +1,372 @@
+//! Who sets an attribute and what a plan knows of it. These are where generated providers go wrong
+//! most often, so all of it is decided by the tables of this file: the first rule of a table that
+//! holds answers its question, and its name goes to the model as the reason.
+
+mod facts;
+
+use super::scope::Updatable;
+use crate::infer::{self, server_fields};
+use crate::lower::field::secrets;
+use crate::lower::field::usage::ReadBack;
+use crate::mapping::ServerDefaults;
+use crate::model::{Attribute, Clear, Kind, PlanRule, Presence, Reason, Returned, Sent};
+use crate::openapi::Schema;
+
+pub use facts::{Decided, Facts};
+
+/// A rule: its name, what it saw, and the answer if it holds.
+struct Rule<T> {
+    name: &'static str,
+    because: &'static str,
+    gives: fn(&Facts, Presence) -> Option<T>,
+}
+
+const fn rule<T>(
+    name: &'static str,
+    because: &'static str,
+    gives: fn(&Facts, Presence) -> Option<T>,
+) -> Rule<T> {
+    Rule {
+        name,
+        because,
+        gives,
+    }
+}
+
+/// Who sets it.
+const PRESENCE: &[Rule<Presence>] = &[
+    rule(
+        "presence.shown_once",
+        "only the answer to the create has it, so Terraform keeps it from there",
+        |facts, _| (facts.read_back == ReadBack::Once).then_some(Presence::Computed),
+    ),
+    rule("presence.answer_only", "no request takes it", |facts, _| {
+        (!facts.in_create && !facts.in_update).then_some(Presence::Computed)
+    }),
+    rule(
+        "presence.form",
+        "another form may be given instead",
+        |facts, _| facts.is_form.then_some(Presence::Optional),
+    ),
+    rule(
+        "presence.constant",
+        "requests must have it, and only one value is allowed",
+        |facts, _| (facts.required && is_constant(facts.schema)).then_some(Presence::Constant),
+    ),
+    rule(
+        "presence.required_default",
+        "requests must have it, and the document says which value it has otherwise",
+        |facts, _| {
+            (facts.required && facts.default.is_some()).then_some(Presence::OptionalComputed)
+        },
+    ),
+    rule(
+        "presence.required",
+        "the request that makes the object requires it",
+        |facts, _| (facts.required && !facts.schema.nullable).then_some(Presence::Required),
+    ),
+    rule(
+        "presence.request_only",
+        "requests may have it and answers never do",
+        |facts, _| (!facts.read_back.detects_drift()).then_some(Presence::Optional),
+    ),
+    rule(
+        "presence.server_default",
+        "the document names a default, which the server fills in",
+        |facts, _| (facts.schema.default.is_some()).then_some(Presence::OptionalComputed),
+    ),
+    rule(
+        "presence.all_optional",
+        "the mapping says that the server chooses what is optional",
+        |facts, _| {
+            let all = facts.server_defaults == ServerDefaults::AllOptional;
+            all.then_some(Presence::OptionalComputed)
+        },
+    ),
+    rule(
+        "presence.nullable",
+        "requests may have it, and null stands for nothing",
+        |facts, _| {
+            (facts.schema.nullable && facts.read_back != ReadBack::Always)
+                .then_some(Presence::Optional)
+        },
+    ),
+    rule(
+        "presence.no_server_default",
+        "the mapping says that the server chooses nothing",
+        |facts, _| {
+            let never = facts.server_defaults == ServerDefaults::Never;
+            never.then_some(Presence::Optional)
+        },
+    ),
+    rule(
+        "presence.optional_in_answer",
+        "requests may have it, and answers show what the server chose otherwise",
+        |_, _| Some(Presence::OptionalComputed),
+    ),
+];
+
+/// What is known of a computed value before apply.
+const PLAN: &[Rule<PlanRule>] = &[
+    rule(
+        "plan.configured",
+        "the configuration decides",
+        |_, presence| {
+            let decided = [Presence::Required, Presence::Optional, Presence::Constant];
+            decided
+                .contains(&presence)
+                .then_some(PlanRule::AsConfigured)
+        },
+    ),
+    rule(
+        "plan.default_sent",
+        "what the configuration leaves out is its default",
+        |facts, _| facts.required.then_some(PlanRule::KeepsPriorValue),
+    ),
+    rule(
+        "plan.touched_name",
+        "a server sets what is called so with each change, although requests list it",
+        |facts, presence| {
+            let chosen = presence == Presence::OptionalComputed;
+            let touched = facts.updatable == Updatable::Yes
+                && server_fields::is_touched(facts.name, facts.schema, facts.kind);
+            (chosen && touched).then_some(PlanRule::ChangesOnUpdate)
+        },
+    ),
+    rule(
+        "plan.server_keeps",
+        "the server keeps what it chose until somebody sets it",
+        |_, presence| (presence == Presence::OptionalComputed).then_some(PlanRule::KeepsPriorValue),
+    ),
+    rule(
+        "plan.shown_once",
+        "no later answer can tell another value",
+        |facts, _| (facts.read_back == ReadBack::Once).then_some(PlanRule::KeepsPriorValue),
+    ),
+    rule(
+        "plan.never_updated",
+        "nothing changes the object once it is there",
+        |facts, _| (facts.updatable == Updatable::No).then_some(PlanRule::KeepsPriorValue),
+    ),
+    rule(
+        "plan.stable_name",
+        "a server sets what is called so once",
+        |facts, _| server_fields::is_stable(facts.name).then_some(PlanRule::KeepsPriorValue),
+    ),
+    rule(
+        "plan.volatile",
+        "a change of the object may change it too",
+        |_, _| Some(PlanRule::ChangesOnUpdate),
+    ),
+];
+
+/// Whether a change makes a new object.
+const REPLACES: &[Rule<bool>] = &[
+    rule("replace.nobody_sets_it", "", |_, presence| {
+        let unset = [Presence::Computed, Presence::Constant];
+        unset.contains(&presence).then_some(false)
+    }),
+    rule(
+        "replace.create_only",
+        "the request that makes the object takes it, and the one that changes it does not",
+        |facts, _| (facts.in_create && !facts.in_update).then_some(true),
+    ),
+    rule(
+        "replace.extension",
+        "a vendor extension says that it cannot be changed",
+        |facts, _| (facts.in_create && facts.schema.create_only).then_some(true),
+    ),
+];
+
+/// In which bodies it travels.
+const SENT: &[Rule<Sent>] = &[
+    rule(
+        "sent.on_create",
+        "only the request that makes the object takes it",
+        |facts, _| {
+            let only = facts.in_create && !facts.in_update && facts.updatable == Updatable::Yes;
+            only.then_some(Sent::OnCreate)
+        },
+    ),
+    rule(
+        "sent.on_update",
+        "only the request that changes the object takes it, so that follows a create",
+        |facts, _| (!facts.in_create && facts.in_update).then_some(Sent::OnUpdate),
+    ),
+];
+
+/// What is sent when it has no value.
+const CLEAR: &[Rule<Clear>] = &[rule(
+    "clear.required_nullable",
+    "requests must have it and it may be null, which a required attribute cannot be",
+    |facts, _| {
+        let null = facts.required && facts.schema.nullable && facts.default.is_none();
+        null.then_some(Clear::AlwaysNull)
+    },
+)];
+
+/// Whether answers are to be believed.
+const RETURNED: &[Rule<Returned>] = &[
+    rule(
+        "kind.disagrees",
+        "answers give it another type than requests take",
+        |facts, _| (facts.read_back == ReadBack::OtherType).then_some(Returned::Never),
+    ),
+    rule(
+        "returned.masked",
+        "answers show a mask in its place, so what was configured is kept",
+        |facts, presence| {
+            (facts.masked && presence != Presence::Computed).then_some(Returned::Never)
+        },
+    ),
+    // The rule of the presence says it already.
+    rule("returned.never", "", |facts, _| {
+        (!facts.read_back.detects_drift()).then_some(Returned::Never)
+    }),
+];
+
+/// Whether Terraform hides it.
+const SENSITIVE: &[Rule<bool>] = &[
+    rule("sensitive.no_secret", "", |facts, _| {
+        // One of two values, or one of a few, is no secret worth hiding.
+        matches!(facts.kind, Kind::Boolean).then_some(false)
+    }),
+    rule(
+        "sensitive.format",
+        "the document calls it a password",
+        |facts, _| (facts.schema.format == "password").then_some(true),
+    ),
+    rule(
+        "sensitive.write_only",
+        "the document marks it as write-only",
+        |facts, _| {
+            let hides = secrets::hides_write_only(facts.name, facts.schema, facts.kind);
+            (facts.schema.write_only && hides).then_some(true)
+        },
+    ),
+    rule("sensitive.name", "secrets are called so", |facts, _| {
+        secrets::is_certain(facts.name, facts.schema, facts.kind).then_some(true)
+    }),
+    rule(
+        "sensitive.inside",
+        "a secret is part of its value",
+        |facts, _| facts.holds_secret.then_some(true),
+    ),
+    rule(
+        "sensitive.shown_once",
+        "a key that is shown once is a secret",
+        |facts, _| {
+            let called = ["key", "value"].contains(&facts.name);
+            (facts.read_back == ReadBack::Once && called && facts.kind.is_text()).then_some(true)
+        },
+    ),
+];
+
+/// All answers for one property. An answer that is what everybody expects has no reason.
+pub fn decide(facts: &Facts) -> Decided {
+    let mut reasons = Vec::new();
+    let facts = &without_public_secret(facts, &mut reasons);
+    let presence = first(
+        (PRESENCE, Presence::OptionalComputed),
+        facts,
+        Presence::Optional,
+        &mut reasons,
+    );
+    let replaces = first((REPLACES, false), facts, presence, &mut reasons);
+    let plan = first(
+        (PLAN, PlanRule::ChangesOnUpdate),
+        facts,
+        presence,
+        &mut reasons,
+    );
+    let sent = first((SENT, Sent::Always), facts, presence, &mut reasons);
+    let clear = first((CLEAR, Clear::ByBody), facts, presence, &mut reasons);
+    let returned = first((RETURNED, Returned::Always), facts, presence, &mut reasons);
+    let sensitive = first((SENSITIVE, false), facts, presence, &mut reasons);
+    // Reasons that say no more than the presence does.
+    let plain = [
+        "plan.configured",
+        "plan.default_sent",
+        "plan.server_keeps",
+        "plan.shown_once",
+    ];
+    let sent_twice = replaces && sent == Sent::OnCreate;
+    reasons.retain(|reason| {
+        let told =
+            plain.contains(&reason.rule.as_str()) || sent_twice && reason.rule == "sent.on_create";
+        !told
+    });
+    Decided {
+        presence,
+        plan,
+        replaces,
+        sent,
+        clear,
+        returned,
+        sensitive,
+        // A request without it is refused, so the provider says what the server would.
+        default: facts
+            .default
+            .clone()
+            .filter(|_| facts.required && presence == Presence::OptionalComputed),
+        reasons,
+    }
+}
+
+/// What everybody can read in a document protects nothing: somebody has to choose another value.
+fn without_public_secret<'a>(facts: &Facts<'a>, reasons: &mut Vec<Reason>) -> Facts<'a> {
+    let secret = facts.default.is_some()
+        && first(
+            (SENSITIVE, false),
+            facts,
+            Presence::Optional,
+            &mut Vec::new(),
+        );
+    let mut facts = facts.clone();
+    if secret && facts.default.take().is_some() {
+        reasons.push(infer::reason(
+            "default.public",
+            "it is a secret, so the default that the document shows does not count",
+        ));
+    }
+    facts
+}
+
+/// The answer of the first rule that holds. Where none does, nothing is special.
+fn first<T: Copy>(
+    (table, otherwise): (&[Rule<T>], T),
+    facts: &Facts,
+    presence: Presence,
+    reasons: &mut Vec<Reason>,
+) -> T {
+    let mut answers = table
+        .iter()
+        .filter_map(|rule| Some((rule, (rule.gives)(facts, presence)?)));
+    let Some((rule, answer)) = answers.next() else {
+        return otherwise;
+    };
+    if !rule.because.is_empty() {
+        reasons.push(infer::reason(rule.name, rule.because.to_owned()));
+    }
+    answer
+}
+
+/// Whether the schema allows but one value.
+fn is_constant(schema: &Schema) -> bool {
+    let one = schema.values.len() == 1 && !schema.nullable;
+    (one || schema.only_null) && !schema.extensions.contains_key("x-extensible-enum")
+}
+
+/// Plans the prior value, of a computed object with all that is in it.
+pub fn keep_prior(attribute: &mut Attribute) {
+    attribute.plan = PlanRule::KeepsPriorValue;
+    if let (Presence::Computed, Kind::Object(members)) = (attribute.presence, &mut attribute.kind) {
+        let computed = members
+            .values_mut()
+            .filter(|one| one.presence == Presence::Computed);
+        computed.for_each(keep_prior);
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,204 @@
+//! Attributes that stand for a nested property, or for another one in requests than in responses:
+//! `from` and `to`. The properties are taken out of their schemas and lowered as one.
+//!
+//! Unlike an expression language, paths can be validated and work in both directions and in every patch format.
+
+use super::from_field;
+use super::scope::Scope;
+use crate::diagnostic::Sink;
+use crate::infer::{self, json_pointer};
+use crate::lower::field::per_body::Shapes;
+use crate::lower::field::{self, Field, secrets};
+use crate::lower::reference::lookup::{self, unmatched};
+use crate::mapping::AttributeMapping;
+use crate::model::{Attribute, AttributeMap, Kind};
+use crate::naming;
+use crate::openapi::{Api, Schema};
+use std::rc::Rc;
+
+/// The properties that lead from an object to one in it.
+type Path = Vec<String>;
+
+const FROM: &str = "mapping.from";
+const TO: &str = "mapping.to";
+
+/// The moved attributes of this object, and its schemas without their properties.
+pub fn take(api: &Api, shapes: &Shapes, scope: &Scope) -> (Vec<(String, Attribute)>, Shapes) {
+    let (mut moved, mut left) = (Vec::new(), shapes.clone());
+    for (address, (from, to)) in &scope.wishes.places {
+        let Some(name) = address
+            .strip_prefix(&scope.address)
+            .filter(|name| !name.contains('.'))
+        else {
+            continue;
+        };
+        let (requests, responses) = (
+            [&shapes.create, &shapes.update],
+            [&shapes.read, &shapes.created],
+        );
+        let find = |among: [&Option<Rc<Schema>>; 2], paths: &[Path]| {
+            let has = |path: &&Path| {
+                among
+                    .into_iter()
+                    .flatten()
+                    .any(|side| json_pointer::property(api, side, path).is_some())
+            };
+            paths.iter().find(has).cloned()
+        };
+        let (from, to) = (
+            readings(from.as_deref(), scope),
+            readings(to.as_deref(), scope),
+        );
+        let read =
+            find(responses, &from).or_else(|| find(requests, &from).filter(|_| to.is_empty()));
+        let sent = find(requests, &to);
+        // The name of a property alone only chooses it.
+        if to.is_empty()
+            && read
+                .as_ref()
+                .is_some_and(|path| path.len() == 1 && path[0] == from[0][0])
+        {
+            continue;
+        }
+        let Some(said) = read.as_ref().or(sent.as_ref()) else {
+            continue;
+        };
+        let all = shapes.all().flat_map(|side| side.properties());
+        let named = all
+            .filter(|one| is_called(&one.name, name))
+            .map(|one| vec![one.name.clone()]);
+        let usual: Vec<Path> = named.chain([said.clone()]).collect();
+        let or_usual = |path: &Option<Path>, among| {
+            path.clone()
+                .or_else(|| find(among, &usual))
+                .unwrap_or_else(|| said.clone())
+        };
+        let paths = (&or_usual(&read, responses), &or_usual(&sent, requests));
+        let Some(mut attribute) = lower(api, shapes, scope, name, paths) else {
+            continue;
+        };
+        for (rule, path) in [(FROM, &read), (TO, &sent)] {
+            attribute.reasons.extend(path.as_ref().map(|path| {
+                infer::reason(rule, format!("the mapping names `{}`", path.join(".")))
+            }));
+        }
+        let (read, sent) = paths;
+        left = left.by_direction(
+            |body| Some(without(api, body, name, sent, read)),
+            |body| Some(without(api, body, name, read, sent)),
+        );
+        moved.push((name.to_owned(), attribute));
+    }
+    (moved, left)
+}
+
+/// `body` without the field. A schema that serves both directions has it at `other` too.
+fn without(api: &Api, body: &Schema, name: &str, own: &Path, other: &Path) -> Rc<Schema> {
+    let encloses = own.starts_with(other) && !matches!(&other[..], [only] if is_called(only, name));
+    let rest = api.without(body, own);
+    Rc::new(match encloses || rest == *body {
+        true => rest,
+        false => api.without(&rest, other),
+    })
+}
+
+/// Puts them among the others. They have the first right to their names.
+pub fn add(moved: Vec<(String, Attribute)>, scope: &Scope, attributes: &mut AttributeMap) {
+    for (name, attribute) in moved {
+        let because = format!("`{}` has the same Terraform name `{name}`", attribute.wire);
+        if let Some(other) = attributes.insert(name, attribute) {
+            scope.dropped.borrow_mut().push((other.wire, because));
+        }
+    }
+}
+
+fn lower(
+    api: &Api,
+    shapes: &Shapes,
+    scope: &Scope,
+    name: &str,
+    (read, sent): (&Path, &Path),
+) -> Option<Attribute> {
+    let field = Field::at(api, shapes, read, sent);
+    // The object's example and `additionalProperties` do not describe a field at another location.
+    let parent = field.bodies.by_direction(|_| Some(Rc::default()), |_| None);
+    let mut attribute = from_field::lower(api, &field, &parent, scope, name)?;
+    // A secret stays one under another name, and outside of the object that hid it.
+    let mut names = read
+        .iter()
+        .chain(sent)
+        .filter_map(|step| naming::attribute(step).ok());
+    let is_secret = |name: String| secrets::is_certain(&name, &Schema::default(), &Kind::String);
+    attribute.sensitive |=
+        names.any(is_secret) || field::is_below(api, &shapes.create, sent, |one| one.write_only);
+
+    Some(attribute)
+}
+
+/// What a place may mean: one property, a path from this object, or one from the resource.
+fn readings(text: Option<&str>, scope: &Scope) -> Vec<Path> {
+    let Some(text) = text else { return Vec::new() };
+    let path = json_pointer::steps(text);
+    let outer: Vec<&str> = scope.address.split_terminator('.').collect();
+    let leads_here = path
+        .iter()
+        .zip(&outer)
+        .all(|(step, name)| is_called(step, name));
+    let inner = path
+        .get(outer.len()..)
+        .filter(|_| leads_here)
+        .map(<[_]>::to_vec);
+    [vec![text.to_owned()], path]
+        .into_iter()
+        .chain(inner)
+        .collect()
+}
+
+fn is_called(property: &str, name: &str) -> bool {
+    naming::attribute(property).is_ok_and(|own| own == name)
+}
+
+/// The word of `entry`, `from` or `to`, whose property was not found for `attribute`.
+pub fn unmet(entry: &AttributeMapping, attribute: Option<&Attribute>) -> Option<&'static str> {
+    let has =
+        |rule| attribute.is_some_and(|one| one.reasons.iter().any(|reason| reason.rule == rule));
+    match (&entry.from, &entry.to) {
+        (Some(from), _) if !has(FROM) && attribute.is_none_or(|one| one.wire != *from) => {
+            Some("from")
+        }
+        (_, Some(_)) if !has(TO) => Some("to"),
+        _ => None,
+    }
+}
+
+/// The properties that attributes stand for, with dots into objects.
+pub fn known(attributes: &AttributeMap) -> Vec<String> {
+    let mut all = Vec::new();
+    for attribute in attributes.values() {
+        all.push(attribute.wire.clone());
+        if let Kind::Object(inner) = &attribute.kind {
+            all.extend(
+                known(inner)
+                    .iter()
+                    .map(|rest| format!("{}.{rest}", attribute.wire)),
+            );
+        }
+    }
+    all
+}
+
+/// Tells that `word` of `entry` names no property.
+pub fn report(entry: &AttributeMapping, word: &str, known: Vec<String>, sink: &mut Sink) {
+    let (what, said) = match word {
+        "to" => ("request property", &entry.to),
+        _ => ("property", &entry.from),
+    };
+    let said = said.as_deref().unwrap_or_default();
+    unmatched(
+        sink,
+        &entry.position.child(word),
+        lookup::lacks(what, said),
+        said,
+        known,
+    );
+}

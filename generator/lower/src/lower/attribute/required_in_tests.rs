@@ -1,0 +1,65 @@
+//! Optional attributes that some request cannot do without, so that lifecycle tests configure them.
+
+use crate::infer::keywords::choice;
+use crate::infer::reason;
+use crate::lower::field::per_body::Shapes;
+use crate::model::{Attribute, AttributeMap, NEEDED, Presence, Validator};
+use crate::openapi::{Api, Schema};
+
+/// Notes what the update requires, and what the first of the create's merged forms does.
+pub fn note(api: &Api, shapes: &Shapes, attributes: &mut AttributeMap) {
+    if let Some(create) = &shapes.create {
+        note_first_form(api, create, attributes);
+    }
+    if let Some(update) = &shapes.update {
+        mark(attributes, "the update's body requires it", |one| {
+            requires(update, one)
+        });
+    }
+}
+
+/// Notes what the first form requires, where the forms were merged into one object.
+pub fn note_first_form(api: &Api, create: &Schema, attributes: &mut AttributeMap) {
+    if attributes.values().any(Attribute::is_form) {
+        return;
+    }
+    let because = "the first form of the create's body requires it";
+    if let Some(first) = choice(create).and_then(|choice| choice.branches.first()) {
+        let first = api.schema(&first.position);
+        mark(attributes, because, |one| requires(&first, one));
+    } else if !attributes
+        .values()
+        .flat_map(|one| &one.validators)
+        .any(is_choice)
+    {
+        let names = api.required_by_first_branch(&create.position);
+        mark(attributes, because, |one| names.contains(&one.wire));
+    }
+}
+
+fn is_choice(validator: &Validator) -> bool {
+    matches!(
+        validator,
+        Validator::AtLeastOneOf(_) | Validator::ExactlyOneOf(_)
+    )
+}
+
+fn requires(schema: &Schema, attribute: &Attribute) -> bool {
+    schema
+        .property(&attribute.wire)
+        .is_some_and(|property| property.required)
+}
+
+fn mark(attributes: &mut AttributeMap, because: &str, is_required: impl Fn(&Attribute) -> bool) {
+    for attribute in attributes.values_mut() {
+        if matches!(
+            attribute.presence,
+            Presence::Optional | Presence::OptionalComputed
+        ) && attribute.default.is_none()
+            && is_required(attribute)
+            && attribute.reasons.iter().all(|reason| reason.rule != NEEDED)
+        {
+            attribute.reasons.push(reason(NEEDED, because.to_owned()));
+        }
+    }
+}

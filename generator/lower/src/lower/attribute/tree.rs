@@ -1,0 +1,80 @@
+//! The attributes pass of every resource, data source, action and ephemeral resource.
+
+use super::scope::Scope;
+use super::{budget, collision, contradiction};
+use crate::diagnostic::Sink;
+use crate::infer;
+use crate::lower::field::per_body::Shapes;
+use crate::mapping::ResourceMapping;
+use crate::model::{AttributeMap, Provider, Reason, Skipped};
+use crate::openapi::Api;
+
+/// The rule of a reason that names a property without an attribute.
+pub const DROPPED: &str = "attribute.dropped";
+
+/// The attributes of a root object, before parameters and overrides.
+pub struct AttributeTree {
+    pub attributes: AttributeMap,
+    /// Holds the findings that are not reported yet.
+    pub scope: Scope,
+}
+
+impl AttributeTree {
+    pub fn lower(
+        api: &Api,
+        shapes: &Shapes,
+        mut scope: Scope,
+        name: &str,
+        sink: &mut Sink,
+    ) -> Self {
+        let attributes = budget::lower(api, shapes, &mut scope, name, sink);
+        Self { attributes, scope }
+    }
+
+    /// Reports collisions and contradictions, and removes attributes that can have no value.
+    /// Fails if the object requires one of those.
+    pub fn prune(&mut self, name: &str, sink: &mut Sink) -> Result<(), String> {
+        collision::report(self.scope.collisions.take(), None, sink);
+        let impossible = contradiction::report(&self.scope, name, None, sink);
+        contradiction::leave_out(&mut self.attributes, &impossible)
+    }
+
+    /// The same for a resource, whose entry can resolve them. Returns why attributes were removed.
+    pub fn prune_resource(
+        &mut self,
+        name: &str,
+        own: Option<&ResourceMapping>,
+        sink: &mut Sink,
+    ) -> Result<Vec<Reason>, String> {
+        collision::report(self.scope.collisions.take(), Some(name), sink);
+        let impossible = contradiction::report(&self.scope, name, own, sink);
+        contradiction::leave_out(&mut self.attributes, &impossible)?;
+        Ok(impossible
+            .iter()
+            .map(|address| left_out(address, "no value of it is allowed"))
+            .collect())
+    }
+
+    /// Why some fields got no attribute.
+    pub fn take_dropped(&mut self) -> Vec<Reason> {
+        let dropped = self.scope.dropped.take();
+        dropped
+            .iter()
+            .map(|(wire, because)| left_out(wire, because))
+            .collect()
+    }
+}
+
+fn left_out(name: &str, because: &str) -> Reason {
+    infer::reason(DROPPED, format!("`{name}` is left out: {because}"))
+}
+
+/// Lists the dropped properties among `reasons` under `skipped`.
+pub fn record_dropped(provider: &mut Provider, type_name: &str, reasons: &[Reason]) {
+    let dropped = reasons.iter().filter(|reason| reason.rule == DROPPED);
+    provider.skipped.extend(dropped.map(|reason| Skipped {
+        subject: type_name.to_owned(),
+        reason: reason.because.clone(),
+        deliberate: false,
+    }));
+}

@@ -1,0 +1,102 @@
+//! What a request requires and no attribute can give: the API will refuse each such call.
+
+use super::construct;
+use crate::diagnostic::{Code, Diagnostic};
+use crate::infer::keywords::choice;
+use crate::infer::reason;
+use crate::lower::field::secrets;
+use crate::model::{Attribute, AttributeMap, Equality, Kind, NEEDED, Returned, Sent};
+use crate::naming;
+use crate::openapi::{Additional, Api, Location, Parameter, Schema, Shape};
+
+/// Warnings about the required properties of the body of a create. `is_named` says whether the mapping or
+/// an extension gives a name to a property.
+pub fn properties(api: &Api, schema: &Schema, is_named: impl Fn(&str) -> bool) -> Vec<Diagnostic> {
+    let Shape::Object(object) = &schema.shape else {
+        return Vec::new();
+    };
+    // Forms and the map of further properties may have what the object does not name.
+    let closed = choice(schema).is_none()
+        && !object.properties.is_empty()
+        && matches!(
+            object.additional,
+            Additional::Unstated | Additional::Forbidden
+        );
+    let warn = |wire: &String| {
+        match schema.property(wire) {
+        None if closed => Some(
+            Diagnostic::warning(Code::Malformed, format!("`{wire}` is required and is none of the properties, so requests may lack it"))
+                .at(&schema.position, "this schema")
+                .help("describe it under `properties`, with an overlay if the document is not yours"),
+        ),
+        Some(own) if naming::attribute(wire).is_err() && !is_named(wire) && !api.schema(&own.schema).read_only => Some(
+            unnamed(wire)
+                .at(&own.schema, "this property")
+                .help(format!("write `NAME: {{from: {wire}}}` among the `attributes` of the resource in the mapping")),
+        ),
+        _ => None,
+    }
+    };
+    object.required.iter().filter_map(warn).collect()
+}
+
+/// The names that a body requires and allows, but does not describe.
+pub fn undescribed(schema: &Schema) -> Vec<String> {
+    match &schema.shape {
+        Shape::Object(object)
+            if object.additional == Additional::Unstated
+                && object.choice.is_none()
+                && !object.properties.is_empty() =>
+        {
+            let names = object.required.iter();
+            names
+                .filter(|name| schema.property(name).is_none())
+                .cloned()
+                .collect()
+        }
+        _ => Vec::new(),
+    }
+}
+
+/// Adds an attribute for each of those in the create. It is optional, because the name may be a mere leftover.
+pub fn add_undescribed(create: Option<&Schema>, noun: &str, attributes: &mut AttributeMap) {
+    for wire in create.map(undescribed).unwrap_or_default() {
+        if let Ok(root) = naming::root_attribute(&wire, noun)
+            && !attributes.contains_key(&root.name)
+            && attributes.values().all(|one| one.wire != wire)
+        {
+            let attribute = Attribute {
+                sensitive: secrets::is_secret_key(&wire),
+                wire,
+                kind: Kind::Json,
+                equality: Equality::Json,
+                replaces: true,
+                sent: Sent::OnCreate,
+                returned: Returned::Never,
+                description: "The API's document requires this property but does not describe it."
+                    .to_owned(),
+                reasons: vec![reason(
+                    NEEDED,
+                    "the create's body requires it without describing it",
+                )]
+                .into(),
+                ..construct::plain()
+            };
+            attributes.insert(root.name, attribute);
+        }
+    }
+}
+
+/// The warning about a parameter of which no name can be made, if it is required.
+pub fn parameter(parameter: &Parameter) -> Option<Diagnostic> {
+    (parameter.required && parameter.location != Location::Path).then(|| {
+        unnamed(&parameter.name)
+            .at(&parameter.position, "this parameter")
+            .help("give it a fixed value in the mapping, under `query`, `headers` or `cookies` of the call")
+    })
+}
+
+fn unnamed(wire: &str) -> Diagnostic {
+    let message = format!("`{wire}` is required, and no Terraform name can be made of it");
+    Diagnostic::warning(Code::Unnamed, message)
+}

@@ -1,0 +1,125 @@
+//! Objects that have one of several variants: an optional attribute for each variant, of which exactly one
+//! is given. What tells the variants apart in the API is filled in, and read, by the runtime.
+
+use super::presence::{self, Facts};
+use super::scope::Scope;
+use super::{construct, kind, object};
+use crate::infer::reason;
+use crate::lower::field::per_body::Shapes;
+use crate::lower::schema::{description, validators};
+use crate::lower::union::layout::PairedVariants;
+use crate::lower::union::variant::{Tag, Variant};
+use crate::model::{Attribute, AttributeMap, Attributes, Equality, Kind, Reason};
+use crate::naming;
+use crate::openapi::{Api, Schema};
+use std::rc::Rc;
+
+/// Adds an attribute for each variant.
+pub fn add(
+    api: &Api,
+    variants: &PairedVariants,
+    schema: &Schema,
+    scope: &Scope,
+    attributes: &mut AttributeMap,
+) {
+    let Some(first) = variants.first() else {
+        return;
+    };
+    for variant in first {
+        let of = |side: &Option<Vec<Variant>>| {
+            let same = side
+                .as_ref()?
+                .iter()
+                .find(|other| other.name == variant.name);
+            same.map(|variant| Rc::clone(&variant.schema))
+        };
+        let shapes = Shapes {
+            create: of(&variants.create),
+            update: of(&variants.update),
+            read: of(&variants.read),
+            created: None,
+        };
+        let name = free(&variant.name, scope, attributes);
+        let (kind, why_json) = match variant.whole {
+            true => {
+                let mut inside = scope.clone();
+                inside.forms += 1;
+                kind::lower(api, &shapes, &inside, &name)
+            }
+            false => {
+                let inside = scope.in_form(&schema.position, &variant.schema, &name);
+                let mut members = object::lower(api, &shapes, &inside);
+                if let Some(tag) = &variant.tag {
+                    add_tag(tag, &mut members);
+                }
+                let called = variant.schema.name();
+                let members = Attributes::from(members).called(called.as_deref());
+                (Kind::Object(members), None)
+            }
+        };
+        let configured = shapes.request().is_some();
+        let decided = presence::decide(&Facts {
+            is_form: true,
+            ..Facts::of(api, &shapes, &variant.schema, &kind, scope)
+        });
+        let attribute = Attribute {
+            equality: match kind {
+                Kind::Json => Equality::Json,
+                _ => Equality::Exact,
+            },
+            validators: match variant.whole && configured {
+                true => validators::lower(api, &variant.schema, &kind),
+                false => Vec::new(),
+            },
+            whole: variant.whole,
+            inline: true,
+            description: description::clean(&variant.schema.description),
+            ..decided.attribute(&name, kind, reasons(variant, why_json))
+        };
+        attributes.insert(name, attribute);
+    }
+}
+
+fn reasons(variant: &Variant, why_json: Option<&str>) -> Vec<Reason> {
+    let because = match variant.whole {
+        true => "it is one of several forms that the value may have",
+        false => "it is one of several forms that the object may have",
+    };
+    let json = why_json.map(|because| reason("kind.json", because));
+    [reason("kind.variant", because)]
+        .into_iter()
+        .chain(json)
+        .collect()
+}
+
+/// Adds what requests say of the variant, which nobody has to write.
+pub fn add_tag(tag: &Tag, members: &mut AttributeMap) {
+    let reason = reason(
+        "presence.tells_apart",
+        "its value says which form the object has",
+    );
+    let constant = construct::constant(&tag.property, tag.value.clone(), reason);
+    let name = hidden(&tag.property, members);
+    members.insert(name, constant);
+}
+
+/// The name of a variant, unless something else has it.
+fn free(name: &str, scope: &Scope, attributes: &AttributeMap) -> String {
+    let name = match scope.open.len() <= 1 {
+        true => naming::root_attribute(name, &scope.noun).map_or(name.to_owned(), |root| root.name),
+        false => name.to_owned(),
+    };
+    match attributes.contains_key(&name) {
+        true => format!("{name}_form"),
+        false => name,
+    }
+}
+
+/// A name for what is not shown.
+fn hidden(property: &str, members: &AttributeMap) -> String {
+    let name = naming::attribute(property).unwrap_or_else(|_| "kind".to_owned());
+    match members.contains_key(&name) {
+        true => format!("{name}_constant"),
+        false => name,
+    }
+}

@@ -1,0 +1,215 @@
+//! Unwraps envelopes: by the mapping's `wrap` and `unwrap`, or else as `infer::envelope` recognises them.
+
+use super::list_response;
+use crate::diagnostic::{Code, Diagnostic, Sink};
+use crate::infer::{self, json_pointer};
+use crate::lower::field::per_body::Shapes;
+use crate::lower::reference::lookup::unmatched;
+use crate::lower::reference::response_property;
+use crate::mapping::OperationMapping;
+use crate::openapi::{Api, Envelope, Operation, Schema};
+use crate::source::Position;
+
+/// The property around the object in a request, and the object's schema.
+pub fn request(
+    api: &Api,
+    operation: &Operation,
+    object: &infer::Inside<'_>,
+    own: Option<&OperationMapping>,
+) -> (String, Option<Position>) {
+    let Some(schema) = operation.body().and_then(|body| body.schema.as_ref()) else {
+        return (String::new(), None);
+    };
+    let (wrap, inner) = match own.and_then(|own| own.wrap.as_deref()) {
+        Some("") => (String::new(), schema.clone()),
+        // Beside other properties, one of that name is the object's own.
+        Some(name)
+            if own.is_some_and(|own| own.undocumented)
+                && api.schema(schema).properties().len() > 1 =>
+        {
+            (name.to_owned(), schema.clone())
+        }
+        Some(name) => {
+            let inner = wrapped(api, schema, name);
+            (name.to_owned(), inner.unwrap_or_else(|| schema.clone()))
+        }
+        None => infer::wrap(api, schema, object),
+    };
+    (wrap, Some(inner))
+}
+
+/// The schema at a `wrap`: a property, or a JSON pointer in which `0` is the only element of a list.
+fn wrapped(api: &Api, schema: &Position, wrap: &str) -> Option<Position> {
+    if !wrap.starts_with('/') {
+        return json_pointer::member(api, schema, wrap);
+    }
+    let is_later = |step: &str| step != "0" && step.parse::<usize>().is_ok();
+    json_pointer::schema_at(api, schema, wrap).filter(|_| !wrap.split('/').any(is_later))
+}
+
+/// The same of an update. An object that is a field of what a create takes is no envelope.
+pub fn request_of_update(
+    api: &Api,
+    update: &Operation,
+    object: &infer::Inside<'_>,
+    own: Option<&OperationMapping>,
+    made: Option<&Schema>,
+) -> (String, Option<Position>) {
+    let found = request(api, update, object, own);
+    let is_field = made.is_some_and(|made| made.property(&found.0).is_some());
+    match is_field && own.is_none_or(|own| own.wrap.is_none()) {
+        true => {
+            let schema = update.body().and_then(|body| body.schema.clone());
+            (String::new(), schema)
+        }
+        false => found,
+    }
+}
+
+/// Where the object is in an answer, and its schema.
+pub fn answer(
+    api: &Api,
+    schema: &Position,
+    object: &infer::Inside<'_>,
+    own: Option<&OperationMapping>,
+) -> (String, Position) {
+    match own.and_then(|own| own.unwrap.as_deref()) {
+        Some(name) => {
+            let pointer = json_pointer::normalize(name);
+            let described = match own.is_some_and(|own| own.undocumented) {
+                true => parted(api, schema, &pointer).1,
+                false => &pointer,
+            };
+            let inner =
+                json_pointer::schema_at(api, schema, described).unwrap_or_else(|| schema.clone());
+            (pointer, inner)
+        }
+        None => infer::unwrap(api, schema, object),
+    }
+}
+
+/// The steps of an undocumented `pointer` that the schema lacks, the first at least, and the others.
+fn parted<'p>(api: &Api, schema: &Position, pointer: &'p str) -> (&'p str, &'p str) {
+    let mut parts = pointer
+        .match_indices('/')
+        .skip(1)
+        .map(|(at, _)| pointer.split_at(at));
+    parts
+        .find(|(_, rest)| json_pointer::schema_at(api, schema, rest).is_some())
+        .unwrap_or((pointer, ""))
+}
+
+/// Where a response has what its schema describes; empty where the document is right.
+pub fn undocumented(api: &Api, operation: &Operation, own: Option<&OperationMapping>) -> String {
+    let said = own.and_then(|own| Some((own.unwrap.as_deref()?, own.undocumented)));
+    match (said, operation.success(), &api.envelope) {
+        (Some((name, true)), Some(schema), _) => {
+            parted(api, schema, &json_pointer::normalize(name))
+                .0
+                .to_owned()
+        }
+        (None, _, Some(Envelope::Undocumented(pointer))) => pointer.clone(),
+        _ => String::new(),
+    }
+}
+
+/// Tells of what the mapping takes off that the document does not have.
+pub fn report(api: &Api, operation: &Operation, own: Option<&OperationMapping>, sink: &mut Sink) {
+    let Some(own) = own.filter(|own| !own.undocumented) else {
+        return;
+    };
+    let call = operation.call();
+    let mut lacks = |key: &str, what: &str, name: &str, known: Vec<String>| {
+        let message = format!(
+            "the {what} of `{call}` has no property `{name}` (`undocumented: true` says that \
+             the API has it all the same)"
+        );
+        unmatched(sink, &own.position.child(key), message, name, known);
+    };
+    if let Some(name) = own.wrap.as_deref().filter(|name| !name.is_empty()) {
+        let schema = operation.body().and_then(|body| body.schema.as_ref());
+        if schema.is_none_or(|schema| wrapped(api, schema, name).is_none()) {
+            let known = schema.map(|schema| json_pointer::suggestions(api, schema, name));
+            lacks("wrap", "request", name, known.unwrap_or_default());
+        }
+    }
+    if let Some(name) = own.unwrap.as_deref().filter(|name| !name.is_empty()) {
+        let schema = operation.success();
+        if schema.is_none_or(|schema| {
+            json_pointer::schema_at(api, schema, &json_pointer::normalize(name)).is_none()
+        }) {
+            let known = schema.map(|schema| json_pointer::suggestions(api, schema, name));
+            lacks("unwrap", "answer", name, known.unwrap_or_default());
+        }
+    }
+}
+
+/// Tells of an `unwrap` of a list that leads to no list of objects.
+pub fn report_list(api: &Api, list: &Operation, own: &OperationMapping, sink: &mut Sink) {
+    let Some(name) = own.unwrap.as_deref() else {
+        return;
+    };
+    if list_response::elements(api, list, Some(own)).is_some() {
+        return;
+    }
+    let place = own.position.child("unwrap");
+    let inner = list.success().and_then(|schema| match own.undocumented {
+        true => Some(answer(api, schema, &"".into(), Some(own)).1),
+        false => json_pointer::schema_at(api, schema, &json_pointer::normalize(name)),
+    });
+    match inner {
+        Some(inner) => {
+            let what = response_property::words(&infer::flat(api, &inner).shape);
+            let message = format!(
+                "`{name}` in the answer of `{}` is {what}, and a list of objects is needed here",
+                list.call()
+            );
+            sink.push(
+                Diagnostic::error(Code::MappingUnmatched, message)
+                    .at_value(&place, "")
+                    .at(&inner, "described here")
+                    .help("name the place of the list, with `/` between names where it is deeper"),
+            );
+        }
+        None => report(api, list, Some(own), sink),
+    }
+}
+
+/// Warns of an answer whose object may be inside a property of it: what the create takes is there, and
+/// none of it beside that. What else stands beside it is no report that is known.
+pub fn doubt(
+    api: &Api,
+    (read, answer): (&Operation, &Position),
+    noun: &str,
+    (resource, shapes): (&str, &Shapes),
+    sink: &mut Sink,
+) {
+    let Some(possible) = infer::possible(api, answer, noun) else {
+        return;
+    };
+    let inner = api.schema(&possible.schema);
+    let outer = api.schema(answer);
+    let sent = shapes.create.iter().flat_map(|sent| sent.properties());
+    let mut inside = 0;
+    for sent in sent {
+        if outer.property(&sent.name).is_some() {
+            return;
+        }
+        inside += usize::from(inner.property(&sent.name).is_some());
+    }
+    if inside > 0 {
+        let name = &possible.name;
+        let message = format!(
+            "what `{resource}` is made of may be in `{name}` of the answer of `{}`",
+            read.call()
+        );
+        sink.push(
+            Diagnostic::warning(Code::Envelope, message)
+                .at(&possible.schema, "read as one property among others")
+                .help(format!(
+                    "if it is there, write `read: {{unwrap: {name}}}` in the mapping under \
+                     `resources: {resource}:`; if not, `read: {{unwrap: \"\"}}` says so"
+                )),
+        );
+    }
+}

@@ -1,0 +1,6 @@
+//! Request and response bodies: media types, envelopes and lists.
+
+pub mod envelope;
+pub mod list_response;
+pub mod shared_envelope;
+pub mod unsupported;

@@ -1,0 +1,80 @@
+//! Bodies that cannot become attributes: unsupported media types, and schemas that are not objects.
+
+use crate::infer;
+use crate::model::Reason;
+use crate::openapi::{Api, MediaType, Operation, Schema, Shape};
+use crate::source::Position;
+
+/// The answer of a read that is one value, where requests are one value as well.
+pub fn body_value<'a>(create: &Operation, read: &'a Operation) -> Option<&'a MediaType> {
+    let sent = create.body().is_some_and(|media| media.whole.is_some());
+    read.whole_answer().filter(|_| sent)
+}
+
+pub fn unreadable(read: &Operation) -> String {
+    match read.unsupported() {
+        Some(name) if name.contains("xml") => {
+            format!("the answer of its GET is `{name}`, and XML is not supported")
+        }
+        Some(name) => format!("the answer of its GET is `{name}`, which is no JSON"),
+        None => "the answer of its GET has no JSON schema".to_owned(),
+    }
+}
+
+/// Why a request cannot be sent that the document describes.
+pub fn unsendable(operation: &Operation) -> Option<String> {
+    let content = &operation.request.as_ref()?.content;
+    let nothing = operation.body().is_none() && operation.commands().is_none();
+    let name = content.first().filter(|_| nothing)?.name.as_str();
+    let why = match name.contains("xml") {
+        true => "and XML is not supported",
+        false => "which cannot be made of attributes",
+    };
+    Some(format!("`{}` takes `{name}`, {why}", operation.call()))
+}
+
+/// What a value is that is no object.
+pub fn instead(schema: &Schema) -> &'static str {
+    match &schema.shape {
+        Shape::Union(choice) if choice.branches.is_empty() => {
+            "one of several forms, none of which is an object"
+        }
+        Shape::Union(_) => "one of several forms, and a value does not tell which",
+        Shape::Array(_) => "a list",
+        Shape::Any => "any value",
+        _ => "no object",
+    }
+}
+
+/// Forms of a whole body that are no objects, where others are: an object's attributes have no place for them.
+pub fn non_object_variants(
+    api: &Api,
+    operation: &Operation,
+    verb: &str,
+    schema: Option<&Position>,
+) -> Vec<Reason> {
+    let schema = schema.map(|schema| api.schema(schema));
+    let Some(Shape::Union(choice)) = schema.as_ref().map(|schema| &schema.shape) else {
+        return Vec::new();
+    };
+    let wholes = choice.wholes.iter().filter(|_| choice.has_objects());
+    wholes
+        .map(|whole| {
+            infer::reason(
+                "attribute.dropped",
+                format!(
+                    "`{}` also {verb} {}, which is left out: the other forms are objects",
+                    operation.call(),
+                    match whole.name {
+                        "list" => "a list",
+                        "map" => "a map",
+                        "text" => "a text",
+                        "boolean" => "a boolean",
+                        "number" => "a number",
+                        _ => "a single value",
+                    }
+                ),
+            )
+        })
+        .collect()
+}

@@ -1,0 +1,88 @@
+//! The inputs and shared state of all passes.
+
+pub mod skip_reasons;
+pub mod undeleted;
+
+use self::skip_reasons::Uncalled;
+use self::undeleted::Undeleted;
+use crate::infer::Proposal;
+use crate::lower::attribute::cache::Objects;
+use crate::lower::attribute::scope::{Scope, Updatable};
+use crate::lower::overrides::entry;
+use crate::lower::overrides::rules::Rules;
+use crate::lower::provider::server::Servers;
+use crate::lower::reference::operation_index::Calls;
+use crate::mapping::{Mapping, OperationMapping, ResourceMapping};
+use crate::model::{Attributes, Provider};
+use crate::openapi::{Api, Operation};
+use crate::source::Position;
+use std::rc::Rc;
+
+/// What every type of the provider is lowered with.
+#[derive(Clone, Copy)]
+pub struct Context<'a> {
+    pub api: &'a Api,
+    pub mapping: &'a Mapping,
+    pub servers: &'a Servers<'a>,
+    pub undeleted: &'a Undeleted,
+    pub uncalled: &'a Uncalled,
+    pub calls: &'a Calls,
+    pub rules: &'a Rules<'a>,
+    pub objects: &'a Rc<Objects>,
+}
+
+impl<'a> Context<'a> {
+    pub fn operation(self, index: Option<usize>) -> Option<&'a Operation> {
+        index.map(|index| &self.api.operations[index])
+    }
+
+    /// The scope of a root object. `open` has the position of its schema.
+    pub fn scope(self, open: Vec<Position>, noun: &str, own: Option<&ResourceMapping>) -> Scope {
+        Scope {
+            open,
+            noun: noun.to_owned(),
+            collections: self.mapping.defaults.collections,
+            wishes: entry::wishes(own),
+            objects: self.objects.clone(),
+            ..Scope::default()
+        }
+    }
+
+    /// Shares nested objects with the types so far. Doing it late would keep thousands of copies in memory.
+    pub fn share(self, attributes: &mut Attributes) {
+        self.objects.known.borrow_mut().unite(attributes);
+    }
+}
+
+/// One proposal with its entry in the mapping.
+#[derive(Clone, Copy)]
+pub struct Subject<'a> {
+    pub context: Context<'a>,
+    pub proposal: &'a Proposal,
+    pub own: Option<&'a ResourceMapping>,
+}
+
+impl<'a> Subject<'a> {
+    /// The mapping of one operation: `subject.step(|own| &own.read)`.
+    pub fn step(
+        self,
+        pick: fn(&ResourceMapping) -> &Option<OperationMapping>,
+    ) -> Option<&'a OperationMapping> {
+        pick(self.own?).as_ref()
+    }
+
+    /// The scope of a resource whose object has the schema at `root`.
+    pub fn scope(self, root: &Position, updatable: Updatable) -> Scope {
+        Scope {
+            updatable,
+            server_defaults: self.context.mapping.defaults.server_defaults,
+            ..self
+                .context
+                .scope(vec![root.clone()], &self.proposal.noun, self.own)
+        }
+    }
+
+    pub fn type_name(self, provider: &Provider) -> String {
+        format!("{}_{}", provider.name, self.proposal.name)
+    }
+}

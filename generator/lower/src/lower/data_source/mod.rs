@@ -1,0 +1,124 @@
+//! Data sources: one object by what identifies it, and all objects of a collection.
+
+pub mod named_sources;
+mod plural;
+mod search;
+mod singular;
+
+use crate::diagnostic::Sink;
+use crate::infer::reason;
+use crate::lower::attribute::{address, construct};
+use crate::lower::context::Subject;
+use crate::lower::lifecycle::hooks;
+use crate::lower::operation::arguments;
+use crate::mapping::Lookups;
+use crate::model::{
+    Attribute, AttributeMap, DataSource, Lookup, Operation, Presence, Provider, Resource,
+};
+use std::collections::BTreeMap;
+
+/// Adds the data source of one object of a resource, with its lookups.
+pub fn of_one(subject: Subject<'_>, provider: &mut Provider, resource: &Resource, sink: &mut Sink) {
+    if subject
+        .own
+        .is_some_and(|own| matches!(own.data_sources.one, Lookups::None))
+    {
+        return;
+    }
+    let type_name = subject.type_name(provider);
+    one(provider, &type_name, resource);
+    if let Some(source) = provider.data_sources.get_mut(&type_name) {
+        search::add(subject, resource, source, sink);
+    }
+}
+
+/// The data source of one object.
+fn one(provider: &mut Provider, type_name: &str, resource: &Resource) {
+    // What is one of a list is looked up by the data source of all of them.
+    let read = resource.operations.read.as_ref();
+    let Some(read) = read.filter(|read| read.among.is_empty() || resource.element.is_some()) else {
+        return;
+    };
+    let mut read = read.clone();
+    let mut arguments: AttributeMap = resource
+        .import
+        .iter()
+        .filter_map(|name| {
+            Some((
+                name.clone(),
+                construct::argument(resource.attributes.get(name)?),
+            ))
+        })
+        .collect();
+    lift_nested_ids(&mut read, &resource.attributes, &mut arguments);
+    for name in arguments::attributes(&read) {
+        if let (Some(attribute), false) =
+            (resource.attributes.get(name), arguments.contains_key(name))
+        {
+            let value = Attribute {
+                presence: Presence::Optional,
+                ..construct::argument(attribute)
+            };
+            arguments.insert(name.clone(), value);
+        }
+    }
+    let one = DataSource {
+        description: resource.description.clone(),
+        lookup: Lookup::One,
+        arguments,
+        attributes: resource.attributes.clone(),
+        read,
+        from_provider: BTreeMap::new(),
+        search: None,
+        hooks_of: hooks::of_data_source(type_name, Some(resource)),
+        soft_delete: resource.soft_delete.clone(),
+        reasons: vec![reason(
+            "data_source.resource",
+            "it reads what the resource reads",
+        )],
+    };
+    provider.data_sources.insert(type_name.to_owned(), one);
+}
+
+/// Adds the data sources of a proposal that is not a resource, or records why there are none.
+pub fn without_resource(subject: Subject<'_>, provider: &mut Provider, sink: &mut Sink) {
+    of_list(subject, provider, None, sink);
+    if let Some(read) = subject.proposal.read
+        && let Err(because) = singular::add(subject, read, provider, sink)
+    {
+        subject.context.uncalled.note(Some(read), &because);
+    }
+}
+
+/// Adds the data source of the proposal's list, or records why there is none.
+pub fn of_list(
+    subject: Subject<'_>,
+    provider: &mut Provider,
+    resource: Option<&Resource>,
+    sink: &mut Sink,
+) {
+    if let Err(because) = plural::add(subject, provider, resource, sink) {
+        subject
+            .context
+            .uncalled
+            .note(subject.proposal.list, &because);
+    }
+}
+
+/// Gives a data source arguments of its own for ids that are deep in the object: `metadata.name` is
+/// its `name`.
+pub fn lift_nested_ids(read: &mut Operation, known: &AttributeMap, arguments: &mut AttributeMap) {
+    for name in read.path_parameters.values_mut() {
+        let Some((_, last)) = name.rsplit_once('.') else {
+            continue;
+        };
+        let mut flat = last.to_owned();
+        if known.contains_key(&flat) {
+            flat = name.replace('.', "_");
+        }
+        if let Some(attribute) = address::find_id(known, name) {
+            arguments.insert(flat.clone(), construct::argument(attribute));
+        }
+        *name = flat;
+    }
+}

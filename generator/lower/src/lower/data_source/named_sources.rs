@@ -1,0 +1,104 @@
+//! The mapping's top-level `data_sources`.
+
+use super::{plural, singular};
+use crate::diagnostic::{Code, Diagnostic, Sink};
+use crate::infer::Proposal;
+use crate::lower::body::list_response;
+use crate::lower::context::{Context, Subject};
+use crate::lower::overrides::documentation;
+use crate::lower::reference::{lookup, methods};
+use crate::lower::selection::mapped_resources;
+use crate::mapping::ResourceMapping;
+use crate::model::Provider;
+
+/// An entry with the operation that it names, as `read` or as `list`.
+pub type Named<'a> = (Proposal, &'a ResourceMapping);
+
+/// Finds the operations, and takes them from read-only proposals, which would duplicate them.
+pub fn claim<'a>(
+    context: Context<'a>,
+    proposals: &mut Vec<Proposal>,
+    sink: &mut Sink,
+) -> Vec<Named<'a>> {
+    let Context { api, mapping, .. } = context;
+    let mut named = Vec::new();
+    for (name, own) in &mapping.data_sources {
+        let Some(call) = &own.read else { continue };
+        let Some(index) = lookup::find(api, call, sink) else {
+            continue;
+        };
+        let operation = &api.operations[index];
+        let is_stated = call.pagination.is_some() || call.unwrap.is_some();
+        let is_list = (is_stated || proposals.iter().all(|one| one.read != Some(index)))
+            && list_response::elements(api, operation, Some(call))
+                .or_else(|| list_response::values(api, operation, Some(call)))
+                .is_some();
+        let mut proposal = mapped_resources::empty(name);
+        let (verb, slot) = match is_list {
+            true => ("list", &mut proposal.list),
+            false => ("read", &mut proposal.read),
+        };
+        *slot = Some(index);
+        methods::report(verb, operation, &call.position, sink);
+        if let Some(inferred) = proposals
+            .iter()
+            .find(|one| one.operations().any(|own| own == index))
+        {
+            proposal.noun.clone_from(&inferred.noun);
+        }
+        named.push((proposal, own));
+    }
+    let claimed: Vec<usize> = named.iter().flat_map(|(one, _)| one.operations()).collect();
+    proposals.retain_mut(|one| {
+        if one.create.is_some() || mapping.resources.contains_key(&one.name) {
+            return true;
+        }
+        let read = one.read.take_if(|index| claimed.contains(index));
+        let list = one.list.take_if(|index| claimed.contains(index));
+        read.or(list).is_none() || one.read.or(one.list).is_some()
+    });
+    named
+}
+
+/// Adds the data sources.
+pub fn add(
+    context: Context<'_>,
+    provider: &mut Provider,
+    named: &[Named<'_>],
+    used: &mut [bool],
+    sink: &mut Sink,
+) {
+    for (proposal, own) in named {
+        let name = &proposal.name;
+        let type_name = format!("{}_{name}", provider.name);
+        if provider.data_sources.contains_key(&type_name) {
+            sink.push(
+                Diagnostic::error(Code::NameCollision, format!("there is another data source `{name}`"))
+                    .at(&own.position, "")
+                    .help("choose another name, or drop the other with `data_sources: false` at its resource"),
+            );
+            continue;
+        }
+        proposal.operations().for_each(|index| used[index] = true);
+        let subject = Subject {
+            context,
+            proposal,
+            own: Some(own),
+        };
+        let added = match proposal.read {
+            None => plural::add(subject, provider, None, sink),
+            Some(read) => singular::add(subject, read, provider, sink),
+        };
+        match added {
+            Ok(()) => documentation::add(provider, name, own),
+            Err(because) => sink.push(
+                Diagnostic::error(
+                    Code::ResourceIncomplete,
+                    format!("`{name}` cannot be a data source: {because}"),
+                )
+                .at(&own.position, "")
+                .help("name an operation that returns a JSON object or a list"),
+            ),
+        }
+    }
+}

@@ -1,0 +1,255 @@
+//! The data source of all objects of a collection.
+
+use super::singular;
+use crate::diagnostic::Sink;
+use crate::infer::{self, Form, Proposal, reason};
+use crate::lower::attribute::scope::Scope;
+use crate::lower::attribute::tree::{self, AttributeTree};
+use crate::lower::attribute::{construct, kind, likely_secrets};
+use crate::lower::body::list_response;
+use crate::lower::context::{Context, Subject};
+use crate::lower::field::per_body::Shapes;
+use crate::lower::field::secrets;
+use crate::lower::lifecycle::hooks;
+use crate::lower::operation::{filters, pagination, request};
+use crate::lower::overrides::rules::Owner;
+use crate::lower::overrides::{entry, renaming};
+use crate::lower::resource::list_resource;
+use crate::lower::schema::description;
+use crate::mapping::Lookups;
+use crate::model::{
+    self, Attribute, AttributeMap, DataSource, Kind, Lookup, PlanRule, Presence, Provider, Reason,
+    Resource, Returned, Sent,
+};
+use crate::source::Position;
+use crate::{naming, openapi};
+use std::collections::BTreeMap;
+
+/// Adds the data source of the proposal's list, or returns why there is none.
+pub fn add(
+    subject: Subject<'_>,
+    provider: &mut Provider,
+    resource: Option<&Resource>,
+    sink: &mut Sink,
+) -> Result<(), String> {
+    let (context, proposal) = (subject.context, subject.proposal);
+    let Some(index) = proposal.list else {
+        return Ok(());
+    };
+    let (api, list) = (context.api, &context.api.operations[index]);
+    let name = plural_name(subject)?;
+    let type_name = format!("{}_{name}", provider.name);
+    let own_list = subject.step(|own| &own.list);
+    let listed = list_response::elements(api, list, own_list)
+        .or_else(|| list_response::values(api, list, own_list));
+    let Some((pointer, element)) = listed else {
+        return add_as_object(context, index, name, provider, sink);
+    };
+    let mut tree = elements(subject, &name, &element, resource, sink);
+    tree::record_dropped(provider, &type_name, &tree.take_dropped());
+    tree.prune(&name, sink)?;
+    let (mut read, mut arguments, reasons) = list_request(subject, list, pointer, sink)?;
+    if tree.attributes.is_empty() {
+        return Err("the schema of its elements names no property".to_owned());
+    }
+    context
+        .objects
+        .pinned
+        .free_list_name(&type_name, &mut read, &mut arguments);
+    let items = items(&proposal.noun, &arguments)
+        .ok_or("its parameters have all names that the list could have")?;
+    let mut source = DataSource {
+        description: description::clean(&list.summary),
+        lookup: Lookup::Many(items),
+        arguments,
+        attributes: tree.attributes.into(),
+        read,
+        from_provider: BTreeMap::new(),
+        search: None,
+        hooks_of: hooks::of_data_source(&subject.type_name(provider), resource),
+        soft_delete: None,
+        reasons,
+    };
+    context.share(&mut source.attributes);
+    provider.data_sources.entry(type_name).or_insert(source);
+    Ok(())
+}
+
+fn plural_name(Subject { proposal, own, .. }: Subject<'_>) -> Result<String, String> {
+    if own.is_some_and(|own| matches!(own.data_sources.many, Lookups::None)) {
+        return Err("the mapping wants no data source of all of them".to_owned());
+    }
+    if proposal.form != Form::Item {
+        return Err(format!("`{}` is the only one of its kind", proposal.name));
+    }
+    Ok(match naming::plural(&proposal.name) {
+        _ if own.is_some_and(|own| own.is_data_source) => proposal.name.clone(),
+        // Uncountable: the one and the many must not share a name.
+        same if same == proposal.name => format!("{same}_list"),
+        plural => plural,
+    })
+}
+
+/// Adds the data source of a collection whose response has no array.
+fn add_as_object(
+    context: Context<'_>,
+    list: usize,
+    name: String,
+    provider: &mut Provider,
+    sink: &mut Sink,
+) -> Result<(), String> {
+    let response = context.api.operations[list].success();
+    if response.is_some_and(|response| infer::elements(context.api, response).is_some()) {
+        return Err("it lists neither objects nor single values".to_owned());
+    }
+    let because = "its answer is no list, so all of it is one object";
+    let proposal = &Proposal {
+        noun: name.clone(),
+        name,
+        reasons: vec![reason("data_source.answer", because)],
+        ..Proposal::default()
+    };
+    let subject = Subject {
+        context,
+        proposal,
+        own: None,
+    };
+    if provider
+        .data_sources
+        .contains_key(&subject.type_name(provider))
+    {
+        return Err(format!("there is another data source `{}`", proposal.name));
+    }
+    singular::add(subject, list, provider, sink)
+}
+
+/// The attributes of one element, with the overrides of its resource.
+fn elements(
+    subject: Subject<'_>,
+    name: &str,
+    element: &Position,
+    resource: Option<&Resource>,
+    sink: &mut Sink,
+) -> AttributeTree {
+    let (context, proposal, own) = (subject.context, subject.proposal, subject.own);
+    let schema = infer::flat(context.api, element);
+    let shapes = Shapes::read_only(schema.clone());
+    // Elements are nested in the list, where Terraform reserves no names.
+    let scope = context.scope(vec![schema.position.clone(); 2], &proposal.noun, own);
+    let AttributeTree {
+        mut attributes,
+        scope,
+    } = match infer::is_single(&schema.shape) {
+        true => {
+            let (kind, _) = kind::lower(context.api, &shapes, &Scope::default(), "value");
+            let attributes = value(kind, &proposal.noun, &schema);
+            AttributeTree { attributes, scope }
+        }
+        false => AttributeTree::lower(context.api, &shapes, scope, &proposal.name, sink),
+    };
+    let settings = context
+        .rules
+        .of(Owner::DataSource, &[&proposal.name, name], &shapes, own);
+    // The resource's entries know `provider` as `bed_provider`; inside a list, the name is free.
+    let aliases = attributes
+        .keys()
+        .filter(|_| resource.is_some())
+        .filter_map(|name| {
+            let alias = naming::root_attribute(name, &proposal.noun).ok()?.name;
+            (!attributes.contains_key(&alias)).then(|| (name.clone(), alias))
+        });
+    let aliases: Vec<_> = aliases.collect();
+    for (name, alias) in &aliases {
+        rename(&mut attributes, name, alias);
+    }
+    settings.settle_secrets(&attributes, &scope);
+    settings.apply(&mut attributes, sink);
+    match resource {
+        Some(resource) => entry::keep_secret(&mut attributes, &resource.attributes),
+        None if proposal.read.is_none() => {
+            likely_secrets::report_under("rules", &scope, &proposal.name, own, sink)
+        }
+        None => {}
+    }
+    for (name, alias) in &aliases {
+        rename(&mut attributes, alias, name);
+    }
+    AttributeTree { attributes, scope }
+}
+
+/// The list operation with its pagination, the arguments for its parameters, and the reasons.
+fn list_request(
+    subject: Subject<'_>,
+    list: &openapi::Operation,
+    pointer: String,
+    sink: &mut Sink,
+) -> Result<(model::Operation, AttributeMap, Vec<Reason>), String> {
+    let (context, proposal, own) = (subject.context, subject.proposal, subject.own);
+    let Context { api, servers, .. } = context;
+    let own_list = subject.step(|own| &own.list);
+    let mut arguments = AttributeMap::default();
+    let mut bound = BTreeMap::new();
+    for parameter in infer::parameters(&list.path) {
+        let Some((name, mut value)) = construct::path_argument(list, &parameter, &proposal.noun)
+        else {
+            return Err(construct::unnamed(&parameter));
+        };
+        value.sensitive = filters::is_sensitive(own, &name);
+        let name = renaming::renamed(own, &name).to_owned();
+        arguments.insert(name.clone(), value);
+        bound.insert(parameter, name);
+    }
+    let mut call = request::lower(api, servers, list, &bound, own_list);
+    call.unwraps = pointer;
+    list_resource::searches(list, own_list, &mut call);
+    let mut reasons = vec![reason("data_source.list", "the collection can be listed")];
+    reasons.extend(pagination::decide(api, list, own_list, &mut call, sink));
+    filters::add(
+        context,
+        list,
+        &proposal.noun,
+        own,
+        &mut call,
+        &mut arguments,
+        sink,
+    );
+    if let Some(Lookups::By(names)) = own.map(|own| &own.data_sources.many) {
+        filters::asked_for(names, list, &mut call, &mut arguments, sink);
+    }
+    Ok((call, arguments, reasons))
+}
+
+/// What the list is called: as its objects, unless a parameter has that name.
+fn items(noun: &str, arguments: &AttributeMap) -> Option<String> {
+    let own = naming::plural(noun);
+    let all = format!("all_{own}");
+    let names = [own, "items".to_owned(), "results".to_owned(), all];
+    names.into_iter().find(|name| !arguments.contains_key(name))
+}
+
+fn rename(attributes: &mut AttributeMap, from: &str, to: &str) {
+    if let Some(attribute) = attributes.remove(from) {
+        attributes.insert(to.to_owned(), attribute);
+    }
+}
+
+/// The one attribute of an element that is a single value.
+fn value(kind: Kind, noun: &str, schema: &openapi::Schema) -> AttributeMap {
+    let is_secret = |name: &str| secrets::is_likely(name, schema, &kind);
+    let value = Attribute {
+        sensitive: schema.format == "password"
+            || is_secret(noun)
+            || is_secret(&naming::plural(noun)),
+        kind,
+        presence: Presence::Computed,
+        plan: PlanRule::KeepsPriorValue,
+        returned: Returned::Always,
+        inline: true,
+        whole: true,
+        wire: "value".to_owned(),
+        sent: Sent::Never,
+        description: description::clean(&schema.description),
+        ..construct::plain()
+    };
+    [("value".to_owned(), value)].into_iter().collect()
+}

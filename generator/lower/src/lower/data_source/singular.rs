@@ -1,0 +1,160 @@
+//! Data sources that show all that a GET answers.
+
+use crate::diagnostic::Sink;
+use crate::infer::{self, keywords};
+use crate::lower::attribute::construct::{self, path_argument, unnamed};
+use crate::lower::attribute::scope::Scope;
+use crate::lower::attribute::tree::{self, AttributeTree};
+use crate::lower::attribute::{kind, likely_secrets};
+use crate::lower::body::{envelope, unsupported};
+use crate::lower::context::{Context, Subject};
+use crate::lower::field::per_body::Shapes;
+use crate::lower::operation::{filters, request};
+use crate::lower::overrides::rules::Owner;
+use crate::lower::schema::description;
+use crate::model::{
+    self, Attribute, AttributeMap, DataSource, Kind, Lookup, PlanRule, Presence, Provider,
+    Returned, Sent,
+};
+use crate::naming;
+use crate::openapi::{Api, Operation, Schema, Shape};
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+/// Adds the data source, or says why there is none.
+pub fn add(
+    subject: Subject<'_>,
+    read: usize,
+    provider: &mut Provider,
+    sink: &mut Sink,
+) -> Result<(), String> {
+    let (context, proposal, own) = (subject.context, subject.proposal, subject.own);
+    let (api, read) = (context.api, &context.api.operations[read]);
+    let (name, noun) = (&proposal.name, proposal.noun.as_str());
+    let type_name = subject.type_name(provider);
+    let answer = read
+        .success()
+        .ok_or_else(|| unsupported::unreadable(read))?;
+    let own_read = own.and_then(|own| own.read.as_ref());
+    envelope::report(api, read, own_read, sink);
+    let (unwraps, answer) = envelope::answer(api, answer, &noun.into(), own_read);
+    let schema = infer::flat(api, &answer);
+    if !matches!(schema.shape, Shape::Object(_)) {
+        return Err(format!("it answers {}", unsupported::instead(&schema)));
+    }
+    let shapes = Shapes::read_only(schema.clone());
+    let scope = context.scope(vec![schema.position.clone()], noun, own);
+    let mut tree = AttributeTree::lower(api, &shapes, scope, name, sink);
+    let settings = context.rules.of(Owner::DataSource, &[name], &shapes, own);
+    settings.settle_secrets(&tree.attributes, &tree.scope);
+    settings.apply(&mut tree.attributes, sink);
+    tree::record_dropped(provider, &type_name, &tree.take_dropped());
+    tree.prune(name, sink)?;
+    let variants = unsupported::non_object_variants(api, read, "answers", Some(&answer));
+    tree::record_dropped(provider, &type_name, &variants);
+    let AttributeTree {
+        mut attributes,
+        scope,
+    } = tree;
+    likely_secrets::report_under("rules", &scope, name, own, sink);
+    let entries = attributes
+        .is_empty()
+        .then(|| entries(api, &schema, &scope))
+        .flatten();
+    if attributes.is_empty() && entries.is_none() {
+        return Err("the schema of its answer names no property".to_owned());
+    }
+    let (mut call, arguments) = read_request(subject, read, &mut attributes, sink)?;
+    call.unwraps = unwraps;
+    if let Some(entries) = entries {
+        add_entries(entries, noun, &mut attributes)?;
+    }
+    let mut source = DataSource {
+        description: description::first([&schema.description, &read.summary]),
+        lookup: Lookup::One,
+        arguments,
+        attributes: attributes.into(),
+        read: call,
+        from_provider: BTreeMap::new(),
+        search: None,
+        hooks_of: String::new(),
+        soft_delete: None,
+        reasons: proposal.reasons.clone(),
+    };
+    context.share(&mut source.attributes);
+    provider.data_sources.insert(type_name, source);
+    Ok(())
+}
+
+/// The operation and the arguments for its parameters, which are added to `attributes` too.
+fn read_request(
+    subject: Subject<'_>,
+    read: &Operation,
+    attributes: &mut AttributeMap,
+    sink: &mut Sink,
+) -> Result<(model::Operation, AttributeMap), String> {
+    let (context, proposal, own) = (subject.context, subject.proposal, subject.own);
+    let Context { api, servers, .. } = context;
+    let (noun, own_read) = (&proposal.noun, subject.step(|own| &own.read));
+    let mut bound = BTreeMap::new();
+    let mut arguments = AttributeMap::default();
+    for parameter in infer::parameters(&read.path) {
+        let Some((name, value)) = path_argument(read, &parameter, noun) else {
+            return Err(unnamed(&parameter));
+        };
+        // An answer's value of the same name is the same thing.
+        attributes
+            .entry(name.clone())
+            .or_insert_with(|| value.clone());
+        arguments.insert(name.clone(), value);
+        bound.insert(parameter, name);
+    }
+    let mut call = request::lower(api, servers, read, &bound, own_read);
+    filters::add(context, read, noun, own, &mut call, &mut arguments, sink);
+    for (name, value) in &arguments {
+        attributes
+            .entry(name.clone())
+            .or_insert_with(|| value.clone());
+    }
+    Ok((call, arguments))
+}
+
+fn add_entries(
+    entries: Attribute,
+    noun: &str,
+    attributes: &mut AttributeMap,
+) -> Result<(), String> {
+    for argument in attributes.values_mut() {
+        // Any key may be one of a map; no key is spelled like this.
+        argument.wire = format!("{{{}}}", argument.wire);
+    }
+    let plural = naming::plural(noun);
+    let names = [plural.as_str(), "entries", "all_entries"];
+    let mut names = names.into_iter();
+    let free = names.find(|name| !attributes.contains_key(*name));
+    let free = free.ok_or("its parameters have all names that its answer could have")?;
+    let wire = free.to_owned();
+    attributes.insert(free.to_owned(), Attribute { wire, ..entries });
+    Ok(())
+}
+
+/// The attribute of an answer that names no property, because all its keys are somebody's.
+fn entries(api: &Api, schema: &Rc<Schema>, scope: &Scope) -> Option<Attribute> {
+    let value = Shapes::read_only(keywords::map_value(api, schema)?);
+    let (element, _) = kind::lower(api, &value, scope, "entries");
+    Some(Attribute {
+        kind: Kind::Map(Box::new(element)),
+        presence: Presence::Computed,
+        plan: PlanRule::KeepsPriorValue,
+        sent: Sent::Never,
+        returned: Returned::Always,
+        inline: true,
+        description: "The entries of the response, by key.".to_owned(),
+        reasons: vec![infer::reason(
+            "kind.map",
+            "the answer names no property, and tells what each entry is like",
+        )]
+        .into(),
+        ..construct::plain()
+    })
+}

@@ -1,0 +1,132 @@
+//! Where the create and the update describe one value differently. A configuration is checked before
+//! anybody knows which of the two will carry it.
+
+use super::per_body::Shapes;
+use crate::infer::keywords::choice;
+use crate::openapi::{Additional, Api, Scalars, Schema, Shape};
+use std::collections::HashSet;
+use std::rc::Rc;
+
+/// The shapes of an object, where an update that takes any object takes what the create names.
+pub fn of_object(api: &Api, shapes: &Shapes) -> Shapes {
+    let mut shapes = shapes.clone();
+    if let (Some(create), Some(update)) = (&shapes.create, &mut shapes.update)
+        && (!create.properties().is_empty() || choice(create).is_some())
+        && api.takes_any_object(update)
+    {
+        *update = Rc::clone(create);
+    }
+    shapes
+}
+
+/// The schema of the first side, with the wider of each limit that both requests state. A limit that only
+/// one states is taken as forgotten in the other.
+pub fn widened(shapes: &Shapes) -> Option<Rc<Schema>> {
+    let (Some(create), Some(update)) = (&shapes.create, &shapes.update) else {
+        return shapes.first().cloned();
+    };
+    if create == update
+        || std::mem::discriminant(&create.shape) != std::mem::discriminant(&update.shape)
+    {
+        return Some(Rc::clone(create));
+    }
+    let mut wide = Schema::clone(create);
+    if !create.values.is_empty() && !are_other_constants(create, update) {
+        let known: HashSet<_> = create.values.iter().collect();
+        let new = update.values.iter().filter(|value| !known.contains(value));
+        wide.values.extend(new.cloned());
+        // Examples and tests use the first values, so those should suit both requests.
+        let updatable: HashSet<_> = update.values.iter().collect();
+        wide.values
+            .sort_by_key(|value| !(known.contains(value) && updatable.contains(value)));
+    }
+    let number = |digits: &String| digits.parse::<f64>().ok();
+    widen(&mut wide.minimum, &update.minimum, |a, b| {
+        number(a) < number(b)
+    });
+    widen(&mut wide.maximum, &update.maximum, |a, b| {
+        number(a) > number(b)
+    });
+    widen(&mut wide.min_length, &update.min_length, u64::lt);
+    widen(&mut wide.max_length, &update.max_length, u64::gt);
+    widen(&mut wide.min_items, &update.min_items, u64::lt);
+    widen(&mut wide.max_items, &update.max_items, u64::gt);
+    Some(Rc::new(wide))
+}
+
+fn widen<T: Clone>(own: &mut Option<T>, other: &Option<T>, is_wider: impl Fn(&T, &T) -> bool) {
+    if let (Some(own), Some(other)) = (own, other)
+        && is_wider(other, own)
+    {
+        own.clone_from(other);
+    }
+}
+
+/// Whether each allows one value, and not the same.
+pub fn are_other_constants(create: &Schema, update: &Schema) -> bool {
+    matches!((&create.values[..], &update.values[..]), ([one], [other]) if one != other)
+}
+
+/// Whether a request forbids properties that it does not name.
+pub fn is_closed(request: &Schema) -> bool {
+    matches!(&request.shape, Shape::Object(object) if object.additional == Additional::Forbidden)
+}
+
+/// Whether one takes a single value and the other an object or a list, which no server converts.
+pub fn are_incompatible(create: &Schema, update: &Schema) -> bool {
+    [(create, update), (update, create)]
+        .into_iter()
+        .any(|(one, other)| {
+            let is_structure =
+                matches!(other.shape, Shape::Array(_)) || !other.properties().is_empty();
+            Scalars::of(&one.shape).is_some() && is_structure
+        })
+}
+
+/// Gives the string fields of a form the type on which the update and the read agree. In a form, all is text anyway.
+pub fn type_form_fields(api: &Api, shapes: &mut Shapes) {
+    let (Some(create), Some(update), Some(read)) =
+        (&mut shapes.create, &shapes.update, &shapes.read)
+    else {
+        return;
+    };
+    let Shape::Object(form) = &mut Rc::make_mut(create).shape else {
+        return;
+    };
+    for field in &mut form.properties {
+        if let (Some(updated), Some(returned)) =
+            (update.property(&field.name), read.property(&field.name))
+            && let typed = api.schema(&returned.schema)
+            && matches!(typed.shape, Shape::Boolean | Shape::Integer | Shape::Number)
+            && !typed.read_only
+            && api.schema(&updated.schema).shape == typed.shape
+            && api.schema(&field.schema).shape == Shape::String
+        {
+            field.schema = returned.schema.clone();
+        }
+    }
+}
+
+/// Whether answers can be read into the type that requests have.
+pub fn agree(api: &Api, sent: &Rc<Schema>, answered: &Rc<Schema>) -> bool {
+    match (&sent.shape, &answered.shape) {
+        (Shape::Any | Shape::Union(_), _) | (_, Shape::Any | Shape::Union(_)) => true,
+        (Shape::Integer | Shape::Number, Shape::Integer | Shape::Number) => true,
+        (Shape::Array(Some(sent)), Shape::Array(Some(answered))) => {
+            sent == answered || agree_flat(&api.schema(sent).shape, &api.schema(answered).shape)
+        }
+        (sent, answered) => agree_flat(sent, answered),
+    }
+}
+
+fn agree_flat(sent: &Shape, answered: &Shape) -> bool {
+    let open = |shape: &Shape| matches!(shape, Shape::Any | Shape::Union(_));
+    let numeric = |shape: &Shape| matches!(shape, Shape::Integer | Shape::Number);
+    // Numbers and booleans can be read as text.
+    let text = matches!(sent, Shape::String | Shape::Scalar(_));
+    open(sent)
+        || open(answered)
+        || (text && Scalars::of(answered).is_some())
+        || (numeric(sent) && numeric(answered))
+        || std::mem::discriminant(sent) == std::mem::discriminant(answered)
+}

@@ -1,0 +1,158 @@
+//! The field table: for each logical field of an object, its location and shape in each request, response
+//! and parameter.
+//!
+//! [`Fields::of`] decides which properties are one field. `usage` derives from a row whether the field is
+//! sent and read back; presence, drift detection and sensitivity follow from that.
+
+pub mod compatibility;
+pub mod nested_secrets;
+pub mod per_body;
+pub mod secrets;
+pub mod usage;
+
+use self::per_body::{PerBody, Shapes};
+use crate::infer::json_pointer;
+use crate::openapi::{Api, Operation, Property, Schema};
+use crate::source::Position;
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+/// A field in one body. The schema is converted on demand, because the size budget may cut it off.
+#[derive(Clone, Debug)]
+pub struct Occurrence {
+    pub required: bool,
+    pub schema: Position,
+}
+
+impl From<&Property> for Occurrence {
+    fn from(property: &Property) -> Self {
+        Self {
+            required: property.required,
+            schema: property.schema.clone(),
+        }
+    }
+}
+
+/// One row of the table.
+#[derive(Clone, Debug, Default)]
+pub struct Field {
+    /// Its location in responses: a property name, or a JSON Pointer if it is nested.
+    pub wire: String,
+    /// Its location in requests as a JSON Pointer, if that is another.
+    pub sent_at: Option<String>,
+    pub bodies: PerBody<Occurrence>,
+    /// The schema of the parameter of this name in the operation that addresses the object.
+    pub parameter: Option<Position>,
+}
+
+impl Field {
+    /// The property `name` of every body.
+    fn named(object: &Shapes, name: &str) -> Self {
+        let find = |body: &Rc<Schema>| body.property(name).map(Occurrence::from);
+        Self {
+            wire: name.to_owned(),
+            bodies: object.by_direction(find, find),
+            ..Self::default()
+        }
+    }
+
+    /// The field that responses have at the property path `read` and requests at `sent`.
+    pub fn at(api: &Api, object: &Shapes, read: &[String], sent: &[String]) -> Self {
+        let find =
+            |body: &Schema, path| Some(Occurrence::from(&json_pointer::property(api, body, path)?));
+        let mut bodies = object.by_direction(|body| find(body, sent), |body| find(body, read));
+        bodies
+            .create
+            .take_if(|_| is_below(api, &object.create, sent, |one| one.read_only));
+        bodies
+            .update
+            .take_if(|_| is_below(api, &object.update, sent, |one| one.read_only));
+        bodies
+            .read
+            .take_if(|_| is_below(api, &object.read, read, |one| one.write_only));
+        Self {
+            wire: match read {
+                [only] => only.clone(),
+                deeper => json_pointer::of(deeper),
+            },
+            sent_at: (read != sent).then(|| json_pointer::of(sent)),
+            bodies,
+            parameter: None,
+        }
+    }
+
+    /// Its schema in each body that has it.
+    pub fn schemas(&self, api: &Api) -> Vec<Rc<Schema>> {
+        self.bodies
+            .all()
+            .map(|one| api.schema(&one.schema))
+            .collect()
+    }
+
+    /// Whether every update must have it and reads return it, but no create takes it.
+    pub fn is_only_for_updates(&self) -> bool {
+        let PerBody {
+            create,
+            update,
+            read,
+            ..
+        } = &self.bodies;
+        update.as_ref().is_some_and(|one| one.required) && create.is_none() && read.is_some()
+    }
+}
+
+/// Whether an object on the way to `path` passes `test`.
+pub fn is_below(
+    api: &Api,
+    body: &Option<Rc<Schema>>,
+    path: &[String],
+    test: fn(&Schema) -> bool,
+) -> bool {
+    (1..path.len())
+        .filter_map(|length| json_pointer::property(api, body.as_ref()?, &path[..length]))
+        .any(|one| test(&api.schema(&one.schema)))
+}
+
+/// The fields of one object, sorted by [`Field::wire`].
+#[derive(Debug, Default)]
+pub struct Fields(Vec<Field>);
+
+impl Fields {
+    /// Pairs the properties of all bodies: those with the same name are one field.
+    pub fn of(object: &Shapes) -> Self {
+        let properties = object.all().flat_map(|body| body.properties());
+        let names: BTreeSet<&str> = properties.map(|one| one.name.as_str()).collect();
+        Self(
+            names
+                .into_iter()
+                .map(|name| Field::named(object, name))
+                .collect(),
+        )
+    }
+
+    /// Adds the parameters of the operation that addresses the object. Of namesakes, the first counts.
+    pub fn with_parameters(mut self, item: &Operation) -> Self {
+        for parameter in item.parameters.iter().rev() {
+            let row = self.row(&parameter.name).unwrap_or_else(|row| {
+                self.0
+                    .insert(row, Field::named(&Shapes::default(), &parameter.name));
+                row
+            });
+            self.0[row].parameter.clone_from(&parameter.schema);
+        }
+        self
+    }
+
+    pub fn get(&self, wire: &str) -> Option<&Field> {
+        self.0.get(self.row(wire).ok()?)
+    }
+
+    pub fn iter(&self) -> impl Iterator<Item = &Field> {
+        self.0.iter()
+    }
+
+    fn row(&self, wire: &str) -> Result<usize, usize> {
+        self.0
+            .binary_search_by(|field| field.wire.as_str().cmp(wire))
+    }
+}

@@ -1,0 +1,78 @@
+//! Secrets that have no attribute of their own: elements of collections and parts of JSON text.
+//! Terraform hides whole attributes only.
+
+use super::per_body::Shapes;
+use super::secrets::is_certain;
+use crate::model::Kind;
+use crate::naming;
+use crate::openapi::{Additional, Api, Schema, Shape};
+use crate::source::Position;
+use std::collections::{HashSet, VecDeque};
+
+/// So many nested schemas are searched, the outermost first. Where schemas refer to each other, all of
+/// the document is somewhere below each of them.
+const MOST: usize = 32;
+
+/// Whether a value of `kind` has a secret that none of its nested attributes hides.
+pub fn is_inside(api: &Api, shapes: &Shapes, kind: &Kind) -> bool {
+    if kind.object().is_some() {
+        return false;
+    }
+    if shapes.all().any(|side| is_secret("", side)) {
+        return true;
+    }
+    let sent = shapes.request().is_some();
+    let mut seen = HashSet::new();
+    let mut is_new = |schema: &Schema| {
+        has_parts(schema, sent) && seen.len() < MOST && seen.insert(schema.position.clone())
+    };
+    let mut open: VecDeque<_> = shapes.all().filter(|side| is_new(side)).cloned().collect();
+    while let Some(schema) = open.pop_front() {
+        for (name, place) in parts(&schema) {
+            let part = api.schema(place);
+            if is_secret(name, &part) {
+                return true;
+            }
+            if is_new(&part) {
+                open.push_back(part);
+            }
+        }
+    }
+    false
+}
+
+fn is_secret(name: &str, schema: &Schema) -> bool {
+    let certain = |name: String| is_certain(&name, schema, &Kind::String);
+    let named = || !name.is_empty() && naming::attribute(name).is_ok_and(certain);
+    schema.shape == Shape::String && (schema.format == "password" || named())
+}
+
+fn has_parts(schema: &Schema, sent: bool) -> bool {
+    match &schema.shape {
+        // In answers, "an id or the object" is the id: the provider asks for no expansion.
+        Shape::Union(choice) => sent || choice.wholes.iter().all(|whole| whole.name != "text"),
+        Shape::Array(_) | Shape::Object(_) => true,
+        _ => false,
+    }
+}
+
+/// The schemas of properties with their names, and those of elements and forms without.
+fn parts(schema: &Schema) -> Vec<(&str, &Position)> {
+    let (element, choice) = match &schema.shape {
+        Shape::Array(element) => (element.as_ref(), None),
+        Shape::Object(object) => match &object.additional {
+            Additional::Schema(value) => (Some(value), object.choice.as_deref()),
+            _ => (None, object.choice.as_deref()),
+        },
+        Shape::Union(choice) => (None, Some(&**choice)),
+        _ => (None, None),
+    };
+    let of_forms = choice.into_iter().flat_map(|choice| &choice.properties);
+    let named = schema.properties().iter().chain(of_forms);
+    let wholes = choice.into_iter().flat_map(|choice| &choice.wholes);
+    let unnamed = wholes.map(|whole| &whole.position).chain(element);
+    named
+        .map(|property| (property.name.as_str(), &property.schema))
+        .chain(unnamed.map(|place| ("", place)))
+        .collect()
+}

@@ -1,0 +1,146 @@
+//! Which values are secrets: certainly, so that Terraform hides them, or likely, so that whoever
+//! makes the provider is asked.
+
+use crate::infer::secret_description::is_called_secret;
+use crate::model::Kind;
+use crate::openapi::Schema;
+use crate::source::Tree;
+
+/// Names, or ends of names, of what is always a secret.
+const CERTAIN: [&str; 16] = [
+    "pre_shared_key",
+    "psk",
+    "pwd",
+    "secret_access_key",
+    "token",
+    "secret_key",
+    "credentials",
+    "password",
+    "passwd",
+    "secret",
+    "private_key",
+    "privatekey",
+    "api_key",
+    "access_token",
+    "client_secret",
+    "passphrase",
+];
+
+/// Names, or ends of names, of what often is one.
+const LIKELY: [&str; 33] = [
+    "access_key",
+    "account_key",
+    "apikey",
+    "auth_key",
+    "auth_string",
+    "authorization",
+    "basic_auth",
+    "bearer",
+    "connection_string",
+    "connection_uri",
+    "connection_url",
+    "cookie",
+    "credential",
+    "dsn",
+    "encryption_key",
+    "integration_key",
+    "kubeconfig",
+    "license_key",
+    "master_key",
+    "otp",
+    "pass",
+    "passcode",
+    "passwords",
+    "pin",
+    "recovery_codes",
+    "recovery_key",
+    "routing_key",
+    "seed",
+    "secrets",
+    "signing_key",
+    "shared_key",
+    "tokens",
+    "webhook_url",
+];
+
+/// Whether the name says that values are secrets. A `token` with listed values, or a limit named
+/// `max_token`, is none.
+pub fn is_certain(name: &str, schema: &Schema, kind: &Kind) -> bool {
+    schema.values.is_empty() && may_be_text(kind) && is_named(name, &CERTAIN)
+}
+
+/// Whether name or description suggest it.
+pub fn is_likely(name: &str, schema: &Schema, kind: &Kind) -> bool {
+    let named = || is_named(name, &CERTAIN) || is_named(name, &LIKELY);
+    match kind {
+        _ if !schema.values.is_empty() => false,
+        Kind::List(element) | Kind::Set(element) | Kind::Map(element) => {
+            **element == Kind::String && named()
+        }
+        _ => may_be_text(kind) && (named() || is_called_secret(name, &schema.description)),
+    }
+}
+
+/// Whether a key in a free-form value, in any spelling, suggests a secret.
+pub fn is_secret_key(key: &str) -> bool {
+    crate::naming::attribute(key)
+        .is_ok_and(|name| is_named(&name, &CERTAIN) || is_named(&name, &LIKELY))
+}
+
+fn may_be_text(kind: &Kind) -> bool {
+    match kind {
+        // The password may be one of several forms, or the `value` of an object that says more of it.
+        Kind::Object(members) => members
+            .iter()
+            .any(|(name, one)| (one.whole || name == "value") && one.kind.is_text()),
+        _ => kind.is_text(),
+    }
+}
+
+/// Whether a value that answers never have is hidden: texts that may be anything, and what has the name of
+/// a secret. Sizes, choices and lists of what there is are left out of answers for other reasons.
+pub fn hides_write_only(name: &str, schema: &Schema, kind: &Kind) -> bool {
+    if !schema.values.is_empty() {
+        return false;
+    }
+    match kind {
+        Kind::Map(element) if element.is_text() => true,
+        Kind::Dynamic => true,
+        _ => kind.is_text() || is_named(name, &CERTAIN) || is_named(name, &LIKELY),
+    }
+}
+
+fn is_named(name: &str, words: &[&str]) -> bool {
+    // `password2`, `private_key_pem` and `secret_value` are what they begin with.
+    let name = name.trim_end_matches(|last: char| last.is_ascii_digit() || last == '_');
+    let name = match name.rsplit_once('_') {
+        Some((
+            start,
+            "base" | "confirm" | "confirmation" | "hash" | "json" | "pem" | "repeat" | "value",
+        )) => start,
+        _ => name,
+    };
+    let mut ends = std::iter::successors(Some(name), |end| Some(end.split_once('_')?.1));
+    // No other word ends as `bindpassword` does.
+    ends.any(|end| words.contains(&end))
+        || name.ends_with("password") && words.contains(&"password")
+}
+
+/// Whether answers show a mask where the value was, as the document's own words have it.
+pub fn is_masked(answer: &Schema) -> bool {
+    let shown = [&answer.example, &answer.default].into_iter().flatten();
+    shown.filter_map(Tree::as_str).any(is_mask) || answer.values.iter().any(is_mask_value)
+}
+
+fn is_mask_value(value: &Tree) -> bool {
+    value.as_str().is_some_and(is_mask)
+}
+
+/// `********`, `••••`, `<redacted>`.
+fn is_mask(text: &str) -> bool {
+    let hidden = |c: char| matches!(c, '*' | '\u{2022}' | '\u{25cf}');
+    let lower = text.to_lowercase();
+    let word = lower.trim_matches(|c: char| !c.is_alphanumeric());
+    text.chars().count() >= 3 && text.chars().all(hidden)
+        || matches!(word, "redacted" | "masked") && word.len() < text.len()
+}

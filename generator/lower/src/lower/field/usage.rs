@@ -1,0 +1,120 @@
+//! Which requests take a field, and whether it can be read back to detect drift.
+
+use super::per_body::Shapes;
+use super::{Field, Occurrence, compatibility, secrets};
+use crate::openapi::{Api, Schema};
+use crate::source::Tree;
+use std::rc::Rc;
+
+/// What responses return of a field.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ReadBack {
+    /// Every read has it, and not as null.
+    Always,
+    /// A read may omit it or return null.
+    Sometimes,
+    /// Reads have a type that cannot be converted to that of the requests.
+    OtherType,
+    /// Only the create response has it.
+    Once,
+    Never,
+}
+
+impl ReadBack {
+    /// For a value that is not a property, such as a variant.
+    pub fn if_read(is_read: bool) -> Self {
+        if is_read {
+            Self::Sometimes
+        } else {
+            Self::Never
+        }
+    }
+
+    /// Whether a refresh sees the value.
+    pub fn detects_drift(self) -> bool {
+        matches!(self, Self::Always | Self::Sometimes)
+    }
+}
+
+/// A field after `readOnly`, `writeOnly` and conflicting types are taken into account.
+#[derive(Debug)]
+pub struct Usage {
+    /// The schemas that count. With [`ReadBack::Once`], `read` is that of the create response.
+    pub shapes: Shapes,
+    /// Whether the create request requires it.
+    pub required: bool,
+    pub read_back: ReadBack,
+    /// The update's schema if both requests have the field, even where it does not count.
+    pub declared_update: Option<Rc<Schema>>,
+}
+
+/// Whether a body requires the field, and its schema there.
+type Declared = Option<(bool, Rc<Schema>)>;
+
+impl Usage {
+    pub fn of(api: &Api, field: &Field) -> Self {
+        let declared = |one: &Option<Occurrence>| -> Declared {
+            one.as_ref()
+                .map(|one| (one.required, api.schema(&one.schema)))
+        };
+        // `readOnly` and `writeOnly` together cancel each other.
+        let sent = |one| declared(one).filter(|(_, schema)| !schema.read_only || schema.write_only);
+        let (create, update) = (sent(&field.bodies.create), sent(&field.bodies.update));
+        let read = declared(&field.bodies.read)
+            .filter(|(_, schema)| !schema.write_only || schema.read_only);
+
+        let (required, create) = create.unzip();
+        let declared_update = create
+            .as_ref()
+            .and(update.as_ref())
+            .map(|(_, schema)| Rc::clone(schema));
+        let fits = |update: &Schema| {
+            create
+                .as_ref()
+                .is_none_or(|create| !compatibility::are_incompatible(create, update))
+        };
+        let update =
+            update.and_then(|(required, schema)| (required || fits(&schema)).then_some(schema));
+        let request = create.as_ref().or(update.as_ref());
+        let (read_back, read) = read_back(api, request, read, declared(&field.bodies.created));
+        Self {
+            shapes: Shapes {
+                create,
+                update,
+                read,
+                created: None,
+            },
+            required: required == Some(true),
+            read_back,
+            declared_update,
+        }
+    }
+
+    /// Whether responses have a mask in place of the value.
+    pub fn is_masked(&self) -> bool {
+        self.shapes.read.as_deref().is_some_and(secrets::is_masked)
+    }
+}
+
+/// How the field is read back, and by which schema.
+fn read_back(
+    api: &Api,
+    request: Option<&Rc<Schema>>,
+    read: Declared,
+    created: Declared,
+) -> (ReadBack, Option<Rc<Schema>>) {
+    match (request, read, created) {
+        (Some(sent), Some((_, read)), _) if !compatibility::agree(api, sent, &read) => {
+            (ReadBack::OtherType, None)
+        }
+        (_, Some((required, read)), _) => {
+            let has_default = !matches!(read.default, None | Some(Tree::Null));
+            match (required || has_default) && !read.nullable {
+                true => (ReadBack::Always, Some(read)),
+                false => (ReadBack::Sometimes, Some(read)),
+            }
+        }
+        (None, None, Some((_, once))) if !once.write_only => (ReadBack::Once, Some(once)),
+        _ => (ReadBack::Never, None),
+    }
+}

@@ -1,0 +1,143 @@
+//! Finds a new or existing object in a list, by configured attributes.
+
+use super::list_match;
+use crate::diagnostic::{Code, Diagnostic, Sink};
+use crate::infer;
+use crate::lower::body::list_response;
+use crate::lower::operation::{pagination, request};
+use crate::lower::provider::server::Servers;
+use crate::lower::reference::{lookup, methods};
+use crate::mapping::{OperationMapping, ResourceMapping};
+use crate::model::{Attribute, AttributeMap, Kind, Operation, Presence, Reason};
+use crate::openapi::{self, Api};
+use std::collections::BTreeMap;
+
+/// Attributes by which people find an object that they have just made.
+const UNIQUE: [&str; 5] = ["name", "slug", "key", "code", "identifier"];
+
+/// What finding an object needs.
+#[derive(Clone, Copy, Debug)]
+pub struct Finding<'a> {
+    pub api: &'a Api,
+    pub servers: &'a Servers<'a>,
+    pub own: Option<&'a ResourceMapping>,
+    pub list: Option<&'a openapi::Operation>,
+    pub named: &'a openapi::Operation,
+    pub bound: &'a BTreeMap<String, String>,
+    pub attributes: &'a AttributeMap,
+}
+
+impl Finding<'_> {
+    /// The list in which an object is found by what is configured: the mapping's, or the one of the
+    /// collection, if something that everybody has to configure tells objects apart. `is_needed` where
+    /// the answer to a create does not tell the id.
+    pub fn decide(
+        &self,
+        is_needed: bool,
+        reasons: &mut Vec<Reason>,
+        sink: &mut Sink,
+    ) -> Option<Operation> {
+        let own = self.own.and_then(|own| own.identity.find.as_ref());
+        if let Some(own) = own {
+            return self.said(own, sink);
+        }
+        let list = self.list.filter(|_| is_needed)?;
+        let own_list = self.own.and_then(|own| own.list.as_ref());
+        let (pointer, element) = list_response::elements(self.api, list, own_list)?;
+        let element = infer::flat(self.api, &element);
+        let name = UNIQUE.into_iter().find(|name| {
+            let required = |attribute: &Attribute| {
+                attribute.presence == Presence::Required
+                    && matches!(attribute.kind, Kind::String)
+                    && element.property(&attribute.wire).is_some()
+            };
+            self.attributes.get(*name).is_some_and(required)
+        })?;
+        let mut call = self.call(list, None)?;
+        call.unwraps = pointer;
+        let wire = self.attributes.get(name)?.wire.clone();
+        call.among = BTreeMap::from([(wire, name.to_owned())]);
+        reasons.push(infer::reason("identity.find", format!(
+                "the answer to a create need not tell the id, and `{}` lists objects with their `{name}`",
+                list.call()
+            )));
+        Some(call)
+    }
+
+    fn said(&self, own: &OperationMapping, sink: &mut Sink) -> Option<Operation> {
+        let list = listed(self.api, own, self.list, sink)?;
+        let Some((pointer, element)) = list_response::elements(self.api, list, Some(own)) else {
+            let message = format!("`{}` does not answer a list of objects", list.call());
+            sink.push(
+                Diagnostic::error(Code::MappingUnmatched, message)
+                    .at(&own.position, "")
+                    .help("name a call that does; `unwrap` says where the list is in its answer"),
+            );
+            return None;
+        };
+        if own.same.is_empty() {
+            sink.push(
+                Diagnostic::error(Code::MappingValue, "nothing says what tells the object")
+                    .at(&own.position, "")
+                    .help("add `where: {PROPERTY: ATTRIBUTE}`"),
+            );
+            return None;
+        }
+        let element = infer::flat(self.api, &element);
+        let same = list_match::said(own, &element, self.attributes, sink);
+        let Some(mut call) = self.call(list, Some(own)) else {
+            let message = format!(
+                "no attribute of the resource stands for a parameter of `{}`",
+                list.path
+            );
+            sink.push(
+                Diagnostic::error(Code::MappingUnmatched, message)
+                    .at(&own.position, "")
+                    .help("name a list whose path has no other parameters than the object's"),
+            );
+            return None;
+        };
+        call.unwraps = pointer;
+        call.among = same;
+        Some(call)
+    }
+
+    /// The call, if an attribute stands for each parameter of its path.
+    fn call(&self, list: &openapi::Operation, own: Option<&OperationMapping>) -> Option<Operation> {
+        let parameters = infer::parameters(&self.named.path);
+        let mut bound = self.bound.clone();
+        for (position, parameter) in infer::parameters(&list.path).into_iter().enumerate() {
+            let same = parameters.get(position).and_then(|one| self.bound.get(one));
+            if let Some(name) = same {
+                bound.entry(parameter).or_insert_with(|| name.clone());
+            }
+        }
+        let mut call = request::lower(self.api, self.servers, list, &bound, own);
+        pagination::of_lookup(self.api, list, self.own, &mut call);
+        let mut all = infer::parameters(&list.path).into_iter();
+        all.all(|parameter| call.path_parameters.contains_key(&parameter))
+            .then_some(call)
+    }
+}
+
+/// The list that the mapping names, or the one of the collection.
+pub fn listed<'a>(
+    api: &'a Api,
+    own: &OperationMapping,
+    known: Option<&'a openapi::Operation>,
+    sink: &mut Sink,
+) -> Option<&'a openapi::Operation> {
+    let Some(named) = &own.list else {
+        if known.is_none() {
+            sink.push(
+                Diagnostic::error(Code::MappingValue, "no call lists such objects")
+                    .at(&own.position, "")
+                    .help("name one: `list: GET /…`"),
+            );
+        }
+        return known;
+    };
+    let index = lookup::called(api, named, sink)?;
+    methods::report("find", &api.operations[index], &named.position, sink);
+    Some(&api.operations[index])
+}

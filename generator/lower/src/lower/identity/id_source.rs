@@ -1,0 +1,129 @@
+//! Where the id of a new object comes from: the configuration, the create response or a list.
+
+use super::find::Finding;
+use super::{Identity, missing_id};
+use crate::diagnostic::{Code, Diagnostic, Sink};
+use crate::infer;
+use crate::lower::attribute::address;
+use crate::lower::context::Subject;
+use crate::lower::field::Fields;
+use crate::lower::operation::crud::Crud;
+use crate::mapping::{Id, ResourceMapping};
+use crate::model::{Attribute, AttributeMap, Operations, PlanRule, Presence, Resource, Told};
+use crate::openapi::{self, Api, Schema, Shape};
+
+pub fn decide(
+    subject: Subject<'_>,
+    crud: &Crud<'_>,
+    fields: &Fields,
+    identity: &Identity,
+    resource: &mut Resource,
+    sink: &mut Sink,
+) {
+    let (context, proposal, own) = (subject.context, subject.proposal, subject.own);
+    let (api, create, item) = (context.api, crud.create, crud.reading.named);
+    missing_id::said(api, create, own, sink);
+    let id = server_assigned(identity, &resource.attributes);
+    resource.operations.create.told = in_response(api, own, create, id.is_some());
+    let is_unknown = resource.operations.create.told.is_none()
+        && id.is_some_and(|id| !is_returned(api, create, fields, &id.wire));
+    let finding = Finding {
+        api,
+        servers: context.servers,
+        own,
+        list: context.operation(proposal.list),
+        named: item,
+        bound: &identity.bound,
+        attributes: &resource.attributes,
+    };
+    resource.find = finding.decide(is_unknown, &mut resource.reasons, sink);
+    if resource.find.is_some() {
+        return;
+    }
+    if is_unknown && !missing_id::may_be_told(api, create, own) {
+        let id = identity
+            .id()
+            .and_then(|name| resource.attributes.get_mut(name));
+        if !id.is_some_and(missing_id::require) {
+            missing_id::report((create, item), &proposal.name, own, sink);
+        }
+    }
+    if server_assigned(identity, &resource.attributes).is_some() {
+        refuse_on_conflict(own, sink);
+    }
+}
+
+/// The id, if the API may choose it.
+fn server_assigned<'a>(identity: &Identity, attributes: &'a AttributeMap) -> Option<&'a Attribute> {
+    address::find_id(attributes, identity.id()?).filter(|id| id.presence != Presence::Required)
+}
+
+/// Whether the create response has the field: in the object, at its root or one level down.
+fn is_returned(api: &Api, create: &openapi::Operation, fields: &Fields, wire: &str) -> bool {
+    let Some(response) = create.success() else {
+        return false;
+    };
+    if wire.starts_with('/')
+        || fields
+            .get(wire)
+            .is_some_and(|field| field.bodies.created.is_some())
+    {
+        return true;
+    }
+    let mut schema = infer::flat(api, response);
+    if let Shape::Array(Some(element)) = &schema.shape {
+        schema = infer::flat(api, element);
+    }
+    let has = |schema: &Schema| schema.property(wire).is_some();
+    has(&schema)
+        || schema
+            .properties()
+            .iter()
+            .any(|one| has(&infer::flat(api, &one.schema)))
+}
+
+/// Where the answer to a create tells the id: what the mapping says, or an answer that is a single
+/// value and nothing else.
+fn in_response(
+    api: &Api,
+    own: Option<&ResourceMapping>,
+    create: &openapi::Operation,
+    is_open: bool,
+) -> Option<Told> {
+    if let Some(said) = own.and_then(|own| own.identity.id.as_ref()) {
+        return match &said.value {
+            Id::Told(told) => Some(told.clone()),
+            Id::Attributes(_) => None,
+        };
+    }
+    let answer = api.schema(create.success()?);
+    let single = matches!(answer.shape, Shape::String | Shape::Integer | Shape::Number);
+    (single && is_open).then(|| Told::Answer(String::new()))
+}
+
+/// An update by the call that creates, after which the object may have another id, tells it as the
+/// create does.
+pub fn follow_upsert(operations: &mut Operations, attributes: &AttributeMap) {
+    let (create, read) = (&operations.create, &operations.read);
+    let moves = read.iter().flat_map(|read| read.path_parameters.values());
+    let moves = moves
+        .filter_map(|name| attributes.get(name))
+        .any(|attribute| attribute.plan == PlanRule::ChangesOnUpdate);
+    if let Some(update) = operations.update.as_mut().filter(|_| moves)
+        && (update.method, &update.path) == (create.method, &create.path)
+    {
+        update.told.clone_from(&create.told);
+    }
+}
+
+/// Reports `on_conflict` of a resource whose existing objects cannot be looked up.
+fn refuse_on_conflict(own: Option<&ResourceMapping>, sink: &mut Sink) {
+    if let Some(said) = own.and_then(|own| own.identity.on_conflict.as_ref()) {
+        let message = "an object that exists already cannot be found: the API chooses its id";
+        sink.push(
+            Diagnostic::error(Code::MappingValue, message)
+                .at(&said.position, "")
+                .help("say how: `find: {list: GET /…, where: {PROPERTY: ATTRIBUTE}}`"),
+        );
+    }
+}

@@ -1,0 +1,113 @@
+//! Which element of a list is the object, where no operation reads it alone.
+
+use crate::diagnostic::Sink;
+use crate::infer::{self, id_names};
+use crate::lower::attribute::address;
+use crate::lower::operation::crud::Reading;
+use crate::lower::reference::lookup::unmatched;
+use crate::mapping::OperationMapping;
+use crate::model::{Attribute, AttributeMap, Presence, Reason};
+use crate::openapi::{Operation, Schema};
+use std::collections::BTreeMap;
+
+/// What tells which element is the object: property → attribute. The mapping's word comes first, then
+/// the property that the path's last parameter is found by.
+pub fn among(
+    reading: &Reading,
+    element: &Schema,
+    attributes: &AttributeMap,
+    bound: &BTreeMap<String, String>,
+    (own, sink): (Option<&OperationMapping>, &mut Sink),
+) -> Result<BTreeMap<String, String>, String> {
+    if let Some(own) = own.filter(|own| !own.same.is_empty()) {
+        return Ok(said(own, element, attributes, sink));
+    }
+    let parameters = infer::parameters(&reading.named.path);
+    let last = parameters.last().map(String::as_str).unwrap_or_default();
+    let name = bound.get(last).cloned().unwrap_or_default();
+    let wire = attributes.get(&name).map(|one| one.wire.clone());
+    let of_attribute =
+        wire.filter(|wire| wire.starts_with('/') || element.property(wire).is_some());
+    let property = of_attribute.or_else(|| id_names::in_element(element, last));
+    // The first part of a key such as `/tags/{type}/{value}`, which the list's path does not select.
+    let unlisted = parameters
+        .iter()
+        .skip(infer::parameters(&reading.call.path).len());
+    let others = unlisted
+        .filter(|parameter| *parameter != last)
+        .filter_map(|parameter| {
+            let name = bound.get(parameter)?;
+            let property = element.property(&attributes.get(name)?.wire)?;
+            Some((property.name.clone(), name.clone()))
+        });
+    match property {
+        Some(property) => Ok(others.chain([(property, name)]).collect()),
+        None => Err(format!(
+            "no operation reads one, and the elements of `{}` do not have its `{{{last}}}`",
+            reading.call.call()
+        )),
+    }
+}
+
+/// Where no path names the object, what finds it in the list is all that identifies it: written with
+/// another value, it would be a second object beside the first.
+pub fn keys(reading: &Reading, among: &BTreeMap<String, String>, attributes: &mut AttributeMap) {
+    let parameters = |call: &Operation| infer::parameters(&call.path).len();
+    if parameters(reading.named) > parameters(reading.call) {
+        return;
+    }
+    for name in among.values() {
+        let key = attributes.get_mut(name);
+        if let Some(key) = key.filter(|key| key.presence != Presence::Computed) {
+            key.replaces = true;
+            key.reasons.push(infer::reason(
+                "identity.where",
+                "it tells the object from the others of its list",
+            ));
+        }
+    }
+}
+
+/// What the mapping says that tells an element.
+pub fn said(
+    own: &OperationMapping,
+    element: &Schema,
+    attributes: &AttributeMap,
+    sink: &mut Sink,
+) -> BTreeMap<String, String> {
+    let mut same = BTreeMap::new();
+    for (property, name) in &own.same {
+        let place = own.position.child("where").child(property);
+        let first = property.trim_start_matches('/').split('/').next();
+        let first = first.unwrap_or_default();
+        let has_property = element.property(first).is_some();
+        if !has_property {
+            let known = element.properties().iter().map(|one| one.name.clone());
+            let message = format!("the elements of the list have no property `{first}`");
+            unmatched(sink, &place, message, first, known.collect());
+        }
+        if address::has_scalar(attributes, name) {
+            if has_property {
+                same.insert(property.clone(), name.clone());
+            }
+        } else {
+            let single = |(name, _): (&String, &Attribute)| name.clone();
+            let known = attributes.iter().map(single);
+            let message = format!("the resource has no attribute `{name}` with a single value");
+            unmatched(sink, &place, message, name, known.collect());
+        }
+    }
+    same
+}
+
+/// Why the list is read.
+pub fn reason(reading: &Reading) -> Option<Reason> {
+    reading.listed.as_ref()?;
+    Some(infer::reason(
+        "read.list",
+        format!(
+            "no call reads one, and `{}` lists all of them",
+            reading.call.call()
+        ),
+    ))
+}

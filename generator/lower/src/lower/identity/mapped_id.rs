@@ -1,0 +1,120 @@
+//! Ids that the mapping names, and ids inside `metadata`.
+
+use crate::diagnostic::{Code, Diagnostic, Sink};
+use crate::infer::{self, id_names};
+use crate::lower::attribute::address;
+use crate::lower::reference::lookup::{lacks, unmatched};
+use crate::mapping::{Id, ResourceMapping};
+use crate::model::{Attribute, AttributeMap, PlanRule, Presence};
+use std::collections::BTreeMap;
+
+/// Lets the last parameters of the path stand for the attributes that the mapping names. `before`
+/// are the attributes as they were when nothing stood for anything.
+pub fn rebind(
+    own: Option<&ResourceMapping>,
+    parameters: &[String],
+    before: Option<AttributeMap>,
+    attributes: &mut AttributeMap,
+    bound: &mut BTreeMap<String, String>,
+    sink: &mut Sink,
+) {
+    let said = own.and_then(|own| own.identity.id.as_ref());
+    let (Some(said), Some(before)) = (said, before) else {
+        return;
+    };
+    let Id::Attributes(names) = &said.value else {
+        return;
+    };
+    if names.len() > parameters.len() {
+        let message = format!(
+            "the path has {} parameters, and this names {} attributes",
+            parameters.len(),
+            names.len()
+        );
+        sink.push(
+            Diagnostic::error(Code::MappingUnmatched, message)
+                .at(&said.position, "")
+                .help("name an attribute for each parameter, the last one last"),
+        );
+        return;
+    }
+    let last = &parameters[parameters.len() - names.len()..];
+    for (parameter, name) in last.iter().zip(names) {
+        if address::find_id(&before, name).is_none() {
+            let known = address::id_addresses(&before, "");
+            unmatched(sink, &said.position, lacks("attribute", name), name, known);
+            continue;
+        }
+        let old = bound.insert(parameter.clone(), name.clone());
+        if let Some(old) = old.filter(|old| old != name) {
+            let others: Vec<String> = bound.values().cloned().collect();
+            match before.get(&old) {
+                _ if others.contains(&old) => {}
+                Some(attribute) => {
+                    attributes.insert(old, attribute.clone());
+                }
+                None => {
+                    attributes.remove(&old);
+                }
+            }
+        }
+        if let Some(attribute) = address::find_mut(attributes, name) {
+            identify(attribute);
+            attribute.reasons.push(infer::reason(
+                "identity.mapping",
+                format!("the mapping says that `{{{parameter}}}` is filled from it"),
+            ));
+        }
+    }
+}
+
+/// An id that was found one level deep: nothing at the root stands for the last parameter.
+pub fn nested(
+    parameter: &str,
+    noun: &str,
+    attributes: &mut AttributeMap,
+    bound: &mut BTreeMap<String, String>,
+) {
+    let Some(old) = bound.get(parameter).cloned() else {
+        return;
+    };
+    let of_path = |attribute: &Attribute| {
+        let mut rules = attribute.reasons.iter().map(|reason| reason.rule.as_str());
+        attribute.presence == Presence::Computed
+            && rules.any(|rule| rule == "attribute.path_parameter")
+    };
+    if !attributes.get(&old).is_some_and(of_path) {
+        return;
+    }
+    let candidates = id_names::candidates(parameter, noun);
+    let found = candidates
+        .iter()
+        .map(|name| format!("metadata.{name}"))
+        .find(|name| address::find_id(attributes, name).is_some());
+    let Some(name) = found else { return };
+    attributes.remove(&old);
+    if let Some(attribute) = address::find_mut(attributes, &name) {
+        identify(attribute);
+        attribute.reasons.push(infer::reason(
+            "identity.metadata",
+            format!("`{{{parameter}}}` of the path is filled from it"),
+        ));
+    }
+    for value in bound.values_mut().filter(|value| **value == old) {
+        value.clone_from(&name);
+    }
+}
+
+/// What stands in the path cannot be changed by a request to that path.
+fn identify(attribute: &mut Attribute) {
+    match attribute.presence {
+        Presence::Required => attribute.replaces = true,
+        Presence::Computed => attribute.plan = PlanRule::KeepsPriorValue,
+        Presence::Optional | Presence::OptionalComputed => {
+            attribute.presence = Presence::OptionalComputed;
+            attribute.plan = PlanRule::KeepsPriorValue;
+            attribute.replaces = true;
+        }
+        Presence::Constant => {}
+    }
+}

@@ -1,0 +1,88 @@
+//! The identity pass: which attributes address an object.
+//!
+//! `id_attribute` picks the id, `path_parameters` binds it and the parents to the path, and `id_source`
+//! decides where its value comes from after a create.
+
+mod find;
+mod id_attribute;
+pub mod id_source;
+pub mod list_match;
+mod mapped_id;
+pub mod missing_id;
+mod path_example;
+pub mod path_parameters;
+mod previous_id;
+
+use self::path_parameters::Paths;
+use crate::diagnostic::Sink;
+use crate::lower::attribute::extensions;
+use crate::lower::context::Subject;
+use crate::lower::field::Fields;
+use crate::lower::operation::crud::Crud;
+use crate::model::AttributeMap;
+use std::collections::BTreeMap;
+
+/// The attributes that fill the path parameters of a resource.
+pub struct Identity {
+    /// The parameters of the object's path, the id last.
+    pub parameters: Vec<String>,
+    /// Attribute addresses by parameter, for all of the resource's operations.
+    pub bound: BTreeMap<String, String>,
+}
+
+impl Identity {
+    /// The mapping's `id` comes first, then extensions, then the previous model, then inference.
+    pub fn of(
+        subject: Subject<'_>,
+        crud: &Crud<'_>,
+        fields: &Fields,
+        attributes: &mut AttributeMap,
+        sink: &mut Sink,
+    ) -> Self {
+        let (context, proposal, own) = (subject.context, subject.proposal, subject.own);
+        let item = crud.reading.named;
+        let is_mapped = own.is_some_and(|own| own.identity.id.is_some());
+        let unbound = is_mapped.then(|| attributes.clone());
+        let marked = extensions::identity(context.api, fields, attributes);
+        let rivals = match marked {
+            None if !is_mapped => previous_id::rivals(context, proposal, item, attributes),
+            _ => None,
+        };
+        // Where the object is read in a list, `item` is the delete or the update.
+        let last = match crud.reading.listed {
+            Some(_) => Some(crud.reading.call),
+            None => crud.delete,
+        };
+        let paths = Paths {
+            subject,
+            fields,
+            create: crud.create,
+            item,
+            others: [crud.update, last],
+            marked,
+        };
+        let Self {
+            parameters,
+            mut bound,
+        } = paths.bind(attributes, sink);
+        attributes.extend(rivals.into_iter().flatten());
+        if let Some(id) = parameters.last().filter(|_| !is_mapped) {
+            mapped_id::nested(id, &proposal.noun, attributes, &mut bound);
+        }
+        mapped_id::rebind(own, &parameters, unbound, attributes, &mut bound, sink);
+        Self { parameters, bound }
+    }
+
+    /// The attribute of the last path parameter.
+    pub fn id(&self) -> Option<&String> {
+        self.bound.get(self.parameters.last()?)
+    }
+
+    /// The attributes of the import ID.
+    pub fn import(&self) -> Vec<String> {
+        self.parameters
+            .iter()
+            .filter_map(|one| self.bound.get(one).cloned())
+            .collect()
+    }
+}

@@ -1,0 +1,73 @@
+//! Examples for string attributes that fill a path parameter with a stricter schema, such as an integer.
+
+use crate::lower::operation::parameter;
+use crate::lower::schema::formats;
+use crate::model::{Attribute, Form, Kind, Literal, Presence, Validator};
+use crate::openapi::{Api, Location, Operation};
+
+/// What examples show for a string that has no example.
+const PLAIN: &str = "example";
+const UUID: &str = "6f1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d";
+const USUAL: [&str; 6] = [
+    PLAIN,
+    "1",
+    UUID,
+    "6f1b2c3d4e5f4a6b8c7d9e0f1a2b3c4d",
+    "EXAMPLE",
+    "example.com",
+];
+
+/// Gives `attribute` an example that the parameter `name` accepts, unless it would show one anyway.
+pub fn suit(api: &Api, operation: &Operation, name: &str, attribute: &mut Attribute) {
+    let mut parameters = operation.parameters.iter();
+    let Some(declared) = parameters.find(|one| one.name == name && one.location == Location::Path)
+    else {
+        return;
+    };
+    if attribute.kind != Kind::String || attribute.presence == Presence::Computed {
+        return;
+    }
+    let wanted = parameter::attribute(api, declared, name, Presence::Required, None);
+    let shown = match &attribute.example {
+        Some(Literal::String(text)) => text,
+        _ => PLAIN,
+    };
+    if accepts(&wanted, shown) {
+        return;
+    }
+    let schema = declared.schema.as_ref().map(|schema| api.schema(schema));
+    let documented = schema
+        .as_ref()
+        .and_then(|schema| schema.example.as_ref()?.as_str());
+    let allowed = wanted
+        .validators
+        .iter()
+        .flat_map(|validator| match validator {
+            Validator::OneOf(values) => values.as_slice(),
+            Validator::AtLeast(bound) => std::slice::from_ref(bound),
+            _ => &[],
+        });
+    let mut candidates = USUAL
+        .into_iter()
+        .chain(allowed.map(String::as_str))
+        .chain(documented);
+    if let Some(text) = candidates.find(|text| accepts(&wanted, text) && accepts(attribute, text)) {
+        attribute.example = Some(Literal::String(text.to_owned()));
+    }
+}
+
+fn accepts(attribute: &Attribute, text: &str) -> bool {
+    let value = match attribute.kind {
+        Kind::Integer | Kind::Number if text.parse::<i64>().is_err() => return false,
+        Kind::Integer | Kind::Number => Literal::Number(text.to_owned()),
+        _ => Literal::String(text.to_owned()),
+    };
+    attribute
+        .validators
+        .iter()
+        .all(|validator| match validator {
+            Validator::Form(Form::Uuid) => text.len() == UUID.len(),
+            Validator::Form(form) => formats::may_be(*form, text),
+            other => other.refuses(&value).is_none(),
+        })
+}

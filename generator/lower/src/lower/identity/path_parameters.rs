@@ -1,0 +1,325 @@
+//! How the parameters of a resource's path become attributes, or are filled from those it has.
+
+use super::{Identity, id_attribute, path_example};
+use crate::diagnostic::Sink;
+use crate::infer::{self, Form};
+use crate::lower::attribute::{address, construct, extensions};
+use crate::lower::context::Subject;
+use crate::lower::field::Fields;
+use crate::model::{Attribute, AttributeMap, Operations, PlanRule, Presence, Sent};
+use crate::naming;
+use crate::openapi::{Api, Operation};
+use std::collections::BTreeMap;
+
+/// The operations whose path parameters are bound.
+pub struct Paths<'a> {
+    pub subject: Subject<'a>,
+    pub fields: &'a Fields,
+    pub create: &'a Operation,
+    /// The operation whose path addresses the object.
+    pub item: &'a Operation,
+    pub others: [Option<&'a Operation>; 2],
+    /// The attribute with `x-terraform-id`.
+    pub marked: Option<String>,
+}
+
+/// One parameter of the item's path.
+struct Slot<'a> {
+    parameter: &'a str,
+    position: usize,
+    is_id: bool,
+    /// Whether the create's path has it too, so that the user chooses its value.
+    in_create: bool,
+}
+
+impl Paths<'_> {
+    /// Binds every path parameter to an attribute, adding those that no body has.
+    pub fn bind(&self, attributes: &mut AttributeMap, sink: &mut Sink) -> Identity {
+        let (api, proposal) = (self.subject.context.api, self.subject.proposal);
+        let parameters = infer::parameters(&self.item.path);
+        let foreign = foreign(self.create, self.item);
+        let mut of_create = infer::parameters(&self.create.path);
+        of_create.retain(|parameter| !foreign.contains(parameter));
+        let mut bound = BTreeMap::new();
+        for (position, parameter) in parameters.iter().enumerate() {
+            // At the position of another parameter, the same name is a coincidence.
+            let is_same = |(at, own): (usize, &String)| {
+                own == parameter && parameters.get(at).is_none_or(|known| known == own)
+            };
+            let slot = Slot {
+                parameter,
+                position,
+                is_id: position + 1 == parameters.len() && proposal.form == Form::Item,
+                in_create: of_create.len() > position || of_create.iter().enumerate().any(is_same),
+            };
+            let (name, extension) = self.choose(&slot, &bound, attributes, sink);
+            if let Some(attribute) = attributes.get_mut(&name) {
+                self.constrain(&slot, attribute);
+                attribute.reasons.extend(extension.map(extensions::reason));
+            }
+            bound.insert(parameter.clone(), name);
+        }
+        for parameter in foreign {
+            if let Some(name) =
+                parent_of_create(attributes, self.create, &parameter, &proposal.noun)
+            {
+                if let Some(attribute) = attributes.get_mut(&name) {
+                    path_example::suit(api, self.create, &parameter, attribute);
+                }
+                bound.insert(parameter, name);
+            }
+        }
+        for other in self.beside_item() {
+            bind_aliases(api, other, &parameters, attributes, &mut bound);
+        }
+        Identity { parameters, bound }
+    }
+
+    fn beside_item(&self) -> impl Iterator<Item = &Operation> {
+        [self.create]
+            .into_iter()
+            .chain(self.others.iter().flatten().copied())
+    }
+
+    /// Finds or adds the attribute. Returns its name, and the extension that chose it.
+    fn choose(
+        &self,
+        slot: &Slot<'_>,
+        bound: &BTreeMap<String, String>,
+        attributes: &mut AttributeMap,
+        sink: &mut Sink,
+    ) -> (String, Option<&'static str>) {
+        let (api, item) = (self.subject.context.api, self.item);
+        let (parameter, position) = (slot.parameter, slot.position);
+        let by_server = slot.is_id && !slot.in_create;
+        let all: Vec<_> = [item].into_iter().chain(self.beside_item()).collect();
+        let marked = || Some((self.marked.clone().filter(|_| by_server)?, "x-terraform-id"));
+        let (matched, extension) = extensions::binding(api, &all, position, attributes, sink)
+            .or_else(marked)
+            .unzip();
+        let spelled = matched
+            .clone()
+            .or_else(|| extensions::in_path(api, item, parameter))
+            .unwrap_or_else(|| spelled(item, position, parameter, slot.is_id));
+        let own = naming::root_attribute(&spelled, &self.subject.proposal.noun)
+            .ok()
+            .map(|root| root.name);
+        let found = match matched.filter(|name| scalar(attributes, name)) {
+            Some(matched) => Some(matched),
+            None if by_server => id_attribute::pick(self, parameter, bound, attributes),
+            None => own
+                .clone()
+                .filter(|name| scalar(attributes, name))
+                .or_else(|| {
+                    in_body(attributes, &spelled, item, position).filter(|_| !slot.in_create)
+                }),
+        };
+        let name = found.unwrap_or_else(|| {
+            let mut name = own.unwrap_or_else(|| format!("parameter_{position}"));
+            if attributes.contains_key(&name) {
+                name.push_str("_in_path");
+            }
+            attributes.insert(name.clone(), made(item, parameter, by_server));
+            name
+        });
+        (name, extension)
+    }
+
+    /// A value in the path is either configured or kept from the state, and cannot be updated.
+    fn constrain(&self, slot: &Slot<'_>, attribute: &mut Attribute) {
+        let parameter = slot.parameter;
+        if !slot.is_id || slot.in_create || attribute.presence == Presence::Required {
+            require(attribute);
+        } else {
+            if attribute.presence == Presence::Optional {
+                attribute.presence = Presence::OptionalComputed;
+            }
+            attribute.plan = PlanRule::KeepsPriorValue;
+            attribute.replaces = attribute.presence == Presence::OptionalComputed;
+        }
+        for operation in [self.create, self.item] {
+            path_example::suit(self.subject.context.api, operation, parameter, attribute);
+        }
+        let rule = match slot.is_id {
+            true => "identity.path_parameter",
+            false => "parent.path_parameter",
+        };
+        let because = format!("`{{{parameter}}}` of the path is filled from it");
+        attribute.reasons.push(infer::reason(rule, because));
+    }
+}
+
+/// Another operation may have other names for the item's `parameters`.
+fn bind_aliases(
+    api: &Api,
+    other: &Operation,
+    parameters: &[String],
+    attributes: &AttributeMap,
+    bound: &mut BTreeMap<String, String>,
+) {
+    for (position, parameter) in infer::parameters(&other.path).into_iter().enumerate() {
+        let own = extensions::matched_by(api, other, &parameter);
+        if let Some((name, _)) = own.filter(|(name, _)| scalar(attributes, name)) {
+            bound.entry(parameter).or_insert(name);
+            continue;
+        }
+        let same = parameters.get(position).and_then(|own| bound.get(own));
+        if let Some(name) = same.cloned() {
+            bound.entry(parameter).or_insert(name);
+        }
+    }
+}
+
+/// Parents that only the create has: `POST /volumes/{volume_id}/snapshots` for `/snapshots/{id}`.
+fn foreign(create: &Operation, read: &Operation) -> Vec<String> {
+    let known = infer::parameters(&read.path);
+    let shared = infer::shared_parameters(&create.path, &read.path);
+    let is_item = infer::key(&create.path).ends_with("{}");
+    let own = infer::parameters(&create.path).into_iter().skip(shared);
+    own.filter(|parameter| !is_item && !known.contains(parameter))
+        .collect()
+}
+
+/// Adds or requires the attribute for such a parent, and returns its name.
+fn parent_of_create(
+    attributes: &mut AttributeMap,
+    create: &Operation,
+    parameter: &str,
+    noun: &str,
+) -> Option<String> {
+    let position = infer::parameters(&create.path)
+        .iter()
+        .position(|one| one == parameter)?;
+    let mut name = naming::root_attribute(&spelled(create, position, parameter, false), noun)
+        .ok()?
+        .name;
+    if !scalar(attributes, &name) {
+        if attributes.contains_key(&name) {
+            name.push_str("_in_path");
+        }
+        attributes.insert(name.clone(), made(create, parameter, false));
+    }
+    let attribute = attributes.get_mut(&name)?;
+    require(attribute);
+    let because = format!("`{{{parameter}}}` of the create's path is filled from it");
+    attribute
+        .reasons
+        .push(infer::reason("parent.path_parameter", because));
+    Some(name)
+}
+
+/// What stands in the path must be configured, and no request to that path can change it.
+fn require(attribute: &mut Attribute) {
+    if attribute.presence == Presence::Computed {
+        // No request's body has it; only the path does.
+        attribute.sent = Sent::Never;
+    }
+    attribute.presence = Presence::Required;
+    attribute.plan = PlanRule::AsConfigured;
+    attribute.replaces = true;
+    attribute.default = None;
+}
+
+/// The property of the request for the first part of a key of two: `name` in `/{rr_name}/{rr_type}`.
+fn in_body(
+    attributes: &AttributeMap,
+    parameter: &str,
+    read: &Operation,
+    position: usize,
+) -> Option<String> {
+    let is_key = infer::key(&read.path).ends_with("/{}/{}")
+        && position + 2 == infer::parameters(&read.path).len();
+    let name = naming::attribute(parameter).ok().filter(|_| is_key)?;
+    let name = match name.rsplit_once('_')? {
+        (head, "id") => head,
+        (_, tail) => tail,
+    };
+    (scalar(attributes, name) && attributes.get(name)?.sent != Sent::Never).then(|| name.to_owned())
+}
+
+/// The same for one call, which may use a name of the read path for what stands there under another one:
+/// `/barns/{id}/cows` beside `/barns/{barn_id}/cows/{id}`.
+pub fn of_call(
+    call: &Operation,
+    read: &Operation,
+    bound: &BTreeMap<String, String>,
+) -> BTreeMap<String, String> {
+    let mut own = bound.clone();
+    let known = infer::parameters(&read.path);
+    for (parameter, place) in infer::parameters(&call.path).into_iter().zip(&known) {
+        if parameter != *place
+            && known.contains(&parameter)
+            && let Some(attribute) = bound.get(place)
+        {
+            own.insert(parameter, attribute.clone());
+        }
+    }
+    own
+}
+
+/// Whether the root attribute `name` can be part of a path.
+pub fn scalar(attributes: &AttributeMap, name: &str) -> bool {
+    attributes
+        .get(name)
+        .is_some_and(|one| address::is_id_kind(&one.kind))
+}
+
+/// The parameter as an attribute is called: a parent's bare `id` says whose it is.
+fn spelled(read: &Operation, position: usize, parameter: &str, last: bool) -> String {
+    const BARE: [&str; 6] = ["id", "name", "key", "slug", "uuid", "code"];
+    if last || !BARE.contains(&naming::fold(parameter).as_str()) {
+        return parameter.to_owned();
+    }
+    let mut seen = 0;
+    let mut noun = "";
+    for segment in read.path.split('/') {
+        match segment.starts_with('{') {
+            false if !segment.is_empty() => noun = segment,
+            true if seen == position => break,
+            true => seen += 1,
+            false => {}
+        }
+    }
+    let noun = naming::singular(&naming::attribute(noun).unwrap_or_default());
+    match noun.is_empty() {
+        true => parameter.to_owned(),
+        false => format!("{noun}_{parameter}"),
+    }
+}
+
+/// An attribute for a parameter that no body has.
+fn made(read: &Operation, parameter: &str, by_server: bool) -> Attribute {
+    let mut attribute = construct::path_parameter(read, parameter);
+    if by_server {
+        attribute.presence = Presence::Computed;
+        attribute.plan = PlanRule::KeepsPriorValue;
+    }
+    attribute.replaces = !by_server;
+    let because = "it is part of the path and of no body";
+    attribute
+        .reasons
+        .push(infer::reason("attribute.path_parameter", because));
+    attribute
+}
+
+/// Why an operation cannot be called: nothing says what stands in its path.
+pub fn unbound(operations: &Operations) -> Result<(), String> {
+    let all = [
+        Some(&operations.create),
+        operations.read.as_ref(),
+        operations.update.as_ref(),
+        operations.delete.as_ref(),
+    ];
+    for operation in all.into_iter().flatten() {
+        for parameter in infer::parameters(&operation.path) {
+            if !operation.path_parameters.contains_key(&parameter) {
+                return Err(format!(
+                    "no attribute stands for `{{{parameter}}}` of `{} {}`",
+                    operation.method.as_str(),
+                    operation.path
+                ));
+            }
+        }
+    }
+    Ok(())
+}

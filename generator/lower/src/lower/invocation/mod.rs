@@ -1,0 +1,221 @@
+//! Actions and ephemeral resources: one operation, with attributes for its parameters and bodies.
+//!
+//! They are inferred only on request, because a verb may do anything and an unclosed session stays open.
+
+pub mod action;
+pub mod ephemeral;
+pub mod sessions;
+
+use crate::diagnostic::Sink;
+use crate::lower::attribute::cache::Objects;
+use crate::lower::attribute::scope::{Scope, Updatable};
+use crate::lower::attribute::tree::AttributeTree;
+use crate::lower::attribute::{address, construct, likely_secrets};
+use crate::lower::body::{envelope, unsupported};
+use crate::lower::context::Context;
+use crate::lower::field::per_body::Shapes;
+use crate::lower::operation::{filters, parameter, request};
+use crate::lower::overrides::rules::Owner;
+use crate::lower::overrides::{inapplicable, renaming};
+use crate::mapping::{OperationMapping, ResourceMapping};
+use crate::model::{
+    Attribute, AttributeMap, Body, Equality, Kind, Operation, PlanRule, Presence, Reason, Returned,
+    Sent,
+};
+use crate::openapi::{self, Location, Shape};
+use crate::{infer, naming};
+use std::collections::BTreeMap;
+
+/// What a call takes, and what its answer has if that is wanted.
+pub struct Invocation {
+    pub attributes: AttributeMap,
+    pub call: Operation,
+    /// Parameter of the path → attribute.
+    pub bound: BTreeMap<String, String>,
+    /// Properties that became no attributes, and why.
+    pub dropped: Vec<Reason>,
+}
+
+/// Whether the answer's properties become attributes too.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Answer {
+    Kept,
+    /// Terraform has no place for it.
+    Told,
+}
+
+/// The call, or why it cannot be made of attributes.
+pub fn lower(
+    context: Context<'_>,
+    (name, index): (&str, usize),
+    (own, about): (&OperationMapping, Option<&ResourceMapping>),
+    answer: Answer,
+    sink: &mut Sink,
+) -> Result<Invocation, String> {
+    let Context { api, servers, .. } = context;
+    let call = &api.operations[index];
+    if let Some(refused) = unsupported::unsendable(call) {
+        return Err(refused);
+    }
+    envelope::report(api, call, Some(own), sink);
+    let (wrap, sent) = envelope::request(api, call, &name.into(), Some(own));
+    let mut dropped = unsupported::non_object_variants(api, call, "takes", sent.as_ref());
+    let sent = sent.map(|schema| infer::flat(api, &schema));
+    if let Some(schema) = sent.as_ref()
+        && !matches!(schema.shape, Shape::Object(_))
+    {
+        return Err(format!(
+            "`{}` takes a body that is no JSON object",
+            call.call()
+        ));
+    }
+    let answered = call.success().map(|schema| {
+        let (pointer, schema) = envelope::answer(api, schema, &name.into(), Some(own));
+        (pointer, infer::flat(api, &schema))
+    });
+    let kept = answered.as_ref().filter(|_| answer == Answer::Kept);
+    let shapes = Shapes {
+        create: sent.clone(),
+        read: kept.map(|(_, schema)| schema.clone()),
+        ..Shapes::default()
+    };
+    let first = shapes.first().map(|schema| schema.position.clone());
+    let scope = Scope {
+        objects: Objects::new(context.objects.pinned.of(Some(index))).into(),
+        updatable: Updatable::Yes,
+        ..context.scope(Vec::from_iter(first), name, about)
+    };
+    let mut tree = AttributeTree::lower(api, &shapes, scope, name, sink);
+    tree.prune(name, sink)?;
+    dropped.extend(tree.take_dropped());
+    let AttributeTree {
+        mut attributes,
+        scope,
+    } = tree;
+    let mut bound = bind_path(context, call, name, &mut attributes)?;
+    let mut lowered = request::lower(api, servers, call, &bound, Some(own));
+    request::wrap(&mut lowered, wrap);
+    if sent.is_none() && own.body.is_none() {
+        lowered.body = Body::None;
+    }
+    if let Some((pointer, _)) = answered.filter(|_| answer == Answer::Kept) {
+        lowered.unwraps = pointer;
+    }
+    filters::add(
+        context,
+        call,
+        name,
+        None,
+        &mut lowered,
+        &mut attributes,
+        sink,
+    );
+    plain(&mut attributes);
+    let settings = context.rules.of(Owner::Call, &[name], &shapes, about);
+    settings.settle_secrets(&attributes, &scope);
+    settings.apply(&mut attributes, sink);
+    if let Some(about) = about {
+        inapplicable::of_invocation(about, name, sink);
+        renaming::follow_call(&mut lowered, about);
+        bound.clone_from(&lowered.path_parameters);
+    }
+    // What is obtained for one run, Terraform shows to nobody.
+    if answer == Answer::Told {
+        likely_secrets::report_under("actions", &scope, name, about, sink);
+    }
+    Ok(Invocation {
+        attributes,
+        call: lowered,
+        bound,
+        dropped,
+    })
+}
+
+/// Adds an attribute for each path parameter, and returns their names by parameter.
+fn bind_path(
+    context: Context<'_>,
+    call: &openapi::Operation,
+    name: &str,
+    attributes: &mut AttributeMap,
+) -> Result<BTreeMap<String, String>, String> {
+    let mut bound = BTreeMap::new();
+    for parameter in infer::parameters(&call.path) {
+        let attribute = in_path(context, call, &parameter, name);
+        let Some((mut name, attribute)) = attribute else {
+            return Err(format!(
+                "no Terraform name can be made of `{{{parameter}}}`"
+            ));
+        };
+        let computed = |one: &Attribute| one.presence == Presence::Computed;
+        if attributes.get(&name).is_some_and(|one| !computed(one)) {
+            name.push_str("_in_path");
+        }
+        attributes.insert(name.clone(), attribute);
+        bound.insert(parameter, name);
+    }
+    Ok(bound)
+}
+
+/// The attribute of a parameter of the path.
+fn in_path(
+    context: Context<'_>,
+    call: &openapi::Operation,
+    wire: &str,
+    noun: &str,
+) -> Option<(String, Attribute)> {
+    let name = naming::root_attribute(wire, noun).ok()?.name;
+    let mut declared = call.parameters.iter();
+    let declared = declared.find(|one| one.location == Location::Path && one.name == wire);
+    let Some(parameter) = declared else {
+        return construct::path_argument(call, wire, noun);
+    };
+    let mut made = parameter::attribute(context.api, parameter, &name, Presence::Required, None);
+    let single = address::is_scalar(&made.kind);
+    if !single {
+        made.kind = Kind::String;
+        made.validators.clear();
+    }
+    Some((name, made))
+}
+
+/// Without what is said of an object's later life, which there is none of.
+fn plain(attributes: &mut AttributeMap) {
+    let later = ["plan.", "replace.", "sent."];
+    for attribute in attributes.values_mut() {
+        let reasons = &mut attribute.reasons;
+        reasons.retain(|reason| !later.iter().any(|start| reason.rule.starts_with(start)));
+        if attribute.sent == Sent::OnCreate {
+            attribute.sent = Sent::Always;
+        }
+        attribute.plan = PlanRule::AsConfigured;
+        attribute.replaces = false;
+        attribute.write_only = false;
+        if let Some(members) = attribute.kind.object_mut() {
+            plain(members);
+        }
+    }
+}
+
+/// Leaves what can be configured: nobody would see the rest.
+pub fn configured(attributes: &mut AttributeMap) {
+    attributes.retain(|_, attribute| attribute.presence != Presence::Computed);
+    for attribute in attributes.values_mut() {
+        // Nobody reads answers, so nothing needs to be said of them.
+        attribute.returned = Returned::Always;
+        if attribute.presence == Presence::OptionalComputed {
+            attribute.presence = Presence::Optional;
+        }
+        if !matches!(attribute.kind, Kind::Json | Kind::Dynamic) {
+            attribute.equality = Equality::Exact;
+        }
+        if let Some(members) = attribute.kind.object_mut() {
+            configured(members);
+            for member in members.values_mut() {
+                if member.presence == Presence::Optional {
+                    // The server has the same one.
+                    member.default = None;
+                }
+            }
+        }
+    }
+}

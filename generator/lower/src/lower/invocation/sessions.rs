@@ -1,0 +1,95 @@
+//! Ephemeral resources that nobody has listed: sessions and tokens that end, or can be given back.
+
+use super::ephemeral;
+use crate::diagnostic::Sink;
+use crate::infer::{self, roles};
+use crate::lower::context::Context;
+use crate::lower::reference::{lookup, operation_index};
+use crate::mapping::{EphemeralMapping, Extent, OperationMapping, ResourceMapping};
+use crate::model::{Presence, Provider};
+use crate::naming;
+use crate::openapi::{Api, Method};
+
+/// Adds them where `generate` says `ephemeral: auto`. `is_open` says which operations may be called.
+pub fn add(
+    context: Context<'_>,
+    provider: &mut Provider,
+    used: &mut [bool],
+    is_open: impl Fn(usize) -> bool,
+    sink: &mut Sink,
+) {
+    let Context { api, mapping, .. } = context;
+    if mapping.generate.ephemeral != Extent::Auto {
+        return;
+    }
+    let called = operation_index::called(provider);
+    let actions = mapping.actions.values();
+    let actions: Vec<usize> = actions
+        .filter_map(|own| lookup::find(api, &own.operation, &mut Sink::default()))
+        .collect();
+    let free = (0..api.operations.len()).filter(|index| {
+        let call = &api.operations[*index];
+        is_open(*index)
+            && !actions.contains(index)
+            && roles::opens_session(call)
+            && !called.contains(&operation_index::spelled(call))
+    });
+    for (name, open) in infer::actions(api, free.collect()) {
+        let name = naming::singular(&name);
+        let type_name = format!("{}_{name}", provider.name);
+        let item = format!("{}/{{}}", infer::key(&api.operations[open].path));
+        let close = context
+            .calls
+            .at(Method::Delete, &item)
+            .filter(|index| is_open(*index));
+        let own = entry(api, open, close);
+        // What cannot be one is no fault of a mapping; it stays under `skipped`.
+        let mut trial = Sink::default();
+        let Ok(Some(tried)) = ephemeral::lower(context, &name, &own, &mut trial) else {
+            continue;
+        };
+        let has_secret = tried
+            .attributes
+            .values()
+            .any(|one| one.sensitive && one.presence == Presence::Computed);
+        let ends = tried.close.is_some() || tried.expires.is_some();
+        if trial.has_errors() || !has_secret || !ends || provider.ephemeral.contains_key(&type_name)
+        {
+            continue;
+        }
+        let Ok(Some(mut made)) = ephemeral::lower(context, &name, &own, sink) else {
+            continue;
+        };
+        made.reasons
+            .retain(|reason| reason.rule != "ephemeral.mapping");
+        made.reasons.push(infer::reason(
+            "ephemeral.session",
+            "a POST answers a secret that ends or can be given back",
+        ));
+        context.share(&mut made.attributes);
+        provider.ephemeral.insert(type_name, made);
+        for index in close.into_iter().chain([open]) {
+            used[index] = true;
+        }
+    }
+}
+
+/// What a mapping would say.
+fn entry(api: &Api, open: usize, close: Option<usize>) -> EphemeralMapping {
+    let call = |index: usize| {
+        let operation = &api.operations[index];
+        OperationMapping {
+            call: Some(operation.call()),
+            ..OperationMapping::at(&operation.position)
+        }
+    };
+    let position = &api.operations[open].position;
+    EphemeralMapping {
+        position: position.clone(),
+        open: call(open),
+        renew: None,
+        close: close.map(call),
+        about: ResourceMapping::at(position),
+        expires: None,
+    }
+}

@@ -1,0 +1,200 @@
+//! What becomes of an object when Terraform destroys it.
+
+use crate::diagnostic::{Code, Diagnostic, Sink};
+use crate::infer::{self, Form, json_pointer, keywords};
+use crate::lower::attribute::construct;
+use crate::lower::context::{Context, Subject};
+use crate::lower::field::per_body::Shapes;
+use crate::lower::operation::request;
+use crate::lower::overrides::renaming::renamed;
+use crate::lower::reference::lookup::unmatched;
+use crate::lower::reference::response_property::{self, Found};
+use crate::mapping::ResourceMapping;
+use crate::model::{
+    Attribute, AttributeMap, Body, Kind, Literal, OnDestroy, PlanRule, Presence, Reason, Resource,
+    Returned, Sent, SoftDelete,
+};
+use crate::openapi::{Api, Method, Operation};
+
+/// The policy. An API that cannot delete leaves objects behind, so that is told unless the mapping
+/// says it; settings which always exist are no loss.
+pub fn decide(
+    subject: Subject<'_>,
+    create: &Operation,
+    delete: Option<&Operation>,
+    reasons: &mut Vec<Reason>,
+) -> OnDestroy {
+    let (context, proposal, own) = (subject.context, subject.proposal, subject.own);
+    if let Some(policy) = own.and_then(|own| own.on_destroy.clone()) {
+        if let OnDestroy::Reset(values) = policy {
+            let values = values.into_iter();
+            let values = values.map(|(name, value)| (renamed(own, &name).to_owned(), value));
+            return OnDestroy::Reset(values.collect());
+        }
+        return policy;
+    }
+    if delete.is_some() {
+        return OnDestroy::Delete;
+    }
+    reasons.push(infer::reason("destroy.forget", "no operation deletes it"));
+    if proposal.form != Form::Singleton {
+        context.undeleted.note(&proposal.name, &create.position);
+    }
+    OnDestroy::Forget
+}
+
+/// The name of the attribute that protects objects.
+const PROTECTION: &str = "deletion_protection";
+
+/// Makes the attribute that protects objects, if the mapping wants one, and tells its name.
+pub fn protect(
+    attributes: &mut AttributeMap,
+    own: Option<&ResourceMapping>,
+    sink: &mut Sink,
+) -> String {
+    let Some(own) = own.filter(|own| own.protect) else {
+        return String::new();
+    };
+    if attributes.contains_key(PROTECTION) {
+        sink.push(
+            Diagnostic::error(
+                Code::NameCollision,
+                format!("the API has a `{PROTECTION}` of its own"),
+            )
+            .at(&own.position.child("protect"), "asked for here")
+            .help("remove `protect`, or rename the other attribute"),
+        );
+        return String::new();
+    }
+    let attribute = Attribute {
+        presence: Presence::OptionalComputed,
+        plan: PlanRule::KeepsPriorValue,
+        sent: Sent::Never,
+        returned: Returned::Never,
+        default: Some(Literal::Boolean(true)),
+        description: "Prevents Terraform from destroying or replacing the resource. It is not \
+                      sent to the API."
+            .to_owned(),
+        reasons: vec![infer::reason("mapping.protect", "the mapping says so")].into(),
+        wire: PROTECTION.to_owned(),
+        kind: Kind::Boolean,
+        ..construct::plain()
+    };
+    attributes.insert(PROTECTION.to_owned(), attribute);
+    PROTECTION.to_owned()
+}
+
+/// What a delete sends, and what the mapping says of all operations on an object that exists.
+pub fn settle(subject: Subject<'_>, delete: Option<&Operation>, resource: &mut Resource) {
+    let Context { api, mapping, .. } = subject.context;
+    let Resource {
+        operations,
+        attributes,
+        ..
+    } = resource;
+    if let (Some(delete), Some(call)) = (delete, &mut operations.delete)
+        && call.body == Body::ByMethod
+    {
+        call.body = body(api, delete, attributes);
+        request::supply_required_body(api, delete, call);
+    }
+    let own = subject
+        .own
+        .map(|own| &own.gone)
+        .filter(|gone| !gone.is_empty());
+    let gone = own.unwrap_or(&mapping.defaults.gone);
+    let optional = [operations.update.as_mut(), operations.delete.as_mut()];
+    for operation in (operations.read.as_mut())
+        .into_iter()
+        .chain(optional.into_iter().flatten())
+    {
+        if operation.gone.is_empty() {
+            operation.gone.clone_from(gone);
+        }
+    }
+}
+
+/// What a delete has to send: the attributes that its body names, where it must have one or is a
+/// verb that takes one.
+fn body(api: &Api, delete: &Operation, attributes: &AttributeMap) -> Body {
+    let is_delete = delete.method == Method::Delete;
+    let needed = delete
+        .request
+        .as_ref()
+        .is_some_and(|request| request.required);
+    let schema = delete.body().and_then(|body| body.schema.as_ref());
+    let schema = schema.filter(|_| needed || !is_delete);
+    let schema = schema.map(|schema| infer::flat(api, schema));
+    let properties = schema.as_ref().map(|schema| schema.properties());
+    let has = |attribute: &Attribute| {
+        let mut properties = properties.into_iter().flatten();
+        properties.any(|property| property.name == attribute.request_property())
+    };
+    let named = attributes
+        .iter()
+        .filter(|(_, attribute)| has(attribute) && !attribute.write_only);
+    let names: Vec<String> = named.map(|(name, _)| name.clone()).collect();
+    match (names.is_empty(), is_delete) {
+        (false, _) => Body::Only(names),
+        (true, true) => Body::ByMethod,
+        (true, false) => Body::None,
+    }
+}
+
+/// The sign of deleted objects, as a place in answers. The attribute may be one that the mapping
+/// ignores: what is deleted is not shown.
+pub fn soft_delete(
+    subject: Subject<'_>,
+    attributes: &AttributeMap,
+    shapes: &Shapes,
+    sink: &mut Sink,
+) -> Option<SoftDelete> {
+    let api = subject.context.api;
+    let stated = subject.own?.soft_delete.as_ref()?;
+    match pointer(attributes, &stated.value.field) {
+        Some(field) => {
+            let read = shapes.read.as_ref().map(|read| &read.position);
+            let found = read.map(|read| response_property::find(api, read, &field));
+            if let Some(Found::At(found)) = found {
+                let known = keywords::enum_values(api, &found);
+                let strange = stated.value.values.iter().enumerate();
+                let strange = strange.filter(|(_, value)| !known.contains(value));
+                for (index, value) in strange.filter(|_| !known.is_empty()) {
+                    let name = &stated.value.field;
+                    let message = format!("`{name}` is never `{value}`");
+                    let place = stated.position.child("values").child(&index.to_string());
+                    unmatched(sink, &place, message, value, known.clone());
+                }
+            }
+            Some(SoftDelete {
+                field,
+                values: stated.value.values.clone(),
+            })
+        }
+        None => {
+            let name = &stated.value.field;
+            let known = attributes.keys().cloned().collect();
+            let message = format!("there is no attribute `{name}`");
+            unmatched(sink, &stated.position, message, name, known);
+            None
+        }
+    }
+}
+
+/// Where the attribute with this address is in the JSON of the object.
+fn pointer(attributes: &AttributeMap, address: &str) -> Option<String> {
+    let (name, rest) = match address.split_once('.') {
+        Some((name, rest)) => (name, Some(rest)),
+        None => (address, None),
+    };
+    let attribute = attributes.get(name)?;
+    let own = match attribute.wire.starts_with('/') {
+        true => attribute.wire.clone(),
+        false => json_pointer::of(&[&attribute.wire]),
+    };
+    match (rest, &attribute.kind) {
+        (None, _) => Some(own),
+        (Some(rest), Kind::Object(members)) => Some(format!("{own}{}", pointer(members, rest)?)),
+        (Some(_), _) => None,
+    }
+}

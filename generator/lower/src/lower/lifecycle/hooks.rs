@@ -1,0 +1,74 @@
+//! Where code of the author's own steps in: the places that the mapping lists, checked.
+
+use crate::diagnostic::Sink;
+use crate::infer::Proposal;
+use crate::lower::context::Subject;
+use crate::lower::reference::lookup::unmatched;
+use crate::model::Resource;
+use std::collections::BTreeSet;
+
+/// Places of one attribute.
+const OF_ATTRIBUTES: [&str; 2] = ["encode", "decode"];
+
+/// The hook points of the whole object that it has an operation for.
+fn points(proposal: &Proposal, resource: &Resource) -> impl Iterator<Item = &'static str> {
+    let calls = &resource.operations;
+    let listed = proposal.list.is_some() || resource.find.is_some();
+    let all = [
+        ("plan", true),
+        ("before_create", true),
+        ("before_update", calls.update.is_some()),
+        ("before_delete", calls.delete.is_some()),
+        ("before_read", calls.read.is_some()),
+        ("before_list", listed),
+        ("before_then", !calls.then.is_empty()),
+        ("after_read", calls.read.is_some()),
+        ("after_delete", true),
+    ];
+    let there = all.into_iter().filter(|(_, is_there)| *is_there);
+    there.map(|(place, _)| place)
+}
+
+/// The places, sorted.
+pub fn decide(subject: Subject<'_>, resource: &Resource, sink: &mut Sink) -> Vec<String> {
+    let mut places = BTreeSet::new();
+    for place in subject.own.into_iter().flat_map(|own| &own.hooks) {
+        let value = place.value.as_str();
+        let known = match value.split_once('.') {
+            None => points(subject.proposal, resource).any(|known| known == value),
+            Some((of, attribute)) => {
+                OF_ATTRIBUTES.contains(&of) && resource.attributes.contains_key(attribute)
+            }
+        };
+        if known {
+            places.insert(value.to_owned());
+            continue;
+        }
+        let name = &subject.proposal.name;
+        let message = format!("`{name}` has no place `{value}` for a hook");
+        let of_attributes = resource.attributes.keys().flat_map(|attribute| {
+            OF_ATTRIBUTES
+                .iter()
+                .map(move |of| format!("{of}.{attribute}"))
+        });
+        let all = points(subject.proposal, resource)
+            .map(str::to_owned)
+            .chain(of_attributes);
+        unmatched(sink, &place.position, message, value, all.collect());
+    }
+    places.into_iter().collect()
+}
+
+/// The name of `resource` where its hooks belong to the data sources of the same objects, too.
+pub fn of_data_source(type_name: &str, resource: Option<&Resource>) -> String {
+    let places = resource.into_iter().flat_map(|resource| &resource.hooks);
+    let mut places = places.map(String::as_str);
+    let reads = |place: &str| {
+        matches!(place, "before_read" | "before_list" | "after_read")
+            || place.starts_with("decode.")
+    };
+    match places.any(reads) {
+        true => type_name.to_owned(),
+        false => String::new(),
+    }
+}

@@ -1,0 +1,30 @@
+//! What is worked on by one at a time.
+
+use crate::diagnostic::Sink;
+use crate::infer;
+use crate::lower::attribute::address;
+use crate::lower::reference::lookup::unmatched;
+use crate::mapping::ResourceMapping;
+use crate::model::{AttributeMap, Reason};
+
+/// The key that the mapping gives, whose names are those of attributes with a single value.
+pub fn decide(
+    own: Option<&ResourceMapping>,
+    (name, attributes): (&str, &AttributeMap),
+    reasons: &mut Vec<Reason>,
+    sink: &mut Sink,
+) -> String {
+    let Some(said) = own.and_then(|own| own.waiting.lock.as_ref()) else {
+        return String::new();
+    };
+    let known = address::scalars(attributes);
+    let named = said.value.split('{').skip(1);
+    for attribute in named.filter_map(|part| Some(part.split_once('}')?.0)) {
+        if !known.iter().any(|known| known == attribute) {
+            let text = format!("`{name}` has no attribute `{attribute}` of a single value");
+            unmatched(sink, &said.position, text, attribute, known.clone());
+        }
+    }
+    reasons.push(infer::reason("mapping.lock", "the mapping says so"));
+    said.value.clone()
+}

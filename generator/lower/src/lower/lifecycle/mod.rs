@@ -1,0 +1,80 @@
+//! The lifecycle pass: how a resource is imported, updated, waited for and destroyed.
+
+pub mod destroy;
+pub mod hooks;
+mod lock;
+pub mod polling;
+pub mod then;
+pub mod update;
+mod version_field;
+mod wait;
+
+use crate::diagnostic::Sink;
+use crate::lower::context::{Context, Subject};
+use crate::lower::field::Fields;
+use crate::lower::identity::id_source;
+use crate::lower::operation::bodies::Bodies;
+use crate::lower::operation::crud::Crud;
+use crate::lower::operation::{conditional_headers, import_id};
+use crate::lower::overrides::{ownership, write_only_version};
+use crate::mapping::ResourceMapping;
+use crate::model::Resource;
+use crate::openapi::{Operation, Schema};
+
+pub fn decide(
+    subject: Subject<'_>,
+    crud: &Crud<'_>,
+    bodies: &Bodies<'_>,
+    fields: &Fields,
+    resource: &mut Resource,
+    sink: &mut Sink,
+) {
+    import_id::complete(
+        &mut resource.import,
+        &resource.operations,
+        &resource.attributes,
+    );
+    version_field::settle(subject.own, fields, resource, sink);
+    update::send_required(
+        &bodies.shapes,
+        &mut resource.operations,
+        &resource.attributes,
+    );
+    id_source::follow_upsert(&mut resource.operations, &resource.attributes);
+    destroy::settle(subject, crud.delete, resource);
+    add_safeguards(subject.own, resource, sink);
+    let writes = (crud.create, crud.update, crud.delete);
+    add_waits(subject, writes, &bodies.object, resource, sink);
+    resource.hooks = hooks::decide(subject, resource, sink);
+}
+
+/// Conditional requests, deletion protection, versions of write-only values and partial ownership.
+pub fn add_safeguards(own: Option<&ResourceMapping>, resource: &mut Resource, sink: &mut Sink) {
+    conditional_headers::settle(own, &mut resource.operations, &mut resource.reasons, sink);
+    resource.protected_by = destroy::protect(&mut resource.attributes, own, sink);
+    resource.versions = write_only_version::add(&mut resource.attributes, own, sink);
+    resource.owns_listed =
+        ownership::listed(&mut resource.attributes, &resource.operations, own, sink);
+}
+
+/// Waits, timeouts and the lock. `object` is what a read returns.
+pub fn add_waits(
+    subject: Subject<'_>,
+    (create, update, delete): (&Operation, Option<&Operation>, Option<&Operation>),
+    object: &Schema,
+    resource: &mut Resource,
+    sink: &mut Sink,
+) {
+    let Context { api, mapping, .. } = subject.context;
+    let facts = wait::Facts {
+        api,
+        name: &subject.proposal.name,
+        create,
+        update,
+        delete,
+        answer: object,
+        attributes: &resource.attributes,
+        operations: &resource.operations,
+    };
+    resource.waiting = wait::decide(facts, mapping, subject.own, &mut resource.reasons, sink);
+}

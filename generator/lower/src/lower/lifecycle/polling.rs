@@ -1,0 +1,172 @@
+//! Operations that the mapping waits for: what it names of them is held against the document.
+
+use crate::diagnostic::{Sink, nearest};
+use crate::infer::{self, json_pointer, keywords};
+use crate::lower::attribute::address;
+use crate::lower::reference::lookup::unmatched;
+use crate::lower::reference::response_property::{self, Found, Wanted};
+use crate::mapping::Placed;
+use crate::model::{AttributeMap, Sign, Wait};
+use crate::openapi::{Api, Method, Operation};
+
+/// What may begin an operation, and what its address may be made of.
+#[derive(Clone, Copy)]
+pub struct Begun<'a> {
+    pub api: &'a Api,
+    pub calls: &'a [&'a Operation],
+    pub attributes: &'a AttributeMap,
+}
+
+impl Begun<'_> {
+    /// Tells of what the document does not have.
+    pub fn report(&self, wait: &Placed<Wait>, sink: &mut Sink) {
+        let url = wait.position.child("operation").child("url");
+        match &wait.value.sign {
+            Sign::Attribute(_) | Sign::Gone => {}
+            Sign::Header(name) => {
+                for call in self.calls {
+                    response_property::header(call, name, &url, sink);
+                }
+            }
+            Sign::Answer(text) => {
+                let pointer = response_property::pointer(text);
+                let has = |call: &&&Operation| {
+                    let answer = call.success();
+                    let found =
+                        answer.map(|answer| response_property::find(self.api, answer, &pointer));
+                    matches!(found, Some(Found::At(_)))
+                };
+                if let Some(call) = self.calls.iter().find(has) {
+                    let told = (pointer.as_str(), &url);
+                    response_property::report(
+                        self.api,
+                        (call, call.success()),
+                        told,
+                        Wanted::Text,
+                        sink,
+                    );
+                } else if !self.answers(text) {
+                    let message = format!("no answer that the document describes has `{text}`");
+                    let help = "an answer without it has begun nothing";
+                    sink.push(
+                        response_property::doubt(message, help)
+                            .at_value(&url, "where an operation would be told"),
+                    );
+                }
+            }
+            Sign::Path(path) => {
+                for name in infer::parameters(path) {
+                    let known = address::has_scalar(self.attributes, &name);
+                    if !known && !self.answers(&name) {
+                        let message = format!(
+                            "`{{{name}}}` is neither an attribute nor in an answer that the document \
+                             describes"
+                        );
+                        let help = "an answer without it has begun nothing";
+                        sink.push(
+                            response_property::doubt(message, help)
+                                .at_value(&url, "filled from there"),
+                        );
+                    }
+                }
+                self.shown(path, wait, sink);
+            }
+        }
+    }
+
+    /// Whether an answer may have a value there.
+    fn answers(&self, text: &str) -> bool {
+        let pointer = response_property::pointer(text);
+        let mut answers = self
+            .calls
+            .iter()
+            .filter_map(|call| call.success())
+            .peekable();
+        // Of an answer without a schema nothing is known.
+        let unknown = answers.peek().is_none();
+        unknown
+            || answers
+                .any(|answer| response_property::find(self.api, answer, &pointer) != Found::Missing)
+    }
+
+    /// Holds what is read of the operation against the document, where that has the path.
+    fn shown(&self, path: &str, wait: &Placed<Wait>, sink: &mut Sink) {
+        let place = wait.position.child("operation");
+        let key = infer::key(path);
+        let reads = |one: &&Operation| one.method == Method::Get;
+        let mut all = self.api.operations.iter().filter(reads);
+        let Some(call) = all.clone().find(|one| infer::key(&one.path) == key) else {
+            let known: Vec<String> = all.by_ref().map(|one| one.path.clone()).collect();
+            let help = match nearest(known, path) {
+                Some(nearest) => format!("did you mean `{nearest}`?"),
+                None => "the document has none at all".to_owned(),
+            };
+            let message = format!("the document has no GET at `{path}`");
+            let place = place.child("url");
+            sink.push(
+                response_property::doubt(message, &help)
+                    .at_value(&place, "asked what becomes of the operation"),
+            );
+            return;
+        };
+        let Wait {
+            field,
+            message,
+            error,
+            result,
+            ..
+        } = &wait.value;
+        for (key, text, wanted) in [
+            ("field", field, Wanted::Single),
+            ("message", message, Wanted::Anything),
+            ("error", error, Wanted::Anything),
+            ("result", result, Wanted::Anything),
+        ] {
+            let Some(answer) = call.success().filter(|_| !text.is_empty()) else {
+                continue;
+            };
+            let (pointer, place) = (response_property::pointer(text), place.child(key));
+            if response_property::find(self.api, answer, &pointer) == Found::Missing {
+                let message = format!("the answer of `{}` has no property `{text}`", call.call());
+                let known = json_pointer::suggestions(self.api, answer, &pointer);
+                let help = format!("the document names `{}`", known.join("`, `"));
+                sink.push(
+                    response_property::doubt(message, &help).at(&place, "read of the operation"),
+                );
+                continue;
+            }
+            let told = (pointer.as_str(), &place);
+            response_property::report(self.api, (call, Some(answer)), told, wanted, sink);
+        }
+        self.states(call, wait, sink);
+    }
+
+    fn states(&self, call: &Operation, wait: &Placed<Wait>, sink: &mut Sink) {
+        let field = &wait.value.field;
+        let Some(answer) = call.success().filter(|_| !field.is_empty()) else {
+            return;
+        };
+        let Found::At(found) =
+            response_property::find(self.api, answer, &response_property::pointer(field))
+        else {
+            return;
+        };
+        let values = keywords::enum_values(self.api, &found);
+        if values.is_empty() {
+            return;
+        }
+        let place = wait.position.child("operation");
+        for (key, states) in [("done", &wait.value.done), ("fail", &wait.value.fail)] {
+            for (index, state) in states.iter().enumerate() {
+                if !values.contains(state) {
+                    let text = format!(
+                        "`{field}` in the answer of `{}` is never `{state}`",
+                        call.call()
+                    );
+                    let place = place.child(key).child(&index.to_string());
+                    unmatched(sink, &place, text, state, values.clone());
+                }
+            }
+        }
+    }
+}

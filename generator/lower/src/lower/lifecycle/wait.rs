@@ -1,0 +1,332 @@
+//! What takes its time: as the mapping says, or as the document shows beyond doubt.
+
+use super::polling::Begun;
+use super::{lock, then};
+use crate::diagnostic::{Code, Diagnostic, Sink};
+use crate::infer::status::{self, State};
+use crate::infer::{self, keywords, long_running};
+use crate::lower::attribute::{address, collision};
+use crate::lower::reference::lookup::unmatched;
+use crate::mapping::{Mapping, Placed, ResourceMapping};
+use crate::model::{
+    AttributeMap, Kind, LifeStep, Operations, Presence, Reason, Sign, Wait, Waiting,
+};
+use crate::openapi::{Api, Operation, Schema};
+use std::collections::BTreeMap;
+
+/// What is known of a resource.
+#[derive(Clone, Copy)]
+pub struct Facts<'a> {
+    pub api: &'a Api,
+    pub name: &'a str,
+    pub create: &'a Operation,
+    pub update: Option<&'a Operation>,
+    pub delete: Option<&'a Operation>,
+    /// What a read finds.
+    pub answer: &'a Schema,
+    pub attributes: &'a AttributeMap,
+    pub operations: &'a Operations,
+}
+
+/// Twenty minutes, as providers by hand have it.
+const LIMIT: u64 = 20 * 60;
+
+/// What is waited for, and how long.
+pub fn decide(
+    facts: Facts<'_>,
+    mapping: &Mapping,
+    own: Option<&ResourceMapping>,
+    reasons: &mut Vec<Reason>,
+    sink: &mut Sink,
+) -> Waiting {
+    let whole = own;
+    let own = own.map(|own| &own.waiting);
+    let waits: Vec<Wait> = match own.and_then(|own| own.waits.as_ref()) {
+        Some(waits) => {
+            for wait in waits {
+                check(facts, wait, sink);
+                check_polling(facts, whole, wait, sink);
+            }
+            waits.iter().map(|wait| wait.value.clone()).collect()
+        }
+        None => inferred(facts, reasons),
+    };
+    let default = (!waits.is_empty()).then_some(LIMIT);
+    let timeouts = timeouts(facts, mapping, whole, default, reasons, sink);
+    let named = (facts.name, facts.attributes);
+    Waiting {
+        waits,
+        timeouts,
+        lock: lock::decide(whole, named, reasons, sink),
+        consistency: own.and_then(|own| own.consistency),
+    }
+}
+
+/// Validates a mapped wait against the operations that start it.
+fn check_polling(
+    facts: Facts<'_>,
+    whole: Option<&ResourceMapping>,
+    wait: &Placed<Wait>,
+    sink: &mut Sink,
+) {
+    let begins = |step: &LifeStep| match step {
+        LifeStep::Create => Some(facts.create),
+        LifeStep::Update => facts.update,
+        LifeStep::Delete => facts.delete,
+        LifeStep::Read => None,
+    };
+    let mut calls: Vec<_> = wait.value.after.iter().filter_map(begins).collect();
+    let following = then::used(facts.api, whole).into_iter();
+    calls.extend(following.map(|index| &facts.api.operations[index]));
+    let begun = Begun {
+        api: facts.api,
+        calls: &calls,
+        attributes: facts.attributes,
+    };
+    begun.report(wait, sink);
+}
+
+/// The timeout of each step in seconds.
+fn timeouts(
+    facts: Facts<'_>,
+    mapping: &Mapping,
+    whole: Option<&ResourceMapping>,
+    default: Option<u64>,
+    reasons: &mut Vec<Reason>,
+    sink: &mut Sink,
+) -> BTreeMap<LifeStep, u64> {
+    let own = whole.map(|own| &own.waiting);
+    let has = |step: LifeStep| match step {
+        LifeStep::Create | LifeStep::Read => true,
+        LifeStep::Update => facts.operations.update.is_some(),
+        LifeStep::Delete => facts.operations.delete.is_some(),
+    };
+    let all = [
+        LifeStep::Create,
+        LifeStep::Read,
+        LifeStep::Update,
+        LifeStep::Delete,
+    ];
+    let mut timeouts = BTreeMap::new();
+    for step in all.into_iter().filter(|step| has(*step)) {
+        let stated = own.and_then(|own| own.timeouts.get(&step));
+        let stated = stated.or_else(|| mapping.defaults.timeouts.get(&step));
+        let limit = stated.map(|limit| limit.value);
+        if let Some(limit) = limit.or(default) {
+            timeouts.insert(step, limit);
+        }
+    }
+    for (step, limit) in own.map(|own| own.timeouts.iter()).into_iter().flatten() {
+        if !has(*step) {
+            let message = format!("`{}` has no such step of its life", facts.name);
+            let known = all
+                .into_iter()
+                .filter(|step| has(*step))
+                .map(|step| word(step).to_owned());
+            unmatched(sink, &limit.position, message, word(*step), known.collect());
+        }
+    }
+    if facts.attributes.contains_key("timeouts") && !timeouts.is_empty() {
+        if let Some(limit) = own.and_then(|own| own.timeouts.values().next()) {
+            sink.push(
+                Diagnostic::error(
+                    Code::NameCollision,
+                    format!("`{}` has an attribute `timeouts` of its own", facts.name),
+                )
+                .at(&limit.position, "asked for here")
+                .help("rename the attribute, or remove `timeouts`"),
+            );
+        }
+        timeouts.clear();
+        collision::timeouts(facts.name, whole, sink);
+        reasons.push(infer::reason(
+            "timeouts.taken",
+            "the API itself has an attribute `timeouts`",
+        ));
+    }
+    timeouts
+}
+
+fn word(step: LifeStep) -> &'static str {
+    match step {
+        LifeStep::Create => "create",
+        LifeStep::Read => "read",
+        LifeStep::Update => "update",
+        LifeStep::Delete => "delete",
+    }
+}
+
+/// Attributes that a wait names exist, and have the states that it names.
+fn check(facts: Facts<'_>, wait: &Placed<Wait>, sink: &mut Sink) {
+    let Sign::Attribute(field) = &wait.value.sign else {
+        return;
+    };
+    let message = &wait.value.message;
+    let named = [("field", field), ("message", message)];
+    for (key, name) in named.into_iter().filter(|(_, name)| !name.is_empty()) {
+        let known = address::scalars(facts.attributes);
+        if !known.contains(name) {
+            let text = format!(
+                "`{}` has no attribute `{name}` of a single value",
+                facts.name
+            );
+            unmatched(sink, &wait.position.child(key), text, name, known);
+        }
+    }
+    let wire = facts.attributes.get(field).map(|attribute| &attribute.wire);
+    let states = wire.map(|wire| states(facts, wire)).unwrap_or_default();
+    if states.is_empty() {
+        return;
+    }
+    for (key, named) in [("done", &wait.value.done), ("fail", &wait.value.fail)] {
+        for (index, state) in named
+            .iter()
+            .enumerate()
+            .filter(|(_, one)| !states.contains(one))
+        {
+            let place = wait.position.child(key).child(&index.to_string());
+            let text = format!("`{field}` of `{}` is never `{state}`", facts.name);
+            unmatched(sink, &place, text, state, states.clone());
+        }
+    }
+}
+
+/// The values that a property of the answer may have.
+fn states(facts: Facts<'_>, wire: &str) -> Vec<String> {
+    let property = facts.answer.property(wire);
+    property.map_or_else(Vec::new, |property| {
+        keywords::enum_values(facts.api, &property.schema)
+    })
+}
+
+/// The attribute in which the API says why `status` is as it is.
+fn explanation(status: &str, attributes: &AttributeMap) -> Option<String> {
+    let words = ["message", "reason", "detail", "details"];
+    let mut names = [status, "error", "failure"]
+        .into_iter()
+        .flat_map(|of| words.map(|word| format!("{of}_{word}")));
+    names.find(|name| {
+        attributes.get(name).is_some_and(|one| {
+            one.presence == Presence::Computed && one.kind == Kind::String && !one.sensitive
+        })
+    })
+}
+
+/// What is certain: a state that only the API sets and that names the making of the object, and a
+/// deletion that is only accepted.
+fn inferred(facts: Facts<'_>, reasons: &mut Vec<Reason>) -> Vec<Wait> {
+    let mut waits = of_operations(facts, reasons);
+    let accepted = |operation: &Operation| {
+        let mut responses = operation.responses.iter();
+        let success = responses.find(|response| response.status.starts_with('2'));
+        success.is_some_and(|response| response.status == "202")
+    };
+    let status = ["status", "state"].into_iter().find_map(|name| {
+        let attribute = facts.attributes.get(name)?;
+        let is_text = attribute.kind == Kind::String;
+        (attribute.presence == Presence::Computed && is_text).then_some((name, attribute))
+    });
+    let mut going = None;
+    let mut ends = facts.operations.read.is_some();
+    if let Some((name, attribute)) = status {
+        let states = states(facts, &attribute.wire);
+        let of = |kind: State| -> Vec<String> {
+            let some = states
+                .iter()
+                .filter(|state| status::classified(state) == kind);
+            some.cloned().collect()
+        };
+        let (making, mut pending, mut done) =
+            (of(State::Making), of(State::Passing), of(State::Settled));
+        match accepted(facts.create) {
+            true => pending.extend(of(State::Open)),
+            false => done.extend(of(State::Open)),
+        }
+        let is_certain = !making.is_empty() || accepted(facts.create) && !pending.is_empty();
+        going = of(State::Going)
+            .pop()
+            .map(|state| format!("`{name}` may be `{state}`, so a deletion takes time"));
+        ends = of(State::Deleted).is_empty();
+        if is_certain && !done.is_empty() {
+            let sign = match making.first().or(pending.first()) {
+                Some(state) => format!("`{name}`, which only the API sets, may be `{state}`"),
+                None => String::new(),
+            };
+            reasons.push(infer::reason("wait.status", sign));
+            let mut after = vec![LifeStep::Create];
+            after.extend(facts.operations.update.as_ref().map(|_| LifeStep::Update));
+            waits.push(Wait {
+                after,
+                sign: Sign::Attribute(name.to_owned()),
+                done,
+                fail: of(State::Failed),
+                message: explanation(name, facts.attributes).unwrap_or_default(),
+                ..gone()
+            });
+        }
+    }
+    if facts.delete.is_some_and(accepted) {
+        going = Some("the deletion answers 202, so it is under way then".to_owned());
+    }
+    if let Some(because) = going
+        && facts.operations.delete.is_some()
+        && ends
+    {
+        reasons.push(infer::reason("wait.gone", because));
+        waits.push(gone());
+    }
+    if accepted(facts.create)
+        && !waits
+            .iter()
+            .any(|wait| wait.after.contains(&LifeStep::Create))
+    {
+        reasons.push(infer::reason(
+            "wait.undecided",
+            "the create answers 202, and nothing tells for certain when it is done: \
+                      `wait` in the mapping can say it",
+        ));
+    }
+    waits
+}
+
+fn of_operations(facts: Facts<'_>, reasons: &mut Vec<Reason>) -> Vec<Wait> {
+    let steps = [
+        (LifeStep::Create, Some(facts.create)),
+        (
+            LifeStep::Update,
+            facts.operations.update.as_ref().and(facts.update),
+        ),
+        (
+            LifeStep::Delete,
+            facts.operations.delete.as_ref().and(facts.delete),
+        ),
+    ];
+    let waits = steps.into_iter().filter_map(|(step, call)| {
+        let (wait, because) = long_running::wait(
+            facts.api,
+            call?,
+            Wait {
+                after: vec![step],
+                ..gone()
+            },
+        )?;
+        reasons.push(infer::reason("wait.operation", because));
+        Some(wait)
+    });
+    waits.collect()
+}
+
+fn gone() -> Wait {
+    Wait {
+        after: vec![LifeStep::Delete],
+        sign: Sign::Gone,
+        field: String::new(),
+        done: Vec::new(),
+        fail: Vec::new(),
+        message: String::new(),
+        error: String::new(),
+        result: String::new(),
+        every: None,
+        delay: None,
+    }
+}

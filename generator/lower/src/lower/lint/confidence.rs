@@ -1,0 +1,209 @@
+//! The guesses behind a resource that the mapping has not settled.
+
+use super::reasons;
+use crate::infer::{self, Form, Proposal, line, responses};
+use crate::lower::context::Context;
+use crate::lower::identity::missing_id;
+use crate::mapping::{ResourceMapping, Step};
+use crate::model::{Attribute, Confidence, Doubt, Kind, Presence, Resource, Returned, Sent};
+use crate::naming::fold;
+use crate::openapi::{Location, Method};
+
+/// The doubts that remain.
+pub fn doubts(
+    context: Context<'_>,
+    proposal: &Proposal,
+    own: Option<&ResourceMapping>,
+    resource: &Resource,
+) -> Vec<Doubt> {
+    if resource.element.is_some() {
+        return Vec::new();
+    }
+    let mut doubts = proposal.doubts.clone();
+    doubts.extend(of_read(context, proposal, resource));
+    doubts.extend(of_parameters(context, proposal, resource));
+    doubts.extend(of_update(context, proposal));
+    doubts.extend(of_identity(context, proposal, resource));
+    doubts.extend(of_unknown_id(context, proposal, resource));
+    for reason in &resource.reasons {
+        let (rule, because, line) = match reason.rule.as_str() {
+            "destroy.forget" => (
+                "delete.none",
+                "no operation deletes it",
+                "on_destroy: forget",
+            ),
+            "wait.undecided" => (
+                "wait.undecided",
+                "the create returns 202, and nothing shows when it has finished",
+                "wait: none",
+            ),
+            _ => continue,
+        };
+        doubts.push(medium(rule, because.to_owned(), vec![line.to_owned()]));
+    }
+    if let Some(own) = own {
+        doubts.retain(|doubt| !is_settled(doubt, own));
+        for doubt in &mut doubts {
+            doubt.confidence = doubt.confidence.max(Confidence::Medium);
+        }
+    }
+    doubts
+}
+
+/// Whether the entry has the key that the doubt is about.
+fn is_settled(doubt: &Doubt, own: &ResourceMapping) -> bool {
+    match doubt.rule.split('.').next() {
+        Some("create") => own.create.is_some(),
+        Some("parameters") => !own.parameters.is_empty(),
+        Some("read") => own.read.is_some(),
+        Some("update") => own.update.is_some() || own.skip.contains(&Step::Update),
+        Some("delete") => own.skip.contains(&Step::Delete),
+        Some("identity") => own.identity.id.is_some() || own.identity.find.is_some(),
+        _ => false,
+    }
+}
+
+fn medium(rule: &str, because: String, alternatives: Vec<String>) -> Doubt {
+    Doubt {
+        rule: rule.to_owned(),
+        because,
+        confidence: Confidence::Medium,
+        alternatives,
+    }
+}
+
+fn of_read(context: Context<'_>, proposal: &Proposal, resource: &Resource) -> Option<Doubt> {
+    let operations = &context.api.operations;
+    if resource.operations.read.is_none() {
+        let because = "no operation reads it, so drift goes unnoticed".to_owned();
+        return Some(medium("read.nothing", because, Vec::new()));
+    }
+    let Some(read) = proposal.read.map(|read| &operations[read]) else {
+        let list = operations[proposal.list?].call();
+        let because = format!("it counts as deleted whenever `{list}` does not show it");
+        return Some(medium(
+            "read.list",
+            because,
+            vec![format!("read: {{list: {list:?}}}")],
+        ));
+    };
+    let call = read.call();
+    let mut lines = vec![line("read", &call)];
+    if responses::assumed(context.api, &operations[proposal.create?], read).is_some() {
+        lines.push("read: {unwrap: data, undocumented: true}".to_owned());
+        let because = format!("`{call}` has no response schema, so that of the create is assumed");
+        return Some(medium("read.assumed", because, lines));
+    }
+    let mut sent = resource
+        .attributes
+        .values()
+        .filter(|one| one.sent != Sent::Never)
+        .peekable();
+    let is_blind = sent.peek().is_some() && sent.all(|one| one.returned == Returned::Never);
+    let because = format!("`{call}` returns nothing of what is sent, so drift goes unnoticed");
+    is_blind.then(|| medium("read.unrelated", because, lines))
+}
+
+/// Optional parameters are left out, which leaves little of a create that has no body.
+fn of_parameters(context: Context<'_>, proposal: &Proposal, resource: &Resource) -> Option<Doubt> {
+    let create = Some(&context.api.operations[proposal.create?])
+        .filter(|create| create.request.is_none())?;
+    let unsent = create.parameters.iter().filter(|one| {
+        one.location == Location::Query && !resource.operations.create.query.contains_key(&one.name)
+    });
+    let names: Vec<_> = unsent.map(|one| one.name.as_str()).collect();
+    names.first()?;
+    let because = format!(
+        "`{}` has no body, and its optional parameters cannot be set",
+        create.call()
+    );
+    Some(medium(
+        "parameters.unused",
+        because,
+        vec![format!("parameters: {}", serde_json::json!(names))],
+    ))
+}
+
+/// A PUT or PATCH on the item that was not chosen, although nothing else updates it.
+fn of_update(context: Context<'_>, proposal: &Proposal) -> Option<Doubt> {
+    let Context { api, calls, .. } = context;
+    let item = infer::key(infer::path(api, proposal));
+    let unused = [Method::Patch, Method::Put]
+        .into_iter()
+        .filter_map(|method| calls.at(method, &item))
+        .find(|index| proposal.update.is_none() && proposal.create != Some(*index))?;
+    let call = api.operations[unused].call();
+    let mut lines = vec!["skip: [update]".to_owned()];
+    lines.extend(infer::takes_object(api, unused).then(|| line("update", &call)));
+    let because = format!("every change replaces the object, although there is `{call}`");
+    Some(medium("update.unused", because, lines))
+}
+
+/// An id whose name has nothing in common with the parameter that it fills.
+fn of_identity(context: Context<'_>, proposal: &Proposal, resource: &Resource) -> Option<Doubt> {
+    const IDS: [&str; 3] = ["id", "uuid", "pk"];
+    let (parameter, name) = reasons::bindings(context.api, proposal, resource).pop()?;
+    let wire = fold(&resource.attributes.get(&name)?.wire);
+    let wanted = fold(&parameter);
+    let wants_id =
+        wanted.ends_with("id") || wanted.ends_with("identifier") || wanted == fold(&proposal.noun);
+    if proposal.form != Form::Item
+        || wanted.contains(&wire)
+        || wants_id && IDS.contains(&wire.as_str())
+    {
+        return None;
+    }
+    let may_identify = |(other, one): &(&String, &Attribute)| {
+        **other != name
+            && matches!(one.kind, Kind::String | Kind::Integer)
+            && one.returned == Returned::Always
+            && !one.sensitive
+            && ["id", "name", "key", "slug", "number"]
+                .iter()
+                .any(|end| other.ends_with(end))
+    };
+    let others = resource
+        .attributes
+        .iter()
+        .filter(may_identify)
+        .map(|(other, _)| other);
+    let lines = [&name]
+        .into_iter()
+        .chain(others.take(3))
+        .map(|name| line("id", name));
+    let because = format!("no property is named like `{{{parameter}}}`, so `{name}` fills it");
+    Some(medium("identity.guess", because, lines.collect()))
+}
+
+/// Whether the create's body is an object without named properties.
+pub fn is_free_form(Context { api, .. }: Context<'_>, proposal: &Proposal) -> bool {
+    let body = proposal
+        .create
+        .and_then(|create| api.operations[create].body()?.schema.as_ref());
+    body.is_some_and(|body| api.takes_any_object(&api.schema(body)))
+}
+
+/// A free-form object whose id is in no documented place: each create would leave an unmanaged object behind.
+fn of_unknown_id(context: Context<'_>, proposal: &Proposal, resource: &Resource) -> Option<Doubt> {
+    let create = &context.api.operations[proposal.create?];
+    let (parameter, name) = reasons::bindings(context.api, proposal, resource).pop()?;
+    let id = resource.attributes.get(&name)?;
+    let is_unknown = id.presence == Presence::Computed
+        && id.wire == format!("{{{parameter}}}")
+        && resource.operations.create.told.is_none()
+        && resource.find.is_none()
+        && !missing_id::has_location(create)
+        && is_free_form(context, proposal);
+    is_unknown.then(|| Doubt {
+        rule: "identity.unknown".to_owned(),
+        because: format!(
+            "the document does not say where the response to `{}` has `{{{parameter}}}`",
+            create.call()
+        ),
+        confidence: Confidence::Low,
+        alternatives: vec![
+            line("id", &format!("/{parameter}")),
+            line("id", &format!("/metadata/{parameter}")),
+        ],
+    })
+}

@@ -1,0 +1,130 @@
+//! The lints pass: reasons, doubts and warnings about finished types. Nothing here changes a schema.
+
+pub mod confidence;
+mod reasons;
+pub mod unused_operations;
+
+use crate::diagnostic::{Code, Diagnostic, Severity, Sink};
+use crate::lower::context::Subject;
+use crate::mapping::{Lint, Mapping};
+use crate::model::{Confidence, Provider, Resource};
+use crate::openapi::Api;
+use std::collections::BTreeMap;
+
+/// Completes the doubts and reasons of a resource.
+pub fn review(subject: Subject<'_>, resource: &mut Resource) {
+    let (context, proposal, own) = (subject.context, subject.proposal, subject.own);
+    resource.doubts = confidence::doubts(context, proposal, own, resource);
+    reasons::record(context.api, proposal, own, resource);
+}
+
+/// Reports the findings that the mapping's `lint` asks for.
+pub fn report(api: &Api, provider: &Provider, lint: Lint, sink: &mut Sink) {
+    sink.regrade(Code::LikelySecret, lint.unmarked_secrets);
+    if let Some(severity) = lint.unused_operations {
+        unused_operations(api, provider, severity, sink);
+    }
+    if let Some(severity) = lint.low_confidence {
+        low_confidence(provider, severity, sink);
+    }
+}
+
+fn unused_operations(api: &Api, provider: &Provider, severity: Severity, sink: &mut Sink) {
+    let open = provider.skipped.iter().filter(|one| !one.deliberate);
+    let reasons: BTreeMap<_, _> = open.map(|one| (&one.subject, &one.reason)).collect();
+    for operation in &api.operations {
+        let call = operation.call();
+        if let Some(reason) = reasons.get(&call) {
+            let finding = Diagnostic::error(Code::Lint, format!("`{call}` is not used: {reason}"))
+                .at(&operation.position, "")
+                .help(format!(
+                    "use it in the mapping, or add `\"{call}\"` to `ignore`"
+                ));
+            sink.push(Diagnostic {
+                severity,
+                ..finding
+            });
+        }
+    }
+}
+
+fn low_confidence(provider: &Provider, severity: Severity, sink: &mut Sink) {
+    let mut push = |message: String, help: String| {
+        let finding = Diagnostic::error(Code::Lint, message).help(help);
+        sink.push(Diagnostic {
+            severity,
+            ..finding
+        });
+    };
+    for (name, candidate) in &provider.candidates {
+        let doubts: Vec<_> = candidate
+            .doubts
+            .iter()
+            .map(|doubt| doubt.because.as_str())
+            .collect();
+        push(
+            format!(
+                "`{name}` is too doubtful to be generated: {}",
+                doubts.join("; ")
+            ),
+            format!(
+                "confirm it with `{name}: {}` under `resources`, or add it to `ignore`",
+                candidate.at
+            ),
+        );
+    }
+    for (name, resource) in &provider.resources {
+        for doubt in resource
+            .doubts
+            .iter()
+            .filter(|doubt| doubt.confidence == Confidence::Low)
+        {
+            let help = match doubt.alternatives.is_empty() {
+                true => "list it under `resources`, or add it to `ignore`".to_owned(),
+                false => format!("add `{}` to its entry", doubt.alternatives.join("` or `")),
+            };
+            push(
+                format!("`{name}` has low confidence: {}", doubt.because),
+                help,
+            );
+        }
+    }
+}
+
+/// Warns of each delete of the mapping that cannot tell one object from its siblings.
+pub fn report_deletes(provider: &Provider, mapping: &Mapping, sink: &mut Sink) {
+    for (name, own) in &mapping.resources {
+        let resource = provider.resources.get(&format!("{}_{name}", provider.name));
+        if let Some(delete) = own
+            .delete
+            .as_ref()
+            .filter(|_| resource.is_some_and(Resource::deletes_others))
+        {
+            sink.push(
+                Diagnostic::warning(
+                    Code::MappingContradiction,
+                    format!("destroying one `{name}` may delete all of them"),
+                )
+                .at(&delete.position, "this request does not name the object")
+                .help("name an operation whose path, parameters or `body` have the id"),
+            );
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_candidate_is_reported_with_the_line_that_confirms_it() {
+        let model = "{name: a, registry: a/a, version: '1', title: A, endpoint: {default: '', environment: A}, \
+                     candidates: {lamp: {at: /lamps, doubts: [{rule: r, because: odd, confidence: low}]}}}";
+        let provider = crate::source::from_yaml(model).expect("a model");
+        let mut sink = Sink::default();
+        low_confidence(&provider, Severity::Error, &mut sink);
+        assert!(sink.has_errors());
+        let help = sink.diagnostics()[0].help.as_deref().unwrap_or_default();
+        assert!(help.contains("`lamp: /lamps`"), "{help}");
+    }
+}

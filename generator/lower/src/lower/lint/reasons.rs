@@ -1,0 +1,121 @@
+//! Completes the reasons of a resource, so that each decision about it as a whole has one.
+
+use crate::diagnostic::Sink;
+use crate::infer::{self, Form, Proposal, reason};
+use crate::lower::operation::pagination;
+use crate::mapping::ResourceMapping;
+use crate::model::{Reason, Resource};
+use crate::openapi::Api;
+
+pub fn record(
+    api: &Api,
+    proposal: &Proposal,
+    own: Option<&ResourceMapping>,
+    resource: &mut Resource,
+) {
+    let mut reasons = std::mem::take(&mut resource.reasons);
+    if resource.element.is_none() {
+        operations(api, proposal, own, &mut reasons);
+    }
+    envelopes(resource, &mut reasons);
+    let bindings = bindings(api, proposal, resource);
+    for (position, (parameter, name)) in bindings.iter().enumerate() {
+        let rule = match position + 1 == bindings.len() && proposal.form == Form::Item {
+            true => "identity.path_parameter",
+            false => "parent.path_parameter",
+        };
+        reasons.push(reason(rule, format!("`{name}` fills `{{{parameter}}}`")));
+    }
+    if own.is_some_and(|own| own.waiting.waits.is_some()) {
+        reasons.push(reason("wait.mapping", "the mapping says what to wait for"));
+    } else if !reasons.iter().any(|one| one.rule.starts_with("wait.")) {
+        reasons.push(reason(
+            "wait.none",
+            "neither a status code nor a state calls for a wait",
+        ));
+    }
+    if let (Some(list), Some(read)) = (proposal.list, &resource.operations.read) {
+        let (list, own) = (&api.operations[list], own.and_then(|own| own.list.as_ref()));
+        // Only the reason is wanted: the calls have their pages, and faults are reported.
+        let paged = pagination::decide(api, list, own, &mut read.clone(), &mut Sink::default());
+        let none = || {
+            reason(
+                "pagination.none",
+                "the list shows no known way to a next page",
+            )
+        };
+        reasons.push(paged.unwrap_or_else(none));
+    }
+    resource.reasons = reasons;
+}
+
+/// Replaces the scores of operations that the mapping has overruled.
+fn operations(
+    api: &Api,
+    proposal: &Proposal,
+    own: Option<&ResourceMapping>,
+    reasons: &mut Vec<Reason>,
+) {
+    let mapped = own.map(|own| [&own.create, &own.read, &own.update, &own.delete, &own.list]);
+    let steps = [
+        ("create.", proposal.create),
+        ("read.", proposal.read),
+        ("update.", proposal.update),
+        ("delete.", proposal.delete),
+        ("list.", proposal.list),
+    ];
+    for (position, (step, chosen)) in steps.into_iter().enumerate() {
+        let said = mapped.and_then(|all| all[position].as_ref());
+        let is_named = said.is_some_and(|said| said.call.is_some());
+        if is_named || chosen.is_none() {
+            reasons.retain(|one| !(one.rule.starts_with(step) && proposal.reasons.contains(one)));
+        }
+        if let Some(index) = chosen.filter(|_| is_named) {
+            let because = format!("the mapping names `{}`", api.operations[index].call());
+            reasons.push(reason(&format!("{step}mapping"), because));
+        }
+    }
+    if proposal.update.is_none() {
+        reasons.push(reason("update.none", "no operation is used to update it"));
+    }
+}
+
+fn envelopes(resource: &Resource, reasons: &mut Vec<Reason>) {
+    let (operations, before) = (&resource.operations, reasons.len());
+    for (step, call) in [
+        ("create", Some(&operations.create)),
+        ("read", operations.read.as_ref()),
+        ("update", operations.update.as_ref()),
+    ] {
+        let Some(call) = call else { continue };
+        for (rule, body, place) in [
+            ("wrap", "request", &call.wraps),
+            ("unwrap", "response", &call.unwraps),
+        ] {
+            if !place.is_empty() {
+                let because = format!("the {body} is an envelope around `{place}`");
+                reasons.push(reason(&format!("{step}.{rule}"), because));
+            }
+        }
+    }
+    if reasons.len() == before {
+        reasons.push(reason(
+            "unwrap.none",
+            "requests and responses have no envelope",
+        ));
+    }
+}
+
+/// The parameters of the object's path in their order, each with the attribute that fills it.
+pub fn bindings(api: &Api, proposal: &Proposal, resource: &Resource) -> Vec<(String, String)> {
+    let own = &resource.operations;
+    let read = own.read.as_ref().filter(|_| proposal.read.is_some());
+    let call = read.or(own.delete.as_ref()).or(own.update.as_ref());
+    let bound = infer::parameters(infer::path(api, proposal))
+        .into_iter()
+        .filter_map(|parameter| {
+            let name = call?.path_parameters.get(&parameter)?.clone();
+            Some((parameter, name))
+        });
+    bound.collect()
+}

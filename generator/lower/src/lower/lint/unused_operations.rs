@@ -1,0 +1,114 @@
+//! Every operation of the document is called by something of the provider, or the model says why not.
+
+use crate::infer;
+use crate::lower::body::unsupported;
+use crate::lower::context::Context;
+use crate::lower::reference::lookup;
+use crate::lower::reference::operation_index::{self, Call};
+use crate::lower::selection::extent;
+use crate::model::{Provider, Skipped};
+use crate::openapi::{self, Api, Shape};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// What was decided of the operations of the document before, by index.
+#[derive(Clone, Copy)]
+pub struct Before<'a> {
+    /// Whether something was to call it.
+    pub chosen: &'a [bool],
+    /// Why a person, or what the document says, wants no call of it.
+    pub decided: &'a [Option<&'static str>],
+    /// What was called before the mapping's `generate` took things away.
+    pub called: &'a BTreeSet<Call>,
+}
+
+/// Tells of all operations that nothing in the provider calls.
+pub fn report(context: Context<'_>, provider: &mut Provider, before: Before<'_>) {
+    let Context {
+        api,
+        mapping,
+        uncalled,
+        ..
+    } = context;
+    let called = operation_index::called(provider);
+    let spelled: Vec<Call> = api
+        .operations
+        .iter()
+        .map(operation_index::spelled)
+        .collect();
+    let mut variants: BTreeMap<&Call, usize> = BTreeMap::new();
+    for call in &spelled {
+        *variants.entry(call).or_default() += 1;
+    }
+
+    for (index, operation) in api.operations.iter().enumerate() {
+        let call = &spelled[index];
+        let chosen = before.chosen[index];
+        if called.contains(call) && (chosen || variants[call] == 1) {
+            continue;
+        }
+        let mut entries = mapping.ignore.iter();
+        let ignored = entries.any(|entry| lookup::means(&entry.value, operation));
+        let decided = match ignored {
+            true => Some("the mapping ignores it"),
+            false => before.decided[index],
+        };
+        let left_out = (chosen && before.called.contains(call))
+            .then_some("the mapping's `generate` leaves out what would call it");
+        let decided = decided.or(left_out);
+        provider.skipped.push(Skipped {
+            subject: operation.call(),
+            deliberate: decided.is_some() || extent::takes_only_listed(mapping),
+            reason: match (decided, uncalled.reason(index)) {
+                (Some(decided), _) => decided.to_owned(),
+                (None, Some(because)) => because,
+                (None, None) => unused(api, operation),
+            },
+        });
+    }
+    provider
+        .skipped
+        .extend(api.bodiless.iter().map(|call| Skipped {
+            subject: call.clone(),
+            deliberate: true,
+            reason: "it shows no object and changes none".to_owned(),
+        }));
+}
+
+/// Why no group of operations has it.
+fn unused(api: &Api, operation: &openapi::Operation) -> String {
+    let body = operation.body().and_then(|body| body.schema.as_ref());
+    let in_bulk = body.is_some_and(|body| matches!(api.schema(body).shape, Shape::Array(_)));
+    if in_bulk && operation.commands().is_none() {
+        return "it takes a list of objects, and a resource is one".to_owned();
+    }
+    if let Some(union) = body.map(|body| infer::flat(api, body))
+        && matches!(union.shape, Shape::Union(_))
+    {
+        return format!("it takes {}", unsupported::instead(&union));
+    }
+    let last = infer::fixed_segments(&operation.path)
+        .last()
+        .copied()
+        .unwrap_or_default();
+    if let Some(name) = operation.unsupported().filter(|name| name.contains("xml")) {
+        return format!("its body is `{name}`, and XML is not supported");
+    }
+    if let Some(refused) = unsupported::unsendable(operation) {
+        return refused;
+    }
+    let at_item = operation.path.trim_end_matches('/').ends_with('}');
+    match (operation.method, operation.unsupported()) {
+        (openapi::Method::Get, Some(name)) => format!("its answer is `{name}`, which is no JSON"),
+        (openapi::Method::Get, None) => {
+            "its answer is neither one JSON object nor a list of objects or single values"
+                .to_owned()
+        }
+        (openapi::Method::Post, _) if !at_item => {
+            format!("`{last}` is an action: nothing below its path is one object that it makes")
+        }
+        (method, _) => format!(
+            "no resource needs this {}; the mapping can name it as an operation of one",
+            method.as_str()
+        ),
+    }
+}

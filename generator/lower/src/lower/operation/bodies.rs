@@ -1,0 +1,230 @@
+//! The bodies pass: the object in each request and response of a resource, without envelopes.
+
+use super::crud::Crud;
+use crate::diagnostic::Sink;
+use crate::infer::{self, json_pointer, responses};
+use crate::lower::attribute::examples;
+use crate::lower::body::{envelope, unsupported};
+use crate::lower::context::Subject;
+use crate::lower::field::compatibility;
+use crate::lower::field::per_body::Shapes;
+use crate::mapping::OperationMapping;
+use crate::model::{Body, Reason};
+use crate::openapi::{Api, Method, Operation, Property, Schema, Shape};
+use crate::source::Position;
+use std::rc::Rc;
+
+/// The bodies of one resource.
+pub struct Bodies<'a> {
+    /// What the object is recognised by inside an envelope.
+    pub inside: infer::Inside<'a>,
+    pub create: RequestBody,
+    pub update: RequestBody,
+    /// JSON Pointer to the object in the read response.
+    pub read_pointer: String,
+    /// Where the document describes that object.
+    pub position: Position,
+    /// Its schema, a union as one object.
+    pub object: Rc<Schema>,
+    /// JSON Pointer to the object in the response of a batch create.
+    pub batch_pointer: Option<String>,
+    /// The property with the operations, if the update takes a JSON Patch; empty for the whole body.
+    pub json_patch: Option<String>,
+    pub shapes: Shapes,
+    /// Variants of the bodies that are not objects.
+    pub dropped: Vec<Reason>,
+}
+
+/// The object in a request.
+#[derive(Default)]
+pub struct RequestBody {
+    /// The envelope's property or JSON Pointer; empty without one.
+    pub wrap: String,
+    schema: Option<Position>,
+}
+
+impl<'a> Bodies<'a> {
+    pub fn of(subject: Subject<'a>, crud: &Crud<'_>, sink: &mut Sink) -> Result<Self, String> {
+        let (api, proposal, read) = (subject.context.api, subject.proposal, crud.reading.call);
+        let own_read = subject.step(|own| &own.read);
+        envelope::report(api, crud.create, subject.step(|own| &own.create), sink);
+        envelope::report(api, read, own_read, sink);
+        if let Some(update) = crud.update {
+            envelope::report(api, update, subject.step(|own| &own.update), sink);
+        }
+
+        let inside = infer::inside(api, proposal);
+        let (read_pointer, position) = crud
+            .reading
+            .listed
+            .clone()
+            .unwrap_or_else(|| envelope::answer(api, crud.response, &inside, own_read));
+        let (create, batch_pointer) = create_request(subject, crud.create, &inside, &position);
+        let (update, json_patch) = crud
+            .update
+            .map(|update| update_request(subject, update, &inside, &create))
+            .unwrap_or_default();
+        let mut dropped =
+            unsupported::non_object_variants(api, crud.create, "takes", create.schema.as_ref());
+        if let Some(operation) = crud.update {
+            dropped.extend(unsupported::non_object_variants(
+                api,
+                operation,
+                "takes",
+                update.schema.as_ref(),
+            ));
+        }
+        dropped.extend(unsupported::non_object_variants(
+            api,
+            read,
+            "answers",
+            Some(&position),
+        ));
+        let mut bodies = Self {
+            object: infer::flat(api, &position),
+            shapes: Shapes::default(),
+            inside,
+            create,
+            update,
+            read_pointer,
+            position,
+            batch_pointer,
+            json_patch,
+            dropped,
+        };
+        bodies.shapes = bodies.schemas(subject, crud);
+
+        if bodies.read_pointer.is_empty() && own_read.is_none_or(|own| own.unwrap.is_none()) {
+            let resource = (proposal.name.as_str(), &bodies.shapes);
+            envelope::doubt(
+                api,
+                (read, &bodies.position),
+                &proposal.noun,
+                resource,
+                sink,
+            );
+        }
+        match bodies.object.shape {
+            Shape::Object(_) => Ok(bodies),
+            _ => Err(format!(
+                "its GET answers {}",
+                unsupported::instead(&bodies.object)
+            )),
+        }
+    }
+
+    /// The object's schema in each body, with that body's example.
+    fn schemas(&self, subject: Subject<'_>, crud: &Crud<'_>) -> Shapes {
+        let api = subject.context.api;
+        let request = |body: &RequestBody, media| {
+            let schema = body.schema.as_ref().map(|schema| infer::flat(api, schema));
+            examples::of_body(api, schema, media, &json_pointer::normalize(&body.wrap))
+        };
+        let response = crud.reading.call.answer();
+        let mut shapes = Shapes {
+            create: request(&self.create, crud.create.body()),
+            update: request(&self.update, crud.update.and_then(Operation::body)),
+            created: self.created(subject, crud),
+            read: examples::of_body(api, Some(self.object.clone()), response, &self.read_pointer),
+        };
+        if crud
+            .create
+            .body()
+            .is_some_and(|body| body.is_form() || body.name.starts_with("multipart/"))
+        {
+            compatibility::type_form_fields(api, &mut shapes);
+        }
+        shapes
+    }
+
+    /// The object in the create response, if it is the one that a read returns.
+    fn created(&self, subject: Subject<'_>, crud: &Crud<'_>) -> Option<Rc<Schema>> {
+        let (api, own) = (subject.context.api, subject.step(|own| &own.create));
+        let (pointer, created) = envelope::answer(api, crud.create.success()?, &self.inside, own);
+        // The envelope of a list is no evidence for that of one object.
+        let is_comparable =
+            crud.reading.listed.is_none() && own.is_none_or(|own| own.unwrap.is_none());
+        if is_comparable && pointer != self.read_pointer {
+            return None;
+        }
+        let created = infer::flat(api, &created);
+        let is_read = |property: &Property| self.object.property(&property.name).is_some();
+        created.properties().iter().any(is_read).then_some(created)
+    }
+
+    /// JSON Pointer to the object in the `response` of a create or update.
+    pub fn write_pointer(&self, api: &Api, read: &Operation, response: &Position) -> String {
+        let (outer, payload) =
+            infer::payload(api, response).unwrap_or_else(|| (String::new(), response.clone()));
+        match &api.schema(&payload).shape {
+            Shape::Array(Some(element)) => format!(
+                "{outer}/0{}",
+                infer::unwrap_part(api, element, &self.inside).0
+            ),
+            _ if responses::is_empty_envelope(api, response, read, &self.read_pointer) => {
+                self.read_pointer.clone()
+            }
+            _ => responses::of_write(api, response, &self.inside, &self.object),
+        }
+    }
+}
+
+/// The create request, and [`Bodies::batch_pointer`].
+fn create_request(
+    subject: Subject<'_>,
+    create: &Operation,
+    inside: &infer::Inside<'_>,
+    object: &Position,
+) -> (RequestBody, Option<String>) {
+    let (api, own) = (subject.context.api, subject.step(|own| &own.create));
+    let (wrap, schema) = envelope::request(api, create, inside, own);
+    let batch = |body: Option<&Position>| responses::batch(api, body?, object);
+    if wrap.is_empty()
+        && own.is_none()
+        && create.method == Method::Post
+        && let Some(wrap) = batch(schema.as_ref())
+        && let Some(pointer) = batch(create.success())
+    {
+        let schema = Some(object.clone());
+        return (RequestBody { wrap, schema }, Some(pointer));
+    }
+    (RequestBody { wrap, schema }, None)
+}
+
+/// The update request, and [`Bodies::json_patch`].
+fn update_request(
+    subject: Subject<'_>,
+    update: &Operation,
+    inside: &infer::Inside<'_>,
+    create: &RequestBody,
+) -> (RequestBody, Option<String>) {
+    let (api, own) = (subject.context.api, subject.step(|own| &own.update));
+    let created = create
+        .schema
+        .as_ref()
+        .map(|schema| infer::flat(api, schema));
+    let json_patch = json_patch(api, update, own, created.as_ref());
+    let (wrap, schema) = match json_patch {
+        // A JSON Patch can change whatever the create takes.
+        Some(_) => (String::new(), create.schema.clone()),
+        None => envelope::request_of_update(api, update, inside, own, created.as_deref()),
+    };
+    (RequestBody { wrap, schema }, json_patch)
+}
+
+/// The property that has the commands, if the update takes a JSON Patch.
+pub fn json_patch(
+    api: &Api,
+    update: &Operation,
+    own: Option<&OperationMapping>,
+    create: Option<&Rc<Schema>>,
+) -> Option<String> {
+    let wrap = own.and_then(|own| own.wrap.clone());
+    match own.and_then(|own| own.body.as_ref()) {
+        Some(Body::JsonPatch) => Some(wrap.unwrap_or_default()),
+        Some(_) => None,
+        None => infer::commands(api, update, |name| {
+            create.is_some_and(|create| create.property(name).is_some())
+        }),
+    }
+}

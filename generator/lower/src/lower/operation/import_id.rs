@@ -1,0 +1,19 @@
+//! What an import has to say beyond the parameters of the path: all else that reading needs.
+
+use super::arguments;
+use crate::model::{AttributeMap, Operations, Presence};
+
+/// Adds to `import` the required parameters of the read, and what finds the object in a list.
+pub fn complete(import: &mut Vec<String>, operations: &Operations, attributes: &AttributeMap) {
+    let Some(read) = &operations.read else { return };
+    let is_required = |name: &&String| {
+        let attribute = attributes.get(name.as_str());
+        attribute.is_some_and(|attribute| attribute.presence == Presence::Required)
+    };
+    let parameters = arguments::attributes(read).filter(is_required);
+    for name in parameters.chain(read.among.values()) {
+        if !import.contains(name) {
+            import.push(name.clone());
+        }
+    }
+}

@@ -1,0 +1,12 @@
+//! Turns an OpenAPI operation into a request of the model: parameters, headers and pagination.
+
+pub mod arguments;
+pub mod bodies;
+pub mod conditional_headers;
+pub mod crud;
+pub mod filters;
+pub mod import_id;
+pub mod pagination;
+pub mod parameter;
+pub mod parameter_names;
+pub mod request;

@@ -1,0 +1,191 @@
+//! One call: its path parameters bound to attributes, its envelopes named.
+
+use super::conditional_headers;
+use crate::infer::{self, json_pointer};
+use crate::lower::body::envelope;
+use crate::lower::provider::server::Servers;
+use crate::lower::reference::operation_index;
+use crate::mapping::OperationMapping;
+use crate::model::{
+    Argument, AttributeMap, BYTES, Body, Method, Operation, Operations, Part, Sent, Whole,
+};
+use crate::openapi::{self, Api, Encoding, MediaType, Schema, Shape, WHOLE};
+use std::collections::BTreeMap;
+
+/// The call without its body; `bound` says which attribute stands for which parameter.
+pub fn lower(
+    api: &Api,
+    servers: &Servers,
+    operation: &openapi::Operation,
+    bound: &BTreeMap<String, String>,
+    own: Option<&OperationMapping>,
+) -> Operation {
+    let method = operation_index::method(operation.method);
+    let patch = own.is_some_and(|own| own.body == Some(Body::JsonPatch));
+    let stated = operation.request.as_ref().filter(|_| patch);
+    let sent = stated
+        .and_then(|request| openapi::commands(&request.content))
+        .or_else(|| operation.body())
+        .or_else(|| operation.commands())
+        .filter(|media| !media.is_plain() && !matches!(method, Method::Get | Method::Delete));
+    let constants = |texts: &BTreeMap<String, String>| {
+        texts
+            .iter()
+            .map(|(name, text)| (name.clone(), Argument::Constant(text.clone())))
+            .collect()
+    };
+    let mut call = Operation {
+        method,
+        path: operation_index::path(operation),
+        path_parameters: infer::parameters(&operation.path)
+            .into_iter()
+            .filter_map(|parameter| {
+                let attribute = bound.get(&parameter)?.clone();
+                Some((parameter, attribute))
+            })
+            .collect(),
+        query: own.map(|own| constants(&own.query)).unwrap_or_default(),
+        headers: headers(operation, own.map(|own| constants(&own.headers))),
+        cookies: own.map(|own| constants(&own.cookies)).unwrap_or_default(),
+        body: own.and_then(|own| own.body.clone()).unwrap_or_default(),
+        wraps: own.and_then(|own| own.wrap.clone()).unwrap_or_default(),
+        unwraps: own.and_then(|own| own.unwrap.as_deref()).map_or_else(
+            || envelope::undocumented(api, operation, None),
+            json_pointer::normalize,
+        ),
+        media_type: sent.map(|media| media.name.clone()).unwrap_or_default(),
+        brackets: sent.is_some_and(|media| media.brackets && media.is_form()),
+        parts: sent.map(|media| parts(api, media)).unwrap_or_default(),
+        content: sent.and_then(whole),
+        answers: None,
+        paging: None,
+        among: BTreeMap::new(),
+        entries: None,
+        told: None,
+        server: servers.of(operation),
+        anonymous: servers.is_anonymous(operation),
+        signing: servers.signing(operation),
+        mask: None,
+        always: Vec::new(),
+        gone: own.map(|own| own.gone.clone()).unwrap_or_default(),
+        if_match: None,
+        idempotency_key: String::new(),
+    };
+    conditional_headers::lower(operation, own, &mut call);
+    call
+}
+
+/// Puts the request body in an envelope, unless the mapping gives the whole body.
+pub fn wrap(call: &mut Operation, envelope: String) {
+    if !matches!(call.body, Body::Fixed(_)) {
+        call.wraps = envelope;
+    }
+}
+
+/// The attribute that is the whole body.
+pub fn whole(media: &MediaType) -> Option<Whole> {
+    media.whole.map(|encoding| match encoding {
+        Encoding::Text => Whole::Text(WHOLE.to_owned()),
+        Encoding::Base64 => Whole::Bytes(WHOLE.to_owned()),
+    })
+}
+
+/// Fields of a form that are files, or are written in a way that their values do not tell.
+fn parts(api: &Api, media: &MediaType) -> BTreeMap<String, Part> {
+    let Some(place) = media.schema.as_ref().filter(|_| media.is_form()) else {
+        return BTreeMap::new();
+    };
+    let multipart = media.essence() == "multipart/form-data";
+    let form = infer::flat(api, place);
+    let parts = form.properties().iter().filter_map(|property| {
+        let schema = api.schema(&property.schema);
+        let stated = media.types.get(&property.name);
+        let part = match multipart && is_file(api, &schema) {
+            true => {
+                let of_type = stated.map_or("application/octet-stream", String::as_str);
+                Part::File(of_type.to_owned())
+            }
+            false => match (&schema.shape, openapi::separator(api, place, property)) {
+                (Shape::Array(_), Some(separator)) => Part::Joined(separator.to_owned()),
+                _ => Part::Typed(
+                    stated
+                        .filter(|stated| multipart || stated.ends_with("json"))?
+                        .clone(),
+                ),
+            },
+        };
+        Some((property.name.clone(), part))
+    });
+    parts.collect()
+}
+
+/// Sends `{}` with a DELETE that requires a JSON body but nothing in it, as Cloudflare's do.
+pub fn supply_required_body(api: &Api, delete: &openapi::Operation, call: &mut Operation) {
+    let accepts_empty = |media: &openapi::MediaType| {
+        matches!(media.name.as_str(), "application/json" | "*/*")
+            && media.schema.as_ref().is_none_or(|schema| {
+                let schema = api.schema(schema);
+                matches!(schema.shape, Shape::Any | Shape::Object(_))
+                    && schema
+                        .properties()
+                        .iter()
+                        .all(|property| !property.required)
+            })
+    };
+    let required = delete.request.as_ref().filter(|request| request.required);
+    if call.method == Method::Delete
+        && call.body == Body::ByMethod
+        && required.is_some_and(|request| request.content.iter().any(accepts_empty))
+    {
+        call.body = Body::Fixed("{}".to_owned());
+    }
+}
+
+/// Says of attributes that hold bytes how they are written.
+pub fn describe_bytes(operations: &Operations, attributes: &mut AttributeMap) {
+    let calls = [Some(&operations.create), operations.update.as_ref()];
+    for call in calls.into_iter().flatten() {
+        let files = call.parts.iter().filter_map(|(wire, part)| match part {
+            Part::File(_) => Some(wire),
+            Part::Typed(_) | Part::Joined(_) => None,
+        });
+        let files: Vec<&String> = files.collect();
+        for (name, attribute) in &mut *attributes {
+            let whole = matches!(&call.content, Some(Whole::Bytes(bytes)) if bytes == name);
+            let is_file = call.wraps.is_empty() && files.contains(&&attribute.wire);
+            let described = attribute.description.ends_with(BYTES);
+            if (whole || is_file) && attribute.sent != Sent::Never && !described {
+                let text = format!("{} {BYTES}", attribute.description);
+                attribute.description = text.trim().to_owned();
+            }
+        }
+    }
+}
+
+/// Bytes, or several of them.
+fn is_file(api: &Api, schema: &Schema) -> bool {
+    match &schema.shape {
+        Shape::String => schema.format == "binary",
+        Shape::Array(Some(element)) => api.schema(element).format == "binary",
+        _ => false,
+    }
+}
+
+/// The mapping's headers, and `Accept` where the answer is a special kind of JSON.
+fn headers(
+    operation: &openapi::Operation,
+    own: Option<BTreeMap<String, Argument>>,
+) -> BTreeMap<String, Argument> {
+    let mut headers = own.unwrap_or_default();
+    let given = headers
+        .keys()
+        .any(|name| name.eq_ignore_ascii_case("accept"));
+    if let Some(media) = operation.answer().or(operation.whole_answer())
+        && !media.is_plain()
+        && !given
+    {
+        let accept = Argument::Constant(media.name.clone());
+        headers.insert("Accept".to_owned(), accept);
+    }
+    headers
+}

@@ -1,0 +1,121 @@
+//! Validators from the mapping: `validate` and `relations`.
+
+use crate::diagnostic::{Code, Diagnostic, Sink};
+use crate::infer;
+use crate::lower::attribute::address;
+use crate::lower::reference::lookup::unmatched;
+use crate::lower::schema::{pattern, relations};
+use crate::mapping::{AttributeMapping, Related, RelationMapping};
+use crate::model::{Attribute, AttributeMap, Kind, Presence, Validator};
+use std::mem::discriminant;
+
+/// The kind of the values inside collections.
+pub fn innermost(kind: &Kind) -> &Kind {
+    match kind {
+        Kind::List(element) | Kind::Set(element) | Kind::Map(element) => innermost(element),
+        kind => kind,
+    }
+}
+
+/// Why the attribute cannot have these checks.
+pub fn misfit(attribute: &Attribute, checks: &[Validator]) -> Option<&'static str> {
+    let single = innermost(&attribute.kind);
+    let is_number = matches!(single, Kind::Integer | Kind::Number);
+    checks.iter().find_map(|check| match check {
+        _ if attribute.presence == Presence::Computed => Some("it is never configured"),
+        Validator::AtLeast(_) | Validator::AtMost(_) => {
+            (!is_number).then_some("`min` and `max` are for numbers")
+        }
+        Validator::SizeAtLeast(_) | Validator::SizeAtMost(_) => (*single == attribute.kind)
+            .then_some("`min_items` and `max_items` are for lists, sets and maps"),
+        Validator::OneOf(_) => matches!(single, Kind::Object(_) | Kind::Json | Kind::Dynamic)
+            .then_some("`one_of` is for single values"),
+        Validator::Pattern(text) if pattern::unfit(text, None).is_some() => {
+            Some("the pattern is malformed, or too slow to match")
+        }
+        _ => (*single != Kind::String).then_some("lengths and patterns are for strings"),
+    })
+}
+
+/// Whether a check is about the value alone, and not about other attributes.
+pub fn is_of_value(check: &Validator) -> bool {
+    !relations::is_together(check)
+        && !matches!(
+            check,
+            Validator::OnlyWith { .. } | Validator::NeededWith { .. }
+        )
+}
+
+/// Puts the entry's checks in the place of the document's checks of the same kinds.
+pub fn validate(attribute: &mut Attribute, entry: &AttributeMapping) {
+    if entry.unchecked {
+        attribute.validators.retain(|check| !is_of_value(check));
+    }
+    for check in &entry.validators {
+        attribute.validators.retain(|old| match (old, check) {
+            (Validator::GreaterThan(_), Validator::AtLeast(_))
+            | (Validator::LessThan(_), Validator::AtMost(_)) => false,
+            _ => discriminant(old) != discriminant(check),
+        });
+        attribute.validators.push(check.clone());
+        // It passed only the document's checks.
+        attribute.example = None;
+    }
+}
+
+fn find<'a>(attributes: &'a mut AttributeMap, address: &str) -> Option<&'a mut Attribute> {
+    match address.split_once('.') {
+        Some((outer, rest)) => find(attributes.get_mut(outer)?.kind.object_mut()?, rest),
+        None => attributes.get_mut(address),
+    }
+}
+
+/// Adds the validators of one relation.
+pub fn relate(
+    attributes: &mut AttributeMap,
+    resource: &str,
+    relation: &RelationMapping,
+    sink: &mut Sink,
+) {
+    for (index, name) in relation.names.iter().enumerate() {
+        let address = &name.value;
+        let Some(attribute) = find(attributes, address) else {
+            let message = format!("`{resource}` has no attribute `{address}`");
+            unmatched(
+                sink,
+                &name.position,
+                message,
+                address,
+                address::all(attributes),
+            );
+            continue;
+        };
+        if !matches!(
+            attribute.presence,
+            Presence::Optional | Presence::OptionalComputed
+        ) {
+            let message =
+                format!("`{address}` of `{resource}` is in a relation but is not optional");
+            sink.push(
+                Diagnostic::error(Code::MappingContradiction, message)
+                    .at_value(&name.position, "")
+                    .help(format!("remove it here, or write `{address}: {{optional: true}}` under `attributes`")),
+            );
+        }
+        let later = relation.names[index + 1..]
+            .iter()
+            .filter_map(|other| other.value.rsplit('.').next());
+        let later: Vec<_> = later.map(str::to_owned).collect();
+        attribute.validators.push(match (relation.kind, index) {
+            (Related::Conflicts, _) if !later.is_empty() => Validator::ConflictsWith(later),
+            (Related::ExactlyOne, 0) => Validator::ExactlyOneOf(later),
+            (Related::AtLeastOne, 0) => Validator::AtLeastOneOf(later),
+            (Related::Requires, 0) => Validator::Requires(later),
+            _ => continue,
+        });
+        attribute.reasons.push(infer::reason(
+            "mapping.relation",
+            "the mapping lists it under `relations`",
+        ));
+    }
+}

@@ -1,0 +1,121 @@
+//! Mapping keys that do not apply to associations, elements, actions or ephemeral resources.
+
+use crate::diagnostic::{Code, Diagnostic, Sink};
+use crate::mapping::{AttributeMapping, Etag, Lookups, ResourceMapping};
+use crate::model::{OnConflict, Sign};
+
+pub fn of_element(own: &ResourceMapping, sink: &mut Sink) {
+    let sources = [&own.data_sources.one, &own.data_sources.many];
+    let said = [
+        ("create", own.create.is_some()),
+        ("read", own.read.is_some()),
+        ("update", own.update.is_some()),
+        ("delete", own.delete.is_some()),
+        ("list", own.list.is_some()),
+        ("at", own.at.is_some()),
+        ("id", own.identity.id.is_some()),
+        ("find", own.identity.find.is_some()),
+        ("then", !own.then.is_empty()),
+        ("hooks", !own.hooks.is_empty()),
+        ("skip", !own.skip.is_empty()),
+        ("soft_delete", own.soft_delete.is_some()),
+        ("variants", own.variants.is_some()),
+        ("etag", own.etag.is_some()),
+        (
+            "data_sources",
+            sources.iter().any(|one| matches!(one, Lookups::By(_))),
+        ),
+    ];
+    let of = "an element, which has no calls of its own";
+    refuse(own, &said, of, "remove it, or remove `element`", sink);
+}
+
+pub fn of_association(own: &ResourceMapping, is_read: bool, sink: &mut Sink) {
+    let signs = || {
+        own.waiting
+            .waits
+            .iter()
+            .flatten()
+            .map(|wait| &wait.value.sign)
+    };
+    let etag = own.etag.as_ref().map(|said| &said.value);
+    let said = [
+        ("update", own.update.is_some()),
+        ("id", own.identity.id.is_some()),
+        ("find", own.identity.find.is_some()),
+        ("then", !own.then.is_empty()),
+        ("soft_delete", own.soft_delete.is_some()),
+        ("variants", own.variants.is_some()),
+        ("etag", matches!(etag, Some(Etag::Field(_)))),
+    ];
+    let of = "an association, which has nothing but its parameters";
+    refuse(own, &said, of, "remove it", sink);
+    let said = [(
+        "wait",
+        signs().any(|sign| matches!(sign, Sign::Attribute(_))),
+    )];
+    refuse(
+        own,
+        &said,
+        of,
+        "wait for an `operation` instead of a `field`",
+        sink,
+    );
+    if !is_read {
+        let conflict = own.identity.on_conflict.as_ref();
+        let said = [
+            ("read", own.read.is_some()),
+            ("wait", signs().any(|sign| *sign == Sign::Gone)),
+            ("consistency", own.waiting.consistency.is_some()),
+            (
+                "on_conflict",
+                conflict.is_some_and(|said| said.value != OnConflict::AsAnswered),
+            ),
+            ("etag", matches!(etag, Some(Etag::Required))),
+        ];
+        let help = "remove it, or name a list that has it: `read: {list: GET /…, where: …}`";
+        refuse(own, &said, "an association that nothing reads", help, sink);
+    }
+}
+
+fn refuse(own: &ResourceMapping, said: &[(&str, bool)], of: &str, help: &str, sink: &mut Sink) {
+    for (key, _) in said.iter().filter(|(_, is_said)| *is_said) {
+        sink.push(
+            Diagnostic::error(Code::MappingKey, format!("`{key}` says nothing of {of}"))
+                .at(&own.position.child(key), "")
+                .help(help),
+        );
+    }
+}
+
+/// Reports the settings that do not apply.
+pub fn of_invocation(own: &ResourceMapping, name: &str, sink: &mut Sink) {
+    for (address, entry) in &own.attributes {
+        for key in state_keys(entry) {
+            let message =
+                format!("`{key}` says nothing of `{address}`: `{name}` is called, and not kept");
+            sink.push(
+                Diagnostic::error(Code::MappingKey, message)
+                    .at(&entry.position.child(key), "")
+                    .help("remove it"),
+            );
+        }
+    }
+}
+
+fn state_keys(entry: &AttributeMapping) -> impl Iterator<Item = &'static str> {
+    let said = [
+        ("replace", entry.replace.is_some()),
+        ("stable", entry.stable.is_some()),
+        ("write_only", entry.write_only.is_some()),
+        ("version", entry.version.is_some()),
+        ("own", entry.own_listed),
+        ("read", entry.returned.is_some()),
+        ("clear", entry.clear.is_some()),
+        ("default", entry.server_default),
+        ("order", entry.order.is_some()),
+        ("equal", entry.equality.is_some()),
+    ];
+    let said = said.into_iter().filter(|(_, is_said)| *is_said);
+    said.map(|(key, _)| key)
+}

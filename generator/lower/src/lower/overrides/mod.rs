@@ -1,0 +1,11 @@
+//! The mapping's `attributes`, `rules` and `relations`, applied to finished attributes.
+
+mod constraints;
+pub mod documentation;
+pub mod entry;
+pub mod inapplicable;
+pub mod ownership;
+pub mod renaming;
+mod retype;
+pub mod rules;
+pub mod write_only_version;

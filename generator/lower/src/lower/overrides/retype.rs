@@ -1,0 +1,197 @@
+//! `type` of the mapping: another type than the document gives.
+
+use super::constraints;
+use crate::lower::attribute::{construct, kind};
+use crate::mapping::{Container, Primitive, Typed};
+use crate::model::{
+    Attribute, Equality, Kind, Literal, Presence, Returned, Scalar, Sent, Validator,
+};
+
+/// What an attribute is part of.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Around {
+    Object,
+    Collection,
+}
+
+/// Gives an attribute another type.
+pub fn retype(attribute: &mut Attribute, of: Typed, around: Around) -> Result<(), &'static str> {
+    match of {
+        Typed::Single(to) => {
+            narrow(attribute, single(&attribute.kind, to)?);
+            return Ok(());
+        }
+        Typed::Many(container, to) => {
+            narrow(attribute, collection(attribute, container, to)?);
+            return Ok(());
+        }
+        Typed::Text if attribute.kind == Kind::String => return Ok(()),
+        Typed::Json => {
+            attribute.sensitive |= contains(&attribute.kind, |one| one.sensitive);
+            attribute.kind = Kind::Json;
+            attribute.equality = Equality::Json;
+            attribute.default = attribute.default.take().map(as_json);
+        }
+        Typed::Dynamic if around == Around::Collection => {
+            return Err("in collections, Terraform has no values of any type");
+        }
+        Typed::Dynamic => {
+            attribute.kind = Kind::Dynamic;
+            // What is configured as a value may be answered as its text all the same.
+            if attribute.equality != Equality::JsonText {
+                attribute.equality = Equality::Exact;
+            }
+            attribute.default = attribute.default.take().map(as_json);
+        }
+        Typed::Text if attribute.kind == Kind::Json && is_anything(attribute) => {
+            attribute.kind = Kind::String;
+            attribute.equality = Equality::JsonText;
+        }
+        Typed::Text => match texts(&mut attribute.kind) {
+            true => return Ok(()),
+            false => return Err("the document allows no text there beside other single values"),
+        },
+    }
+    attribute.validators.clear();
+    attribute.example = None;
+    Ok(())
+}
+
+/// A default of the document that was of another type: a text is quoted in JSON.
+fn as_json(default: Literal) -> Literal {
+    Literal::Json(match default {
+        Literal::String(text) => serde_json::Value::from(text).to_string(),
+        Literal::Number(digits) => digits,
+        Literal::Boolean(value) => value.to_string(),
+        Literal::Json(text) => text,
+    })
+}
+
+/// Whether the document allows any value, and so any text.
+fn is_anything(attribute: &Attribute) -> bool {
+    let mut reasons = attribute.reasons.iter();
+    reasons.any(|reason| reason.because == kind::ANYTHING)
+}
+
+/// Lets text that may stand for other types be text. Whether there was any.
+fn texts(kind: &mut Kind) -> bool {
+    match kind {
+        Kind::Scalar(of) if *of != Scalar::NumberOrBoolean => {
+            *kind = Kind::String;
+            true
+        }
+        Kind::List(element) | Kind::Set(element) | Kind::Map(element) => texts(element),
+        _ => false,
+    }
+}
+
+/// Whether the attribute can have that type.
+pub fn fits(attribute: &Attribute, of: Typed) -> bool {
+    retype(&mut attribute.clone(), of, Around::Object).is_ok()
+}
+
+/// An attribute that the API does not have, ready to be given the type `of`.
+pub fn extra(name: &str, of: Option<Typed>) -> Attribute {
+    Attribute {
+        wire: name.to_owned(),
+        kind: match of {
+            None | Some(Typed::Text) => Kind::String,
+            Some(_) => Kind::Json,
+        },
+        sent: Sent::Never,
+        returned: Returned::Never,
+        ..construct::plain()
+    }
+}
+
+const OTHER: &str = "the document gives its values another type";
+
+fn single(from: &Kind, to: Primitive) -> Result<Kind, &'static str> {
+    let to = match to {
+        Primitive::String => Kind::String,
+        Primitive::Number => Kind::Number,
+        Primitive::Integer => Kind::Integer,
+        Primitive::Boolean => Kind::Boolean,
+    };
+    match (from, &to) {
+        (Kind::Json | Kind::Scalar(_), _)
+        | (Kind::Integer | Kind::Number, Kind::Integer | Kind::Number) => Ok(to),
+        _ if *from == to => Ok(to),
+        _ => Err(OTHER),
+    }
+}
+
+fn collection(
+    attribute: &Attribute,
+    container: Container,
+    to: Option<Primitive>,
+) -> Result<Kind, &'static str> {
+    let element = match (&attribute.kind, container, to) {
+        (Kind::List(from) | Kind::Set(from), Container::List | Container::Set, _)
+        | (Kind::Map(from), Container::Map, _) => {
+            to.map_or_else(|| Ok(Kind::clone(from)), |to| single(from, to))?
+        }
+        (Kind::Json, _, Some(to)) => single(&Kind::Json, to)?,
+        (Kind::Json, _, None) => return Err("it needs an element type, as in `list(string)`"),
+        (Kind::Object(members), Container::Map, Some(to)) => {
+            let mut kinds = members.values().map(|one| match &one.kind {
+                Kind::Map(value) if one.inline => value,
+                kind => kind,
+            });
+            kinds.try_fold(Kind::Json, |_, kind| single(kind, to))?
+        }
+        _ => return Err(OTHER),
+    };
+    let unstable = |one: &Attribute| {
+        one.write_only
+            || matches!(
+                one.presence,
+                Presence::Computed | Presence::OptionalComputed
+            )
+    };
+    if container == Container::Set
+        && attribute.presence != Presence::Computed
+        && contains(&element, unstable)
+    {
+        return Err(
+            "its elements have computed or write-only values; `order: ignore` works for those",
+        );
+    }
+    Ok(match container {
+        Container::List => Kind::List(Box::new(element)),
+        Container::Set => Kind::Set(Box::new(element)),
+        Container::Map => Kind::Map(Box::new(element)),
+    })
+}
+
+/// Whether a nested attribute passes `test`.
+fn contains(kind: &Kind, test: fn(&Attribute) -> bool) -> bool {
+    kind.object().is_some_and(|all| {
+        all.values()
+            .any(|one| test(one) || contains(&one.kind, test))
+    })
+}
+
+/// Sets the kind, and drops what made sense only for the old one.
+fn narrow(attribute: &mut Attribute, kind: Kind) {
+    if constraints::innermost(&attribute.kind) != constraints::innermost(&kind) {
+        attribute.sensitive |= contains(&attribute.kind, |one| one.sensitive);
+        attribute.equality = Equality::Exact;
+        attribute.example = None;
+        attribute
+            .reasons
+            .retain(|reason| reason.rule != "kind.json");
+    }
+    if matches!(kind, Kind::Set(_)) {
+        attribute
+            .validators
+            .retain(|check| *check != Validator::Unique);
+        if matches!(
+            attribute.equality,
+            Equality::Unordered | Equality::KeyedBy(_) | Equality::MatchedBy(_)
+        ) {
+            attribute.equality = Equality::Exact;
+        }
+    }
+    attribute.kind = kind;
+}

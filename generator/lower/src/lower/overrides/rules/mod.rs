@@ -1,0 +1,349 @@
+//! The mapping's `rules`, turned into entries for the attributes that they match.
+//!
+//! They are applied to finished attributes, which are copied on write, so an object that several
+//! resources share changes only where a rule matches.
+
+mod condition;
+mod fit;
+
+use super::{constraints, entry};
+use crate::diagnostic::{Code, Diagnostic, Sink, nearest};
+use crate::lower::attribute::address;
+use crate::lower::attribute::scope::Scope;
+use crate::lower::field::per_body::Shapes;
+use crate::mapping::{AttributeMapping, ResourceMapping, Rule, combine};
+use crate::model::{Attribute, AttributeMap, Provider, Reason};
+use crate::openapi::{Api, Schema};
+use crate::source::Position;
+use std::cell::Cell;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+/// Entries by the address of their attribute.
+pub type Entries = BTreeMap<String, AttributeMapping>;
+
+/// What kind of thing has the attributes.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Owner {
+    Resource,
+    DataSource,
+    /// An action or an ephemeral resource.
+    Call,
+}
+
+/// The closest that a rule has come to taking effect.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Reach {
+    Nothing,
+    Resource,
+    Attribute,
+    Conditions,
+    Effect,
+}
+
+struct Tracked<'a> {
+    rule: &'a Rule,
+    reach: Cell<Reach>,
+}
+
+impl Tracked<'_> {
+    fn passes(&self, stage: Reach, holds: bool) -> bool {
+        if holds {
+            self.reach.set(self.reach.get().max(stage));
+        }
+        holds
+    }
+}
+
+/// All rules of a run.
+pub struct Rules<'a> {
+    api: &'a Api,
+    all: Vec<Tracked<'a>>,
+}
+
+impl<'a> Rules<'a> {
+    pub fn new(api: &'a Api, rules: &'a [Rule]) -> Self {
+        let tracked = |rule| Tracked {
+            rule,
+            reach: Cell::new(Reach::Nothing),
+        };
+        Self {
+            api,
+            all: rules.iter().map(tracked).collect(),
+        }
+    }
+
+    /// The rules that match any of `names`, together with the entry `own`.
+    pub fn of(
+        &'a self,
+        owner: Owner,
+        names: &[&str],
+        shapes: &Shapes,
+        own: Option<&'a ResourceMapping>,
+    ) -> Settings<'a> {
+        let named = |one: &&Tracked| {
+            one.passes(
+                Reach::Resource,
+                names.iter().any(|name| one.rule.matches_resource(name)),
+            )
+        };
+        let rules: Vec<_> = self.all.iter().filter(named).collect();
+        let conditional = rules.iter().any(|one| !one.rule.conditions.is_empty());
+        Settings {
+            api: self.api,
+            owner,
+            name: names.first().copied().unwrap_or_default().to_owned(),
+            schemas: shapes.all().filter(|_| conditional).cloned().collect(),
+            own,
+            rules,
+        }
+    }
+
+    /// Reports the rules that had no effect.
+    pub fn report(&self, provider: &Provider, sink: &mut Sink) {
+        let resources = provider
+            .resources
+            .iter()
+            .map(|(name, one)| (name, &one.attributes));
+        let sources = provider
+            .data_sources
+            .iter()
+            .map(|(name, one)| (name, &one.attributes));
+        let all = resources
+            .chain(sources)
+            .map(|(name, all)| (&name[provider.name.len() + 1..], all));
+        let meant = |name: Option<String>| {
+            name.map_or("remove the rule".to_owned(), |name| {
+                format!("did you mean `{name}`?")
+            })
+        };
+        for Tracked { rule, reach } in &self.all {
+            let (resource, attribute) = rule.selector.split_once(':').unwrap_or_default();
+            let (key, what, help) = match reach.get() {
+                Reach::Effect => continue,
+                Reach::Nothing => {
+                    let names = all.clone().map(|(name, _)| name.to_owned());
+                    (
+                        "match",
+                        "no resource or data source",
+                        meant(nearest(names, resource)),
+                    )
+                }
+                Reach::Resource => {
+                    let wanted = attribute.trim_start_matches("**.");
+                    let matched = all.clone().filter(|(name, _)| rule.matches_resource(name));
+                    let known = matched.flat_map(|(_, all)| address::all(all));
+                    (
+                        "match",
+                        "no attribute",
+                        match nearest(known, wanted) {
+                            Some(same) if same == wanted => {
+                                "rules match the name that an attribute has without `rename`"
+                                    .to_owned()
+                            }
+                            nearest => meant(nearest),
+                        },
+                    )
+                }
+                Reach::Attribute => (
+                    "where",
+                    "no attribute with these keywords",
+                    "spell keywords and values as the document does".to_owned(),
+                ),
+                Reach::Conditions => (
+                    "match",
+                    "only attributes that its settings do not fit",
+                    "write the settings under `attributes` of one resource to see why".to_owned(),
+                ),
+            };
+            let message = format!("the rule `{}` matches {what}", rule.selector);
+            sink.push(
+                Diagnostic::error(Code::RuleUnmatched, message)
+                    .at_value(&rule.position.child(key), "")
+                    .help(help),
+            );
+        }
+    }
+}
+
+/// All that the mapping sets for the attributes of one resource, data source or call.
+pub struct Settings<'a> {
+    api: &'a Api,
+    owner: Owner,
+    name: String,
+    /// Empty unless a rule has `where`.
+    schemas: Vec<Rc<Schema>>,
+    own: Option<&'a ResourceMapping>,
+    rules: Vec<&'a Tracked<'a>>,
+}
+
+impl Settings<'_> {
+    /// Changes the attributes. Returns why rules removed some.
+    pub fn apply(&self, attributes: &mut AttributeMap, sink: &mut Sink) -> Vec<Reason> {
+        let entries = self.entries(attributes);
+        if self.owner == Owner::DataSource {
+            // A resource reports the mistakes of its entry itself.
+            let alone = self.own.is_some_and(|own| own.is_data_source);
+            let mut unread = Sink::default();
+            entry::answered(
+                attributes,
+                &self.name,
+                &entries,
+                if alone { sink } else { &mut unread },
+            );
+        } else {
+            entry::apply(attributes, &self.name, &entries, sink);
+            for relation in self.own.iter().flat_map(|own| &own.relations) {
+                constraints::relate(attributes, &self.name, relation, sink);
+            }
+        }
+        let removed = entries
+            .iter()
+            .filter(|(address, entry)| entry.ignore && self.entry(address).is_none());
+        let reasons = removed.flat_map(|(address, entry)| {
+            entry.reasons.iter().map(move |reason| Reason {
+                rule: reason.rule.clone(),
+                because: format!("`{address}` is left out: {}", reason.because),
+            })
+        });
+        reasons.collect()
+    }
+
+    /// Forgets the likely secrets that the mapping decides, also by hiding what is around them.
+    pub fn settle_secrets(&self, attributes: &AttributeMap, scope: &Scope) {
+        let mut likely = scope.likely.borrow_mut();
+        if likely.is_empty() {
+            return;
+        }
+        for (address, entry) in self.entries(attributes) {
+            let hides = entry.ignore || entry.sensitive == Some(true);
+            likely.retain(|(secret, _)| match *secret == address {
+                true => !hides && entry.sensitive.is_none(),
+                false => !(hides && is_inside(secret, &address)),
+            });
+        }
+    }
+
+    fn entry(&self, address: &str) -> Option<&AttributeMapping> {
+        self.own?.attributes.get(address)
+    }
+
+    fn entries(&self, attributes: &AttributeMap) -> Entries {
+        let mut entries = self
+            .own
+            .map(|own| own.attributes.clone())
+            .unwrap_or_default();
+        if !self.rules.is_empty() {
+            self.walk(attributes, "", &self.schemas, &mut entries);
+        }
+        entries
+    }
+
+    fn walk(
+        &self,
+        attributes: &AttributeMap,
+        prefix: &str,
+        schemas: &[Rc<Schema>],
+        entries: &mut Entries,
+    ) {
+        let objects = condition::objects(self.api, schemas);
+        for (name, attribute) in attributes {
+            let address = format!("{prefix}{name}");
+            let places = condition::places(self.api, &objects, attribute);
+            let mut entry = self.combined(&address, attribute, &places);
+            if let Some(nested) = attribute.kind.object() {
+                let inner = match attribute.inline {
+                    true => objects.clone(),
+                    false => places.iter().map(|place| self.api.schema(place)).collect(),
+                };
+                self.walk(nested, &format!("{address}."), &inner, entries);
+                // An object that loses all its members goes with them.
+                let ignored = |name| {
+                    entries
+                        .get(&format!("{address}.{name}"))
+                        .filter(|one| one.ignore)
+                };
+                let all: Option<Vec<_>> = nested.keys().map(ignored).collect();
+                if let Some([first, ..]) = all.as_deref()
+                    && !attribute.inline
+                    && !self.is_named(&address)
+                {
+                    entry = Some(AttributeMapping::clone(first));
+                }
+                if entry.as_ref().is_some_and(|entry| entry.ignore)
+                    && !self.has_entry_inside(&address)
+                {
+                    entries.retain(|inner, _| !is_inside(inner, &address));
+                }
+            }
+            entries.extend(entry.map(|entry| (address, entry)));
+        }
+    }
+
+    fn has_entry_inside(&self, address: &str) -> bool {
+        self.own
+            .is_some_and(|own| own.attributes.keys().any(|inner| is_inside(inner, address)))
+    }
+
+    fn is_named(&self, address: &str) -> bool {
+        self.entry(address).is_some() || self.has_entry_inside(address)
+    }
+
+    /// The entry that results for one attribute, if a rule applies to it.
+    fn combined(
+        &self,
+        address: &str,
+        attribute: &Attribute,
+        places: &[Position],
+    ) -> Option<AttributeMapping> {
+        let matching = self.rules.iter().filter(|one| {
+            one.passes(Reach::Attribute, one.rule.matches_attribute(address))
+                && one.passes(
+                    Reach::Conditions,
+                    condition::holds(self.api, one.rule, places),
+                )
+        });
+        let matching: Vec<_> = matching.collect();
+        let own = self.entry(address);
+        let layers = |outcome: Option<&Attribute>| -> Vec<(&Rule, Vec<&str>)> {
+            let all = matching.iter().map(|one| {
+                let mut keys = fit::keys(&one.rule.settings, self.owner, attribute, outcome);
+                one.passes(Reach::Effect, !keys.is_empty());
+                keys.retain(|key| match *key {
+                    "ignore" => !one.rule.settings.ignore,
+                    "type" => !self.has_entry_inside(address),
+                    _ => true,
+                });
+                (one.rule, keys)
+            });
+            all.collect()
+        };
+        matching.first()?;
+        // Type and presence decide which other settings fit, and `clear` can change the presence again.
+        let mut combined = combine(own, &layers(None));
+        let first = entry::preview(attribute, combined.as_ref().or(own));
+        combined = combine(own, &layers(Some(&first)));
+        let second = entry::preview(attribute, combined.as_ref().or(own));
+        if second.presence != first.presence {
+            combined = combine(own, &layers(Some(&second)));
+        }
+        let states_ignore = |rule: &&Rule| {
+            rule.settings
+                .written
+                .iter()
+                .any(|(key, _)| &**key == "ignore")
+        };
+        match matching.iter().map(|one| one.rule).rfind(states_ignore) {
+            Some(rule) if rule.settings.ignore && !self.is_named(address) => {
+                combine(None, &[(rule, vec!["ignore"])])
+            }
+            _ => combined,
+        }
+    }
+}
+
+fn is_inside(address: &str, outer: &str) -> bool {
+    address
+        .strip_prefix(outer)
+        .is_some_and(|rest| rest.starts_with('.'))
+}

@@ -1,0 +1,109 @@
+//! The numbers that count the changes of write-only values.
+
+use super::renaming;
+use crate::diagnostic::{Code, Diagnostic, Sink};
+use crate::infer;
+use crate::lower::attribute::construct;
+use crate::mapping::ResourceMapping;
+use crate::model::{Attribute, AttributeMap, Kind, PlanRule, Presence, Returned, Sent};
+use std::collections::BTreeMap;
+
+/// Makes the numbers that the mapping wants. Addresses of write-only attributes with those of their
+/// numbers, by final names.
+pub fn add(
+    attributes: &mut AttributeMap,
+    own: Option<&ResourceMapping>,
+    sink: &mut Sink,
+) -> BTreeMap<String, String> {
+    let mut versions = BTreeMap::new();
+    let Some(own) = own else { return versions };
+    for (address, entry) in &own.attributes {
+        let Some(version) = &entry.version else {
+            continue;
+        };
+        let steps: Vec<String> = renaming::followed(address, own)
+            .split('.')
+            .map(str::to_owned)
+            .collect();
+        match beside(attributes, &steps, version) {
+            Ok(()) => {
+                let around = &steps[..steps.len() - 1];
+                let mut number = around.to_vec();
+                number.push(version.clone());
+                versions.insert(steps.join("."), number.join("."));
+            }
+            // Another message has told of it.
+            Err(Refusal::Unknown) => {}
+            Err(Refusal::Taken) => sink.push(
+                Diagnostic::error(
+                    Code::NameCollision,
+                    format!("there is another attribute `{version}` beside `{address}`"),
+                )
+                .at(&entry.position.child("version"), "named here")
+                .help("choose another name"),
+            ),
+            Err(Refusal::No(why, help)) => sink.push(
+                Diagnostic::error(
+                    Code::ModelInvariant,
+                    format!("`{address}` cannot have a version: {why}"),
+                )
+                .at(&entry.position.child("version"), "asked for here")
+                .help(help),
+            ),
+        }
+    }
+    versions
+}
+
+enum Refusal {
+    Unknown,
+    Taken,
+    No(&'static str, &'static str),
+}
+
+/// Puts the number beside the attribute that `steps` lead to.
+fn beside(attributes: &mut AttributeMap, steps: &[String], version: &str) -> Result<(), Refusal> {
+    let (first, rest) = steps.split_first().ok_or(Refusal::Unknown)?;
+    let attribute = attributes.get_mut(first).ok_or(Refusal::Unknown)?;
+    if !rest.is_empty() {
+        return match &mut attribute.kind {
+            _ if attribute.write_only => Err(Refusal::No(
+                "what is around it is write-only",
+                "give the outermost write-only attribute the version",
+            )),
+            Kind::Object(inner) => beside(inner, rest, version),
+            _ => Err(Refusal::No(
+                "elements of a list, set or map change their places, and their write-only values \
+                 with them",
+                "give the whole list, set or map `write_only: true` and a version",
+            )),
+        };
+    }
+    if !attribute.write_only {
+        return Err(Refusal::No(
+            "Terraform stores it, so its changes are seen",
+            "remove `version`, or add `write_only: true`",
+        ));
+    }
+    let replaces = attribute.sent == Sent::OnCreate;
+    if attributes.contains_key(version) {
+        return Err(Refusal::Taken);
+    }
+    let number = Attribute {
+        presence: Presence::OptionalComputed,
+        plan: PlanRule::KeepsPriorValue,
+        sent: Sent::Never,
+        returned: Returned::Never,
+        replaces,
+        description: format!(
+            "The version of `{first}`, which Terraform does not store. It increases automatically when \
+             that value changes. If you set it, change it to send a new value."
+        ),
+        reasons: vec![infer::reason("mapping.version", "the mapping says so")].into(),
+        wire: version.to_owned(),
+        kind: Kind::Integer,
+        ..construct::plain()
+    };
+    attributes.insert(version.to_owned(), number);
+    Ok(())
+}

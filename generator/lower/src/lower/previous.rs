@@ -1,0 +1,296 @@
+//! Names of the previous model, which inference must not give to anything else.
+
+use crate::infer::{self, Proposal};
+use crate::mapping::{Mapping, ResourceMapping};
+use crate::model::{Argument, Attribute, AttributeMap, Attributes, Lookup, Operation, Provider};
+use crate::naming;
+use crate::openapi::Api;
+use std::cell::RefCell;
+use std::collections::{BTreeSet, HashMap};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Role {
+    Resource,
+    One,
+    Many,
+    Action,
+    Ephemeral,
+}
+
+/// A type of the previous model.
+#[derive(Debug)]
+struct Former {
+    role: Role,
+    /// Without the provider's prefix.
+    name: String,
+    attributes: Attributes,
+}
+
+/// What the previous model made of each operation.
+#[derive(Debug, Default)]
+pub struct Pinned {
+    by_operation: HashMap<usize, Vec<Former>>,
+    /// The attributes that filled the path parameters of resources, by the operation that creates them.
+    bound: HashMap<usize, HashMap<String, Attribute>>,
+    /// What data sources called their lists, by type name.
+    lists: HashMap<String, String>,
+    /// The former attributes of what is being lowered.
+    current: RefCell<Vec<Attributes>>,
+}
+
+impl Pinned {
+    pub fn new(api: &Api, previous: &Provider) -> Self {
+        let mut indexes = HashMap::new();
+        for (index, call) in api.operations.iter().enumerate() {
+            let key = (call.method.as_str(), infer::key(&call.path));
+            indexes.entry(key).or_insert(index);
+        }
+        let prefix = format!("{}_", previous.name);
+        let mut pinned = Self::default();
+        let mut add = |role, name: &str, call: &Operation, attributes: &Attributes| {
+            let index = indexes.get(&(call.method.as_str(), infer::key(&call.path)));
+            if let (Some(index), Some(name)) = (index, name.strip_prefix(&prefix)) {
+                let (name, attributes) = (name.to_owned(), attributes.clone());
+                let former = Former {
+                    role,
+                    name,
+                    attributes,
+                };
+                pinned.by_operation.entry(*index).or_default().push(former);
+            }
+        };
+        // An element borrows the calls of its parent, and the mapping always names it.
+        let is_element = |name| {
+            previous
+                .resources
+                .get(name)
+                .is_some_and(|one| one.element.is_some())
+        };
+        for (name, one) in previous
+            .resources
+            .iter()
+            .filter(|(name, _)| !is_element(*name))
+        {
+            add(
+                Role::Resource,
+                name,
+                &one.operations.create,
+                &one.attributes,
+            );
+        }
+        for (name, one) in previous
+            .data_sources
+            .iter()
+            .filter(|(name, _)| !is_element(*name))
+        {
+            let role = if one.lookup == Lookup::One {
+                Role::One
+            } else {
+                Role::Many
+            };
+            add(role, name, &one.read, &one.attributes);
+        }
+        for (name, one) in &previous.actions {
+            add(Role::Action, name, &one.call, &one.arguments);
+        }
+        for (name, one) in &previous.ephemeral {
+            add(Role::Ephemeral, name, &one.open, &one.attributes);
+        }
+        for one in previous
+            .resources
+            .values()
+            .filter(|one| one.element.is_none())
+        {
+            let calls = &one.operations;
+            let key = (calls.create.method.as_str(), infer::key(&calls.create.path));
+            let all = [&calls.update, &calls.delete, &calls.read]
+                .into_iter()
+                .flatten();
+            let bound =
+                all.flat_map(|call| &call.path_parameters)
+                    .filter_map(|(parameter, name)| {
+                        Some((parameter.clone(), one.attributes.get(name)?.clone()))
+                    });
+            pinned
+                .bound
+                .extend(indexes.get(&key).map(|index| (*index, bound.collect())));
+        }
+        for (name, one) in &previous.data_sources {
+            if let Lookup::Many(list) = &one.lookup {
+                pinned.lists.insert(name.clone(), list.clone());
+            }
+        }
+        pinned
+    }
+
+    /// The attribute that filled each path parameter, if the proposal was a resource.
+    pub fn bound(&self, proposal: &Proposal) -> Option<&HashMap<String, Attribute>> {
+        self.bound.get(&proposal.create?)
+    }
+
+    /// Renames a new argument of a data source that would take the name of its list.
+    pub fn free_list_name(
+        &self,
+        type_name: &str,
+        call: &mut Operation,
+        arguments: &mut AttributeMap,
+    ) {
+        let Some(list) = self.lists.get(type_name) else {
+            return;
+        };
+        let other = format!("{list}_filter");
+        if !arguments.contains_key(&other)
+            && !call.path_parameters.values().any(|name| name == list)
+            && let Some(argument) = arguments.remove(list)
+        {
+            let names = call.arguments_mut().filter_map(Argument::attribute_mut);
+            names
+                .filter(|name| *name == list)
+                .for_each(|name| name.clone_from(&other));
+            arguments.insert(other, argument);
+        }
+    }
+
+    fn formers(&self, operation: usize) -> impl Iterator<Item = &Former> {
+        self.by_operation.get(&operation).into_iter().flatten()
+    }
+
+    /// The name of the only type of this role that was made of an operation.
+    fn name(&self, operation: Option<usize>, role: Role) -> Option<&str> {
+        let mut all = self
+            .formers(operation?)
+            .filter(|former| former.role == role);
+        let first = all.next()?;
+        all.next().is_none().then_some(&first.name)
+    }
+
+    fn name_of(&self, proposal: &Proposal) -> Option<String> {
+        let single = self.name(proposal.create, Role::Resource);
+        if let Some(name) = single.or_else(|| self.name(proposal.read, Role::One)) {
+            return Some(name.to_owned());
+        }
+        let many = self.name(proposal.list, Role::Many);
+        let many = many.or_else(|| self.name(proposal.list, Role::One))?;
+        let uncountable = many.strip_suffix("_list").unwrap_or(many).to_owned();
+        let guesses = [proposal.name.clone(), uncountable, naming::singular(many)];
+        guesses.into_iter().find(|name| match naming::plural(name) {
+            same if same == *name => format!("{same}_list") == many,
+            plural => plural == many,
+        })
+    }
+
+    /// What was read as one object stays so when a new collection makes it look like a list.
+    fn keep_single(&self, proposal: &mut Proposal) {
+        let mut rules = proposal.reasons.iter().map(|reason| reason.rule.as_str());
+        if rules.any(|rule| rule == "data_source.everywhere")
+            && self.name(proposal.list, Role::One).is_some()
+            && self.name_of(proposal).is_none()
+        {
+            proposal.read = proposal.list.take();
+            proposal.form = infer::Form::Singleton;
+            proposal.reasons = vec![infer::reason(
+                "data_source.locked",
+                "the previous model reads it as one object",
+            )];
+        }
+    }
+
+    /// Gives proposals the names that they had. Names that the mapping gives are left to it.
+    pub fn proposals(&self, api: &Api, mapping: &Mapping, mut all: Vec<Proposal>) -> Vec<Proposal> {
+        let gives_name = |own: &ResourceMapping| {
+            own.at.is_some()
+                || own
+                    .create
+                    .as_ref()
+                    .is_some_and(|create| create.call.is_some())
+        };
+        let is_inferred = |name: &String| !mapping.resources.get(name).is_some_and(gives_name);
+        let claims = all.iter_mut().map(|proposal| {
+            self.keep_single(proposal);
+            let former = self.name_of(proposal).filter(is_inferred);
+            let path = infer::path(api, proposal);
+            (&mut proposal.name, former, path)
+        });
+        settle(claims.collect());
+        all
+    }
+
+    /// The same for inferred actions, given as names with their operations.
+    pub fn actions(
+        &self,
+        api: &Api,
+        all: impl IntoIterator<Item = (String, usize)>,
+    ) -> Vec<(String, usize)> {
+        let mut all: Vec<_> = all.into_iter().collect();
+        let claims = all.iter_mut().map(|(name, index)| {
+            let former = self.name(Some(*index), Role::Action).map(str::to_owned);
+            (name, former, api.operations[*index].path.as_str())
+        });
+        settle(claims.collect());
+        all
+    }
+
+    /// What is lowered from now on is made of these operations.
+    pub fn enter(&self, operations: impl IntoIterator<Item = usize>) {
+        let formers = operations.into_iter().flat_map(|index| self.formers(index));
+        self.current
+            .replace(formers.map(|former| former.attributes.clone()).collect());
+    }
+
+    /// For a call that is lowered apart from all others.
+    pub fn of(&self, operation: Option<usize>) -> Self {
+        self.enter(operation);
+        Self {
+            current: self.current.clone(),
+            ..Self::default()
+        }
+    }
+
+    /// Whether the property `wire` of the object at `address` (`recipe.`) was an attribute before.
+    pub fn had(&self, address: &str, wire: &str) -> bool {
+        self.current.borrow().iter().any(|root| {
+            let mut steps = address.split_terminator('.');
+            let object = steps.try_fold(root, |object, name| member(object, name)?.kind.object());
+            object.is_some_and(|object| object.values().any(|one| one.wire == wire))
+        })
+    }
+}
+
+/// The attribute that is called `name` before the mapping renames it.
+fn member<'a>(object: &'a AttributeMap, name: &str) -> Option<&'a Attribute> {
+    let is_renamed = |one: &&Attribute| naming::attribute(&one.wire).is_ok_and(|own| own == name);
+    object
+        .get(name)
+        .or_else(|| object.values().find(is_renamed))
+}
+
+/// Each claim is an inferred name, the former name and a path. A newcomer whose name is taken gets
+/// more of its path, or else a number.
+fn settle(mut claims: Vec<(&mut String, Option<String>, &str)>) {
+    let mut pinned = BTreeSet::new();
+    // Where two share a former name, it stays with the one that has it anyway.
+    claims.sort_by_key(|(name, former, _)| former.as_ref() != Some(&**name));
+    claims.retain_mut(|(name, former, _)| match former.take() {
+        Some(former) if pinned.insert(former.clone()) => {
+            **name = former;
+            false
+        }
+        _ => true,
+    });
+    let mut taken = pinned.clone();
+    taken.extend(claims.iter().map(|(name, ..)| (**name).clone()));
+    for (name, _, path) in claims {
+        // Equal inferred names are told apart without a lock too, or the second run would differ.
+        if pinned.insert(name.clone()) {
+            continue;
+        }
+        let words = infer::fixed_segments(path).into_iter().rev().skip(1);
+        let words = words.filter_map(|segment| naming::attribute(segment).ok());
+        let wider = words.map(|word| format!("{}_{name}", naming::singular(&word)));
+        let numbered = (2_usize..).map(|number| format!("{name}_{number}"));
+        let free = wider
+            .chain(numbered)
+            .find(|other| taken.insert(other.clone()));
+        *name = free.unwrap_or_default();
+    }
+}

@@ -1,0 +1,7 @@
+//! The provider block: endpoint, authentication, connection and shared path parameters.
+
+pub mod authentication;
+pub mod block;
+pub mod connection;
+pub mod path_defaults;
+pub mod server;

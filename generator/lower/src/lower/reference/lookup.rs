@@ -1,0 +1,107 @@
+//! Finds the operations that the mapping names, and reports names that match nothing.
+
+use crate::diagnostic::{Code, Diagnostic, Sink, nearest};
+use crate::infer;
+use crate::mapping::{OperationMapping, Placed};
+use crate::openapi::{self, Api};
+use crate::source::{Position, glob};
+
+/// The operation that an entry names.
+pub fn find(api: &Api, own: &OperationMapping, sink: &mut Sink) -> Option<usize> {
+    let call = own.call.as_ref()?;
+    named(api, call, &own.position, sink)
+}
+
+/// The operation that `call` at `position` names.
+pub fn named(api: &Api, call: &str, position: &Position, sink: &mut Sink) -> Option<usize> {
+    let mut operations = api.operations.iter();
+    let found = operations.position(|operation| is_called(call, operation));
+    match found {
+        Some(_) => ambiguous(api, call, position, sink),
+        None => {
+            let known = api
+                .operations
+                .iter()
+                .flat_map(|operation| [Some(operation.call()), operation.id.clone()])
+                .flatten()
+                .collect();
+            unmatched(sink, position, lacks("operation", call), call, known);
+        }
+    }
+    found
+}
+
+/// Whether `METHOD /path` or an operation's id means this operation.
+pub fn is_called(call: &str, operation: &openapi::Operation) -> bool {
+    infer::with_version_of(call, &operation.path).split_once(' ')
+        == Some((operation.method.as_str(), &operation.path))
+        || operation.id.as_deref() == Some(call)
+}
+
+/// Whether an entry of `ignore` means this operation.
+pub fn means(pattern: &str, operation: &openapi::Operation) -> bool {
+    if let Some(tag) = pattern.strip_prefix("tag:") {
+        return operation.tags.iter().any(|own| glob::text(tag.trim(), own));
+    }
+    let (method, path) = match pattern.split_once(' ') {
+        Some((method, path)) => (Some(method), path.trim()),
+        None => (None, pattern),
+    };
+    let path = &infer::with_version_of(path, &operation.path);
+    let same = glob::path(&infer::key(path), &infer::key(&operation.path));
+    path.contains('/') && same && method.is_none_or(|method| method == operation.method.as_str())
+}
+
+/// Tells of an id that several operations have, although OpenAPI wants each to have its own.
+pub fn ambiguous(api: &Api, call: &str, position: &Position, sink: &mut Sink) {
+    let operations = api.operations.iter();
+    let mut meant = operations.filter(|operation| is_called(call, operation));
+    if let (Some(first), Some(second)) = (meant.next(), meant.next())
+        && first.id.as_deref() == Some(call)
+    {
+        let (one, other) = (first.call(), second.call());
+        sink.push(
+            Diagnostic::error(
+                Code::MappingUnmatched,
+                format!("`{call}` is the name of `{one}` and of `{other}`"),
+            )
+            .at(position, "one of them is meant")
+            .at(&first.position, "this one")
+            .at(&second.position, "or this one")
+            .help(format!("name the call itself: `{one}` or `{other}`")),
+        );
+    }
+}
+
+/// What the document lacks.
+pub fn lacks(what: &str, value: &str) -> String {
+    format!("the document has no {what} `{value}`")
+}
+
+/// An entry of the mapping that matches nothing in the document.
+pub fn unmatched(
+    sink: &mut Sink,
+    position: &Position,
+    message: String,
+    value: &str,
+    known: Vec<String>,
+) {
+    let help = suggestion(value, known);
+    sink.push(
+        Diagnostic::error(Code::MappingUnmatched, message)
+            .at(position, "")
+            .help(help),
+    );
+}
+
+fn suggestion(value: &str, known: Vec<String>) -> String {
+    match nearest(known, value) {
+        Some(nearest) => format!("did you mean `{nearest}`?"),
+        None => "the document has none".to_owned(),
+    }
+}
+
+/// The operation that the mapping calls by its path or id.
+pub fn called(api: &Api, named: &Placed<String>, sink: &mut Sink) -> Option<usize> {
+    self::named(api, &named.value, &named.position, sink)
+}

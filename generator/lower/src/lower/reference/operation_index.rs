@@ -1,0 +1,93 @@
+//! Operations by method and path, in the document and in the model.
+
+use crate::infer;
+use crate::model::{self, Operation, Provider};
+use crate::openapi::{self, Api, Location, Method, Written};
+use std::collections::{BTreeSet, HashMap};
+
+/// The first call of each method at each path, by indexes into [`Api::operations`].
+#[derive(Debug)]
+pub struct Calls(HashMap<(Method, String), usize>);
+
+impl Calls {
+    pub fn new(api: &Api) -> Self {
+        let mut found = HashMap::new();
+        for (index, operation) in api.operations.iter().enumerate() {
+            let place = (operation.method, infer::key(&operation.path));
+            found.entry(place).or_insert(index);
+        }
+        Self(found)
+    }
+
+    /// The call at the path with this key.
+    pub fn at(&self, method: Method, key: &str) -> Option<usize> {
+        self.0.get(&(method, key.to_owned())).copied()
+    }
+}
+
+/// What the call of an operation is known by in the model.
+pub fn spelled(operation: &openapi::Operation) -> (model::Method, String) {
+    (method(operation.method), path(operation))
+}
+
+/// The path as the runtime knows it: styles are part of the text, and what may be several segments
+/// has a plus.
+pub fn path(operation: &openapi::Operation) -> String {
+    let mut path = String::new();
+    let mut rest = operation.path.split('#').next().unwrap_or_default();
+    while let Some((before, after)) = rest.split_once('{')
+        && let Some((written, after)) = after.split_once('}')
+    {
+        let (name, slashes) = openapi::catch_all(written);
+        let mut parameters = operation.parameters.iter();
+        let declared = parameters.find(|p| p.location == Location::Path && p.name == name);
+        path.push_str(before);
+        path.push_str(&match declared.map(|parameter| parameter.written) {
+            _ if slashes => format!("{{{name}+}}"),
+            Some(Written::Slashes) => format!("{{{name}+}}"),
+            Some(Written::Label) => format!(".{{{name}}}"),
+            Some(Written::Matrix) => format!(";{name}={{{name}}}"),
+            Some(Written::Plain) | None => format!("{{{name}}}"),
+        });
+        rest = after;
+    }
+    path + rest
+}
+
+pub fn method(method: openapi::Method) -> model::Method {
+    match method {
+        openapi::Method::Get => model::Method::Get,
+        openapi::Method::Post => model::Method::Post,
+        openapi::Method::Put => model::Method::Put,
+        openapi::Method::Patch => model::Method::Patch,
+        openapi::Method::Delete => model::Method::Delete,
+    }
+}
+
+/// What calls are known by: several variants of one path are one here.
+pub type Call = (model::Method, String);
+
+/// The calls of everything in the provider.
+pub fn called(provider: &Provider) -> BTreeSet<Call> {
+    let resources = provider.resources.values().flat_map(of_resource);
+    let sources = provider.data_sources.values().flat_map(|source| {
+        let search = source.search.as_ref().map(|search| &search.list);
+        [Some(&source.read), search].into_iter().flatten()
+    });
+    let actions = provider.actions.values().map(|action| &action.call);
+    let ephemeral = provider.ephemeral.values().flat_map(|one| {
+        let all = [Some(&one.open), one.renew.as_ref(), one.close.as_ref()];
+        all.into_iter().flatten()
+    });
+    let all = resources.chain(sources).chain(actions).chain(ephemeral);
+    all.map(|call| (call.method, call.path.clone())).collect()
+}
+
+fn of_resource(resource: &model::Resource) -> impl Iterator<Item = &Operation> {
+    let own = &resource.operations;
+    let steps = [own.read.as_ref(), own.update.as_ref(), own.delete.as_ref()];
+    let others = [own.list.as_ref(), resource.find.as_ref()];
+    let then = own.then.iter().map(|then| &then.call);
+    let all = steps.into_iter().chain(others).flatten();
+    all.chain([&own.create]).chain(then)
+}

@@ -1,0 +1,178 @@
+//! Associations: calls without a body that put one object beside another and take it away again. All that
+//! there is to configure is in the path.
+
+use crate::diagnostic::{Code, Diagnostic, Sink};
+use crate::infer::{self, Proposal, id_names};
+use crate::lower::body::list_response;
+use crate::lower::context::{Context, Subject};
+use crate::lower::field::Fields;
+use crate::lower::field::per_body::Shapes;
+use crate::lower::identity::list_match;
+use crate::lower::identity::path_parameters::Paths;
+use crate::lower::lifecycle::{self, destroy, hooks};
+use crate::lower::operation::arguments::Parameters;
+use crate::lower::operation::{pagination, request};
+use crate::lower::overrides::inapplicable;
+use crate::lower::overrides::rules::Owner;
+use crate::lower::schema::description;
+use crate::mapping::ResourceMapping;
+use crate::model::{AttributeMap, Operations, Resource};
+use crate::openapi::{self, Schema};
+use std::collections::BTreeMap;
+
+/// What the page of a resource says that nothing reads.
+const UNREAD: &str = "The API cannot read this resource, so Terraform does not detect its removal \
+                      outside of Terraform.";
+
+/// The resource. Its attributes are only its parameters: the other side is an object of its own.
+pub fn lower(
+    subject: Subject<'_>,
+    create: &openapi::Operation,
+    sink: &mut Sink,
+) -> Result<Resource, String> {
+    let (context, proposal, own) = (subject.context, subject.proposal, subject.own);
+    let delete = context
+        .operation(proposal.delete)
+        .ok_or("no operation deletes it")?;
+    let mut resource = bind(subject, create, delete, sink)?;
+    let is_read = resource.operations.read.is_some();
+    let settings = context
+        .rules
+        .of(Owner::Resource, &[&proposal.name], &Shapes::default(), own);
+    super::apply_overrides(subject, &settings, &mut resource, sink);
+    if let Some(own) = own {
+        inapplicable::of_association(own, is_read, sink);
+        resource.on_destroy = own.on_destroy.clone().unwrap_or_default();
+    }
+    destroy::settle(subject, None, &mut resource);
+    lifecycle::add_safeguards(own, &mut resource, sink);
+    resource.hooks = hooks::decide(subject, &resource, sink);
+    let writes = (create, None, Some(delete));
+    lifecycle::add_waits(subject, writes, &Schema::default(), &mut resource, sink);
+    let summaries = [create, delete].map(|one| description::clean(&one.summary));
+    let mut paragraphs = Vec::from_iter(summaries.into_iter().find(|text| !text.is_empty()));
+    paragraphs.extend((!is_read).then(|| UNREAD.to_owned()));
+    resource.description = paragraphs.join("\n\n");
+    resource.deprecated = description::deprecation(create.deprecated);
+    Ok(resource)
+}
+
+/// The operations, with an attribute for each parameter.
+fn bind(
+    subject: Subject<'_>,
+    create: &openapi::Operation,
+    delete: &openapi::Operation,
+    sink: &mut Sink,
+) -> Result<Resource, String> {
+    let (context, proposal, own) = (subject.context, subject.proposal, subject.own);
+    let [get, list] = [proposal.read, proposal.list].map(|index| context.operation(index));
+    let mut attributes = AttributeMap::default();
+    let paths = Paths {
+        subject,
+        fields: &Fields::default().with_parameters(delete),
+        create,
+        item: delete,
+        others: [get, list],
+        marked: None,
+    };
+    let identity = paths.bind(&mut attributes, sink);
+    if attributes.is_empty() {
+        return Err("its path has no parameters, so there is nothing to configure".to_owned());
+    }
+    let bound = &identity.bound;
+    let lowered = |call, own| request::lower(context.api, context.servers, call, bound, own);
+    let read = match get {
+        Some(get) => Some(lowered(get, subject.step(|own| &own.read))),
+        None => {
+            list.and_then(|list| in_list(context, (list, delete), own, &attributes, bound, sink))
+        }
+    };
+    let mut reasons = proposal.reasons.clone();
+    match &read {
+        Some(read) if !read.among.is_empty() => reasons.push(infer::reason(
+            "read.list",
+            "no call reads one, and a list has all of them",
+        )),
+        Some(_) => {}
+        None => {
+            reasons.push(infer::reason(
+                "read.nothing",
+                "no call reads it or lists all of them",
+            ));
+            unread(proposal, create, own, sink);
+        }
+    }
+    let operations = Operations {
+        create: lowered(create, subject.step(|own| &own.create)),
+        read,
+        update: None,
+        delete: Some(lowered(delete, subject.step(|own| &own.delete))),
+        list: None,
+        then: Vec::new(),
+    };
+    let mut resource = super::draft(subject, attributes, operations, identity.import(), reasons);
+    let parameters = Parameters::of(subject);
+    let all = [Some(create), get, list, Some(delete)];
+    parameters.report(&Vec::from_iter(all.into_iter().flatten()), sink);
+    let steps = [Some(create), get.or(list), None, Some(delete)];
+    parameters.bind_all(steps, &mut resource, sink);
+    Ok(resource)
+}
+
+/// The call that lists all of one side, if its elements tell which one is meant.
+fn in_list(
+    context: Context<'_>,
+    (list, delete): (&openapi::Operation, &openapi::Operation),
+    own: Option<&ResourceMapping>,
+    attributes: &AttributeMap,
+    bound: &BTreeMap<String, String>,
+    sink: &mut Sink,
+) -> Option<crate::model::Operation> {
+    let Context { api, servers, .. } = context;
+    let resource = own;
+    let own = own.and_then(|own| own.read.as_ref());
+    let own_list = resource.and_then(|own| own.list.as_ref());
+    let unwrapped = own.filter(|own| own.unwrap.is_some()).or(own_list);
+    let (pointer, element) = list_response::elements(api, list, unwrapped)?;
+    let element = infer::flat(api, &element);
+    let same = match own.filter(|own| !own.same.is_empty()) {
+        Some(own) => list_match::said(own, &element, attributes, sink),
+        None => {
+            let parameters = infer::parameters(&delete.path);
+            let last = parameters.last()?;
+            let property = id_names::in_element(&element, last)?;
+            BTreeMap::from([(property, bound.get(last)?.clone())])
+        }
+    };
+    let mut call = request::lower(api, servers, list, bound, own);
+    let mut parameters = infer::parameters(&list.path).into_iter();
+    if !parameters.all(|parameter| call.path_parameters.contains_key(&parameter)) {
+        return None;
+    }
+    pagination::of_lookup(api, list, resource, &mut call);
+    call.unwraps = pointer;
+    call.among = same;
+    Some(call)
+}
+
+/// Tells that drift of an association stays unseen.
+fn unread(
+    proposal: &Proposal,
+    create: &openapi::Operation,
+    own: Option<&ResourceMapping>,
+    sink: &mut Sink,
+) {
+    let name = &proposal.name;
+    let message = format!(
+        "nothing reads `{name}`, so Terraform does not notice when it is taken away elsewhere"
+    );
+    let position = own.map_or(&create.position, |own| &own.position);
+    sink.push(
+        Diagnostic::warning(Code::NoRead, message)
+            .at(position, "what this makes cannot be looked up")
+            .help(format!(
+                "if a list has it, name the call: `resources: {name}: {{read: {{list: GET /…, where: \
+                 {{PROPERTY: ATTRIBUTE}}}}}}`"
+            )),
+    );
+}

@@ -1,0 +1,207 @@
+//! Binds a resource's operations to its attributes: paths, envelopes and parameters.
+
+use crate::diagnostic::Sink;
+use crate::infer::responses;
+use crate::lower::attribute::{additional_properties, required_in_tests, undescribed};
+use crate::lower::body::envelope;
+use crate::lower::context::{Context, Subject};
+use crate::lower::identity::{Identity, list_match, path_parameters};
+use crate::lower::lifecycle::{destroy, then, update};
+use crate::lower::operation::arguments::{self, Parameters};
+use crate::lower::operation::bodies::{Bodies, RequestBody};
+use crate::lower::operation::crud::Crud;
+use crate::lower::operation::{pagination, request};
+use crate::mapping::OperationMapping;
+use crate::model::{self, AttributeMap, Body, OnDestroy, Operations, Presence, Reason, Resource};
+use crate::openapi::{Method, Operation};
+
+/// The results of the earlier passes.
+pub struct Binder<'a> {
+    subject: Subject<'a>,
+    crud: &'a Crud<'a>,
+    bodies: &'a Bodies<'a>,
+    identity: &'a Identity,
+}
+
+impl<'a> Binder<'a> {
+    pub fn new(
+        subject: Subject<'a>,
+        crud: &'a Crud<'a>,
+        bodies: &'a Bodies<'a>,
+        identity: &'a Identity,
+    ) -> Self {
+        Self {
+            subject,
+            crud,
+            bodies,
+            identity,
+        }
+    }
+
+    /// The resource with its operations, and with the attributes that their parameters need.
+    pub fn resource(
+        &self,
+        mut attributes: AttributeMap,
+        mut reasons: Vec<Reason>,
+        sink: &mut Sink,
+    ) -> Result<Resource, String> {
+        let Self { subject, crud, .. } = *self;
+        let shapes = &self.bodies.shapes;
+        additional_properties::leave_keys(&mut attributes);
+        if crud.update.is_none() {
+            for attribute in attributes.values_mut() {
+                attribute.replaces = attribute.presence != Presence::Computed;
+            }
+        }
+        let on_destroy = destroy::decide(subject, crud.create, crud.delete, &mut reasons);
+        let delete = crud.delete.filter(|_| on_destroy == OnDestroy::Delete);
+        let mut operations = Operations {
+            create: self.create(),
+            read: Some(self.read()),
+            update: crud.update.map(|update| self.update(update)),
+            delete: delete.map(|delete| self.request(delete, subject.step(|own| &own.delete))),
+            list: None,
+            then: Vec::new(),
+        };
+        if let (Some(read), Some(reason)) =
+            (&mut operations.read, list_match::reason(&crud.reading))
+        {
+            self.match_in_list(read, &mut attributes, sink)?;
+            reasons.push(reason);
+        }
+        self.parameters(&mut operations, &mut attributes, sink);
+        request::describe_bytes(&operations, &mut attributes);
+        undescribed::add_undescribed(
+            shapes.create.as_deref(),
+            &subject.proposal.noun,
+            &mut attributes,
+        );
+        required_in_tests::note(subject.context.api, shapes, &mut attributes);
+        path_parameters::unbound(&operations)?;
+        let import = self.identity.import();
+        Ok(Resource {
+            on_destroy,
+            ..super::draft(subject, attributes, operations, import, reasons)
+        })
+    }
+
+    fn request(&self, operation: &Operation, own: Option<&OperationMapping>) -> model::Operation {
+        let Context { api, servers, .. } = self.subject.context;
+        let bound =
+            path_parameters::of_call(operation, self.crud.reading.named, &self.identity.bound);
+        request::lower(api, servers, operation, &bound, own)
+    }
+
+    fn write(
+        &self,
+        operation: &Operation,
+        body: &RequestBody,
+        own: Option<&OperationMapping>,
+    ) -> model::Operation {
+        let mut call = self.request(operation, own);
+        request::wrap(&mut call, body.wrap.clone());
+        if own.is_none_or(|own| own.unwrap.is_none())
+            && let Some(response) = operation.success()
+        {
+            let (api, read) = (self.subject.context.api, self.crud.reading.call);
+            call.unwraps = self.bodies.write_pointer(api, read, response);
+        }
+        call
+    }
+
+    fn create(&self) -> model::Operation {
+        let (api, create) = (self.subject.context.api, self.crud.create);
+        let own = self.subject.step(|own| &own.create);
+        let mut call = self.write(create, &self.bodies.create, own);
+        if let Some(first) = &self.bodies.batch_pointer {
+            call.unwraps = envelope::undocumented(api, create, None) + first;
+        } else if call.unwraps.is_empty()
+            && own.is_none_or(|own| own.unwrap.is_none())
+            && let Some(response) = create.success()
+        {
+            call.unwraps = responses::page(api, response, &self.bodies.object).unwrap_or_default();
+        }
+        call
+    }
+
+    fn read(&self) -> model::Operation {
+        let mut call = self.request(self.crud.reading.call, self.subject.step(|own| &own.read));
+        request::wrap(&mut call, String::new());
+        call.unwraps.clone_from(&self.bodies.read_pointer);
+        call.answers = self.crud.raw_response.and_then(request::whole);
+        call
+    }
+
+    fn update(&self, update: &Operation) -> model::Operation {
+        let own = self.subject.step(|own| &own.update);
+        let mut call = self.write(update, &self.bodies.update, own);
+        // A form posted to an object changes only the fields that it has.
+        if call.body == Body::ByMethod
+            && update.method == Method::Post
+            && update.path != self.crud.create.path
+            && update.body().is_some_and(|body| body.is_form())
+        {
+            call.body = Body::Changed;
+        }
+        call
+    }
+
+    /// Decides which element of the list is the object.
+    fn match_in_list(
+        &self,
+        read: &mut model::Operation,
+        attributes: &mut AttributeMap,
+        sink: &mut Sink,
+    ) -> Result<(), String> {
+        let (subject, reading) = (self.subject, &self.crud.reading);
+        pagination::of_lookup(subject.context.api, reading.call, subject.own, read);
+        let own = subject.step(|own| &own.read);
+        let (element, bound) = (&self.bodies.object, &self.identity.bound);
+        read.among = list_match::among(reading, element, attributes, bound, (own, sink))?;
+        list_match::keys(reading, &read.among, attributes);
+        Ok(())
+    }
+
+    /// Binds query, header and cookie parameters, and adds the operations of `then`.
+    fn parameters(
+        &self,
+        operations: &mut Operations,
+        attributes: &mut AttributeMap,
+        sink: &mut Sink,
+    ) {
+        let Self { subject, crud, .. } = *self;
+        let (context, read) = (subject.context, crud.reading.call);
+        let parameters = Parameters::of(subject);
+        let following = then::used(context.api, subject.own)
+            .into_iter()
+            .map(|index| &context.api.operations[index]);
+        let steps = [Some(crud.create), crud.update, crud.delete, Some(read)];
+        let used: Vec<_> = steps.into_iter().flatten().chain(following).collect();
+        // The mapping may also name parameters of the list, for its data source.
+        let list = context.operation(subject.proposal.list);
+        parameters.report(&[&used, list.as_slice()].concat(), sink);
+        let names = parameters.names(&used, attributes, sink);
+        parameters.bind(crud.create, &mut operations.create, attributes, &names);
+        if let Some(call) = &mut operations.read {
+            parameters.bind(read, call, attributes, &names);
+        }
+        if let (Some(update), Some(call)) = (crud.update, &mut operations.update) {
+            let update = (update, subject.step(|own| &own.update));
+            let patch = self.bodies.json_patch.as_ref();
+            update::settle(&parameters, update, patch, call, attributes, &names, sink);
+        }
+        if let (Some(delete), Some(call)) = (crud.delete, &mut operations.delete) {
+            parameters.bind(delete, call, attributes, &names);
+        }
+        arguments::settle(operations, attributes);
+        let followed = then::Followed {
+            subject,
+            parameters,
+            read,
+            answer: &self.bodies.position,
+            names: &names,
+            bound: &self.identity.bound,
+        };
+        followed.lower(operations, attributes, sink);
+    }
+}

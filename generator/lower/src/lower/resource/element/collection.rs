@@ -1,0 +1,147 @@
+//! The list or map of a parent that has the elements, and the key that tells them apart.
+
+use crate::diagnostic::{Code, Diagnostic, Sink};
+use crate::infer::{self, json_pointer};
+use crate::lower::attribute::construct;
+use crate::lower::reference::lookup::unmatched;
+use crate::mapping::ElementMapping;
+use crate::model::{Attribute, AttributeMap, Kind, PlanRule, Presence, Sent};
+use crate::naming;
+use crate::openapi::{Additional, Api, Operation, Property, Schema, Shape};
+use crate::source::Position;
+use std::rc::Rc;
+
+/// The attribute for a value of a map that is no object.
+const VALUE: &str = "value";
+
+/// The schema of an element and, of a map, the property in it that has an entry's value.
+type Elements = (Rc<Schema>, Option<&'static str>);
+
+/// The elements that the mapping names in the `parent` of `call`.
+pub fn find(
+    api: &Api,
+    (call, parent): (&Operation, &Position),
+    element: &ElementMapping,
+    sink: &mut Sink,
+) -> Option<Elements> {
+    let name = &element.at.value;
+    let found = elements(api, parent, name);
+    if found.is_none() {
+        let message = format!(
+            "the object of `{}` has no map or list of objects `{name}`",
+            call.call()
+        );
+        let flat = infer::flat(api, parent);
+        let names = flat.properties().iter().map(|one| one.name.clone());
+        let known = names.filter(|name| elements(api, parent, name).is_some());
+        unmatched(sink, &element.at.position, message, name, known.collect());
+    }
+    found
+}
+
+fn elements(api: &Api, parent: &Position, at: &str) -> Option<Elements> {
+    let collection = json_pointer::schema_at(api, parent, &json_pointer::normalize(at))?;
+    match &infer::flat(api, &collection).shape {
+        Shape::Array(Some(element)) => {
+            let element = infer::flat(api, element);
+            matches!(element.shape, Shape::Object(_)).then_some((element, None))
+        }
+        Shape::Object(object) => {
+            let Additional::Schema(place) = &object.additional else {
+                return None;
+            };
+            let value = infer::flat(api, place);
+            if !value.properties().is_empty() {
+                return Some((value, Some("")));
+            }
+            let value = Property {
+                name: VALUE.to_owned(),
+                required: true,
+                schema: place.clone(),
+            };
+            Some((Rc::new(Schema::around(value, &collection)), Some(VALUE)))
+        }
+        _ => None,
+    }
+}
+
+/// Makes the attribute for the key of a map's entry, unless its value repeats the key.
+pub fn add_key(
+    attributes: &mut AttributeMap,
+    element: &ElementMapping,
+    noun: &str,
+) -> Result<(), String> {
+    let wire = &element.key.value;
+    let repeated = attributes
+        .values_mut()
+        .find(|one| one.wire == *wire && wire != VALUE);
+    if let Some(own) = repeated {
+        if own.presence == Presence::Computed {
+            (own.presence, own.sent) = (Presence::Required, Sent::Never);
+        }
+        return Ok(());
+    }
+    let name = naming::root_attribute(wire, noun)
+        .ok()
+        .map(|root| root.name);
+    let name = name.filter(|name| !attributes.contains_key(name));
+    let name = name.ok_or_else(|| format!("its `key` needs another name than `{wire}`"))?;
+    let key = Attribute {
+        wire: wire.clone(),
+        kind: Kind::String,
+        presence: Presence::Required,
+        sent: Sent::Never,
+        description: "The key of the entry.".to_owned(),
+        ..construct::plain()
+    };
+    attributes.insert(name, key);
+    Ok(())
+}
+
+/// The attribute that tells an element from the others. It must be configured: no call makes an element
+/// alone, so no answer tells what the API has chosen.
+pub fn key(
+    attributes: &mut AttributeMap,
+    element: &ElementMapping,
+    answered: &Schema,
+    sink: &mut Sink,
+) -> Result<String, String> {
+    let wanted = &element.key.value;
+    let single = |attribute: &Attribute| {
+        matches!(
+            attribute.kind,
+            Kind::String | Kind::Scalar(_) | Kind::Integer
+        )
+    };
+    let found = attributes
+        .iter_mut()
+        .find(|(_, attribute)| attribute.wire == *wanted && single(attribute));
+    let Some((name, attribute)) = found else {
+        let known = answered.properties().iter();
+        let known = known.map(|property| property.name.clone()).collect();
+        let message = format!("the elements have no property `{wanted}` with a single value");
+        unmatched(sink, &element.key.position, message, wanted, known);
+        return Err("nothing tells one element from the others".to_owned());
+    };
+    if attribute.presence == Presence::Computed {
+        sink.push(
+            Diagnostic::error(
+                Code::MappingValue,
+                format!(
+                    "`{wanted}` is chosen by the API, so a new element could not be found again"
+                ),
+            )
+            .at(&element.key.position, "")
+            .help("name a property that is configured"),
+        );
+    }
+    attribute.presence = Presence::Required;
+    attribute.plan = PlanRule::AsConfigured;
+    attribute.replaces = true;
+    attribute.default = None;
+    attribute.reasons.push(infer::reason(
+        "element.key",
+        "the mapping says that it tells the elements apart",
+    ));
+    Ok(name.clone())
+}

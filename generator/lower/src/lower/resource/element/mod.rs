@@ -1,0 +1,223 @@
+//! Elements of a parent document, where the mapping says so: the parent is read, changed and written back.
+//!
+//! An element is declared with its parent's operations, so drift, import and identity need no special case.
+
+mod collection;
+
+use crate::diagnostic::{Code, Diagnostic, Sink};
+use crate::infer::{self, json_pointer};
+use crate::lower::attribute::scope::{Scope, Updatable};
+use crate::lower::attribute::tree::AttributeTree;
+use crate::lower::attribute::{likely_secrets, max_depth};
+use crate::lower::body::{envelope, shared_envelope};
+use crate::lower::context::{Context, Subject};
+use crate::lower::field::Fields;
+use crate::lower::field::per_body::Shapes;
+use crate::lower::identity::path_parameters::{self, Paths};
+use crate::lower::lifecycle::{self, destroy};
+use crate::lower::operation::arguments::Parameters;
+use crate::lower::operation::request;
+use crate::lower::overrides::rules::Owner;
+use crate::lower::overrides::{inapplicable, ownership, renaming, write_only_version};
+use crate::lower::schema::description;
+use crate::mapping::{ElementMapping, ResourceMapping};
+use crate::model::{self, AttributeMap, Element, Operations, Resource};
+use crate::naming;
+use crate::openapi::{Api, Operation, Schema};
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+/// The resource. `write` creates, updates and deletes it.
+pub fn lower(
+    subject: Subject<'_>,
+    write: &Operation,
+    (own, element): (&ResourceMapping, &ElementMapping),
+    sink: &mut Sink,
+) -> Result<Resource, String> {
+    let (context, name) = (subject.context, &subject.proposal.name);
+    let read = context
+        .operation(subject.proposal.read)
+        .ok_or("no call reads what it is part of")?;
+    inapplicable::of_element(own, sink);
+    let parent = Parent::of(context.api, (read, write), (own, element), sink)?;
+    let scope = Scope {
+        objects: Rc::default(),
+        ..subject.scope(&parent.element.position, Updatable::Yes)
+    };
+    let mut tree = AttributeTree::lower(context.api, &parent.shapes, scope, name, sink);
+    tree.prune_resource(name, Some(own), sink)?;
+    let settings = context
+        .rules
+        .of(Owner::Resource, &[name], &parent.shapes, Some(own));
+    settings.settle_secrets(&tree.attributes, &tree.scope);
+    likely_secrets::report(&tree.scope, name, Some(own), sink);
+    max_depth::report(&tree.scope, &tree.attributes, name, Some(own), sink);
+    let mut resource = parent.bind(subject, element, tree.attributes, sink)?;
+    settings.apply(&mut resource.attributes, sink);
+    renaming::follow(&mut resource, own);
+    resource.versions = write_only_version::add(&mut resource.attributes, Some(own), sink);
+    refuse_moved(&resource.attributes, own, sink);
+    parent.decide_lifecycle(subject, &mut resource, sink);
+    resource.description = description::clean(&parent.element.description);
+    resource.element = Some(parent.location);
+    Ok(resource)
+}
+
+/// The parent's operations, and the element in their bodies.
+struct Parent<'a> {
+    read: &'a Operation,
+    write: &'a Operation,
+    wrap: String,
+    location: Element,
+    /// The element in the read response.
+    element: Rc<Schema>,
+    /// For a map, the property that has an entry's value.
+    entries: Option<&'static str>,
+    shapes: Shapes,
+}
+
+impl<'a> Parent<'a> {
+    fn of(
+        api: &Api,
+        (read, write): (&'a Operation, &'a Operation),
+        (own, element): (&ResourceMapping, &ElementMapping),
+        sink: &mut Sink,
+    ) -> Result<Self, String> {
+        let noun = infer::fixed_segments(&read.path);
+        let noun = naming::attribute(noun.last().copied().unwrap_or_default()).unwrap_or_default();
+        let noun = naming::singular(&noun);
+        let answer = read.success().ok_or("its GET answers nothing")?;
+        let own_read = shared_envelope::of_call(own);
+        envelope::report(api, read, own_read.as_ref(), sink);
+        let (parent, answer) =
+            envelope::answer(api, answer, &noun.as_str().into(), own_read.as_ref());
+        let (wrap, sent) = envelope::request(api, write, &noun.as_str().into(), None);
+        let sent = sent.ok_or_else(|| format!("`{}` takes no body", write.call()))?;
+        let pointer = json_pointer::normalize(&element.at.value);
+        let answered = collection::find(api, (read, &answer), element, sink);
+        let taken = collection::find(api, (write, &sent), element, sink);
+        let (Some((answered, entries)), Some((taken, _))) = (answered, taken) else {
+            return Err("what it is part of has no such list or map".to_owned());
+        };
+        let shapes = Shapes {
+            create: Some(taken.clone()),
+            update: Some(taken),
+            created: None,
+            read: Some(answered.clone()),
+        };
+        Ok(Self {
+            read,
+            write,
+            wrap,
+            location: Element {
+                parent,
+                at: pointer,
+            },
+            element: answered,
+            entries,
+            shapes,
+        })
+    }
+
+    /// The operations, with attributes for the key and the parent's parameters.
+    fn bind(
+        &self,
+        subject: Subject<'_>,
+        element: &ElementMapping,
+        mut attributes: AttributeMap,
+        sink: &mut Sink,
+    ) -> Result<Resource, String> {
+        let Context { api, servers, .. } = subject.context;
+        let Self { read, write, .. } = *self;
+        if self.entries.is_some() {
+            collection::add_key(&mut attributes, element, &subject.proposal.noun)?;
+        }
+        let key = collection::key(&mut attributes, element, &self.element, sink)?;
+        let paths = Paths {
+            subject,
+            fields: &Fields::of(&self.shapes).with_parameters(read),
+            create: write,
+            item: read,
+            others: [None, None],
+            marked: None,
+        };
+        let identity = paths.bind(&mut attributes, sink);
+        let mut import = identity.import();
+        import.push(key.clone());
+        let [mut reading, mut writing] =
+            [read, write].map(|call| request::lower(api, servers, call, &identity.bound, None));
+        reading.unwraps = format!("{}{}", self.location.parent, self.location.at);
+        reading.among = BTreeMap::from([(element.key.value.clone(), key)]);
+        reading.entries = self.entries.map(str::to_owned);
+        writing.wraps.clone_from(&self.wrap);
+        let operations = Operations {
+            create: writing.clone(),
+            read: Some(reading),
+            update: Some(writing.clone()),
+            delete: Some(writing),
+            list: None,
+            then: Vec::new(),
+        };
+        let because = format!(
+            "the mapping says that it is part of what `{}` reads and `{}` writes",
+            read.call(),
+            write.call()
+        );
+        let reasons = vec![infer::reason("element.mapping", because)];
+        let mut resource = super::draft(subject, attributes, operations, import, reasons);
+        let parameters = Parameters::of(subject);
+        parameters.report(&[read, write], sink);
+        parameters.bind_all([write, read, write, write].map(Some), &mut resource, sink);
+        path_parameters::unbound(&resource.operations)?;
+        Ok(resource)
+    }
+
+    fn decide_lifecycle(&self, subject: Subject<'_>, resource: &mut Resource, sink: &mut Sink) {
+        let (own, write) = (subject.own, self.write);
+        destroy::settle(subject, None, resource);
+        resource.protected_by = destroy::protect(&mut resource.attributes, own, sink);
+        resource.owns_listed =
+            ownership::listed(&mut resource.attributes, &resource.operations, own, sink);
+        let writes = (write, Some(write), Some(write));
+        lifecycle::add_waits(subject, writes, &self.element, resource, sink);
+        // A sibling that read the parent during a pending write would write the old state back.
+        let waiting = &mut resource.waiting;
+        if waiting.lock.is_empty() && (!waiting.waits.is_empty() || waiting.consistency.is_some()) {
+            waiting.lock = parent_lock(&resource.operations.create);
+        }
+        resource.on_destroy = destroy::decide(subject, write, Some(write), &mut resource.reasons);
+    }
+}
+
+/// The other elements are written back as they were read, so requests and responses must be alike.
+fn refuse_moved(attributes: &AttributeMap, own: &ResourceMapping, sink: &mut Sink) {
+    for (name, attribute) in attributes {
+        if !attribute.sent_at.is_empty() {
+            let message = format!(
+                "`{name}` cannot be sent elsewhere than it is read: the other elements are \
+                 written back as they were read"
+            );
+            sink.push(
+                Diagnostic::error(Code::MappingValue, message)
+                    .at(&own.position.child("attributes"), "")
+                    .help("remove its `from` and `to`, or manage the parent as a whole"),
+            );
+        }
+        if let Some(inner) = attribute.kind.object() {
+            refuse_moved(inner, own, sink);
+        }
+    }
+}
+
+/// The parent's path, with attributes for its parameters.
+fn parent_lock(write: &model::Operation) -> String {
+    let parts = write.path.split(['{', '}']).enumerate();
+    let parts =
+        parts.map(
+            |(index, part)| match write.path_parameters.get(part.trim_end_matches('+')) {
+                Some(name) if index % 2 == 1 => format!("{{{name}}}"),
+                _ => part.to_owned(),
+            },
+        );
+    parts.collect()
+}

@@ -1,0 +1,135 @@
+//! Managed resources. [`from_crud`] lists the passes; associations and elements reuse them.
+
+mod association;
+mod binding;
+mod element;
+pub mod list_resource;
+pub mod missing_create;
+mod root;
+
+use self::binding::Binder;
+use self::root::Root;
+use crate::diagnostic::Sink;
+use crate::infer::roles;
+use crate::lower::attribute::extensions;
+use crate::lower::context::Subject;
+use crate::lower::field::Fields;
+use crate::lower::identity::{Identity, id_source};
+use crate::lower::lifecycle::{self, destroy};
+use crate::lower::lint;
+use crate::lower::operation::bodies::Bodies;
+use crate::lower::operation::crud::Crud;
+use crate::lower::overrides::renaming;
+use crate::lower::overrides::rules::Settings;
+use crate::lower::schema::description;
+use crate::model::{AttributeMap, OnConflict, OnDestroy, Operations, Reason, Resource, Waiting};
+use crate::openapi::{Api, Operation};
+use std::collections::BTreeMap;
+
+/// The resource, or why the proposal cannot be one. `variant` selects one variant of a union.
+pub fn lower(
+    subject: Subject<'_>,
+    variant: Option<&str>,
+    sink: &mut Sink,
+) -> Result<Resource, String> {
+    let (context, proposal, own) = (subject.context, subject.proposal, subject.own);
+    let create = context
+        .operation(proposal.create)
+        .ok_or_else(|| missing_create::create(context, proposal))?;
+    let mut resource = match own.and_then(|own| Some((own, own.element.as_ref()?))) {
+        Some(entry) => element::lower(subject, create, entry, sink)?,
+        None if roles::is_association(context.api, proposal) => {
+            association::lower(subject, create, sink)?
+        }
+        None => from_crud(subject, create, variant, sink)?,
+    };
+    lint::review(subject, &mut resource);
+    Ok(resource)
+}
+
+/// Identity follows the attributes of the bodies, because it chooses among them by name, type and presence.
+fn from_crud<'a>(
+    subject: Subject<'a>,
+    create: &'a Operation,
+    variant: Option<&str>,
+    sink: &mut Sink,
+) -> Result<Resource, String> {
+    let crud = Crud::of(subject, create)?;
+    let bodies = Bodies::of(subject, &crud, sink)?;
+    let fields = Fields::of(&bodies.shapes).with_parameters(crud.reading.named);
+    let mut root = Root::of(subject, &crud, &bodies, variant, sink)?;
+    let identity = Identity::of(subject, &crud, &fields, &mut root.attributes, sink);
+    let binder = Binder::new(subject, &crud, &bodies, &identity);
+    let mut resource = binder.resource(root.attributes, root.reasons, sink)?;
+    resource.soft_delete =
+        destroy::soft_delete(subject, &resource.attributes, &bodies.shapes, sink);
+    id_source::decide(subject, &crud, &fields, &identity, &mut resource, sink);
+    apply_overrides(subject, &root.settings, &mut resource, sink);
+    lifecycle::decide(subject, &crud, &bodies, &fields, &mut resource, sink);
+    resource.description = describe(subject.context.api, &crud, &bodies);
+    resource.deprecated = description::deprecation(create.deprecated);
+    Ok(resource)
+}
+
+/// A resource whose lifecycle is yet to be decided.
+fn draft(
+    subject: Subject<'_>,
+    attributes: AttributeMap,
+    operations: Operations,
+    import: Vec<String>,
+    reasons: Vec<Reason>,
+) -> Resource {
+    let on_conflict = subject
+        .own
+        .and_then(|own| own.identity.on_conflict.as_ref());
+    Resource {
+        at: subject.proposal.at.clone(),
+        attributes: attributes.into(),
+        operations,
+        import,
+        reasons,
+        on_conflict: on_conflict.map_or(OnConflict::AsAnswered, |mapped| mapped.value),
+        on_destroy: OnDestroy::Delete,
+        description: String::new(),
+        deprecated: String::new(),
+        from_provider: BTreeMap::new(),
+        state: Default::default(),
+        protected_by: String::new(),
+        versions: BTreeMap::new(),
+        owns_listed: Vec::new(),
+        soft_delete: None,
+        waiting: Waiting::default(),
+        find: None,
+        element: None,
+        doubts: Vec::new(),
+        schema_version: 0,
+        hooks: Vec::new(),
+    }
+}
+
+/// Applies the mapping's `attributes` and `rules`. Later passes see the final names.
+fn apply_overrides(
+    subject: Subject<'_>,
+    settings: &Settings<'_>,
+    resource: &mut Resource,
+    sink: &mut Sink,
+) {
+    resource
+        .reasons
+        .extend(settings.apply(&mut resource.attributes, sink));
+    if let Some(own) = subject.own {
+        renaming::follow(resource, own);
+    }
+}
+
+fn describe(api: &Api, crud: &Crud<'_>, bodies: &Bodies<'_>) -> String {
+    let object = api.schema(&bodies.position);
+    let texts = [
+        extensions::description(&object),
+        object.description.clone(),
+        description::subject(&crud.reading.call.summary),
+        description::subject(&crud.create.summary),
+    ];
+    let mut texts = texts.iter().map(|text| description::clean(text));
+    texts.find(|text| !text.is_empty()).unwrap_or_default()
+}

@@ -1,0 +1,58 @@
+//! The attributes of a resource's bodies, before parameters and overrides.
+
+use crate::diagnostic::Sink;
+use crate::lower::attribute::scope::Updatable;
+use crate::lower::attribute::tree::AttributeTree;
+use crate::lower::attribute::{likely_secrets, max_depth};
+use crate::lower::context::Subject;
+use crate::lower::operation::bodies::Bodies;
+use crate::lower::operation::crud::Crud;
+use crate::lower::overrides::rules::{Owner, Settings};
+use crate::model::{AttributeMap, Reason};
+
+pub struct Root<'a> {
+    pub attributes: AttributeMap,
+    /// The overrides, which are applied once parameters have their attributes too.
+    pub settings: Settings<'a>,
+    pub reasons: Vec<Reason>,
+}
+
+impl<'a> Root<'a> {
+    pub fn of(
+        subject: Subject<'a>,
+        crud: &Crud<'_>,
+        bodies: &Bodies<'_>,
+        variant: Option<&str>,
+        sink: &mut Sink,
+    ) -> Result<Self, String> {
+        let (context, proposal, own) = (subject.context, subject.proposal, subject.own);
+        let name = &proposal.name;
+        let updatable = crud.update.map_or(Updatable::No, |_| Updatable::Yes);
+        let mut scope = subject.scope(&bodies.object.position, updatable);
+        scope.only = variant.map(str::to_owned);
+        let mut tree = AttributeTree::lower(context.api, &bodies.shapes, scope, name, sink);
+        let mut reasons = proposal.reasons.clone();
+        reasons.extend(tree.prune_resource(name, own, sink)?);
+        reasons.extend_from_slice(&bodies.dropped);
+        reasons.extend(tree.take_dropped());
+        let AttributeTree { attributes, scope } = tree;
+        max_depth::report(&scope, &attributes, name, own, sink);
+        // Rules also match a split variant by the name of its entry.
+        let entry = variant
+            .and(own)
+            .map_or(name.clone(), |own| own.position.pointer.last());
+        let settings = context
+            .rules
+            .of(Owner::Resource, &[name, &entry], &bodies.shapes, own);
+        settings.settle_secrets(&attributes, &scope);
+        likely_secrets::report(&scope, name, own, sink);
+        if attributes.is_empty() {
+            return Err("its schemas name no property".to_owned());
+        }
+        Ok(Self {
+            attributes,
+            settings,
+            reasons,
+        })
+    }
+}

@@ -1,0 +1,354 @@
+//! Which proposals become part of the provider, and under which names: the mapping decides.
+
+pub mod entities;
+pub mod extent;
+pub mod mapped_resources;
+
+use crate::diagnostic::{Code, Diagnostic, Sink};
+use crate::infer::{self, Proposal};
+use crate::lower::body::envelope;
+use crate::lower::reference::{lookup, methods};
+use crate::mapping::{Mapping, Placed, ResourceMapping, Step};
+use crate::openapi::{self, Api};
+use crate::source::glob;
+use std::collections::BTreeMap;
+
+/// The proposals as the mapping renames, ignores and completes them. `decided` is told why
+/// operations are not used after that.
+pub fn select(
+    api: &Api,
+    mut proposals: Vec<Proposal>,
+    mapping: &Mapping,
+    decided: &mut [Option<&'static str>],
+    sink: &mut Sink,
+) -> Vec<Proposal> {
+    for ignored in &mapping.ignore {
+        ignore(api, &mut proposals, ignored, decided, sink);
+    }
+    let mut described: BTreeMap<String, &String> = BTreeMap::new();
+    for (name, resource) in &mapping.resources {
+        if let Some(own) = &resource.element {
+            mapped_resources::select_element(api, &mut proposals, (name, own), sink);
+            continue;
+        }
+        if proposals.iter().all(|proposal| proposal.name != *name) {
+            proposals.extend(mapped_resources::propose(name, resource));
+        }
+        let Some(index) = claim(api, &mut proposals, name, resource, sink) else {
+            continue;
+        };
+        let path = infer::path(api, &proposals[index]).to_owned();
+        if !path.is_empty()
+            && let Some(other) = described.insert(path, name)
+        {
+            sink.push(
+                Diagnostic::error(
+                    Code::MappingContradiction,
+                    format!("`{other}` and `{name}` are the same object of the API"),
+                )
+                .at(&mapping.resources[other].position, "described here")
+                .at(&resource.position, "and here")
+                .help("put both entries together"),
+            );
+        }
+        let proposal = &mut proposals[index];
+        rename(proposal, name, resource);
+        replace_operations(api, proposal, resource, decided, sink);
+        refuse_deleting_then(api, proposal, resource, sink);
+        for step in &resource.skip {
+            match step {
+                Step::Update => skip(&mut proposal.update, decided),
+                Step::Delete => skip(&mut proposal.delete, decided),
+            }
+        }
+    }
+    proposals.sort_by(|a, b| a.name.cmp(&b.name));
+    proposals
+}
+
+/// Applies one entry of `ignore`: a tag, a path or a name.
+fn ignore(
+    api: &Api,
+    proposals: &mut Vec<Proposal>,
+    ignored: &Placed<String>,
+    decided: &mut [Option<&'static str>],
+    sink: &mut Sink,
+) {
+    if let Some(tag) = ignored.value.strip_prefix("tag:") {
+        if !ignore_paths(api, proposals, &ignored.value) {
+            let known = api.operations.iter().flat_map(|one| one.tags.clone());
+            lookup::unmatched(
+                sink,
+                &ignored.position,
+                lookup::lacks("tag", tag),
+                tag,
+                known.collect(),
+            );
+        }
+        return;
+    }
+    if ignored.value.contains('/') {
+        if !ignore_paths(api, proposals, &ignored.value) {
+            let known = api
+                .operations
+                .iter()
+                .map(openapi::Operation::call)
+                .collect();
+            lookup::unmatched(
+                sink,
+                &ignored.position,
+                lookup::lacks("path or operation", &ignored.value),
+                &ignored.value,
+                known,
+            );
+        }
+        return;
+    }
+    let before = proposals.len();
+    proposals.retain(|proposal| {
+        let kept = !glob::text(&ignored.value, &proposal.name);
+        for index in proposal.operations().filter(|_| !kept) {
+            decided[index] = Some("the mapping ignores it");
+        }
+        kept
+    });
+    if proposals.len() == before {
+        lookup::unmatched(
+            sink,
+            &ignored.position,
+            lookup::lacks("resource", &ignored.value),
+            &ignored.value,
+            names(proposals),
+        );
+    }
+}
+
+/// The proposal that an entry means. Another one with the entry's name is renamed.
+fn claim(
+    api: &Api,
+    proposals: &mut [Proposal],
+    name: &String,
+    resource: &ResourceMapping,
+    sink: &mut Sink,
+) -> Option<usize> {
+    let wanted = match &resource.at {
+        Some(at) => at_path(api, proposals, &at.value).ok_or((&at.position, "path", &at.value)),
+        None => proposals
+            .iter()
+            .position(|proposal| proposal.name == *name)
+            .ok_or((&resource.position, "resource", name)),
+    };
+    let index = match wanted {
+        Ok(index) => index,
+        Err((position, what, value)) => {
+            let known = match what {
+                "path" => paths(api, proposals),
+                _ => names(proposals),
+            };
+            lookup::unmatched(sink, position, lookup::lacks(what, value), value, known);
+            return None;
+        }
+    };
+    if let Some(other) = proposals
+        .iter()
+        .position(|proposal| proposal.name == *name)
+        .filter(|other| *other != index)
+    {
+        let noun = proposals[other].noun.clone();
+        proposals[other].name = format!("{name}_{noun}");
+    }
+    Some(index)
+}
+
+fn rename(proposal: &mut Proposal, name: &String, resource: &ResourceMapping) {
+    // The lock may have renamed the proposal; its reason still has the inferred name.
+    let inferred = format!("`{name}`");
+    let is_inferred = proposal
+        .reasons
+        .iter()
+        .any(|one| one.rule.starts_with("name.") && one.because.starts_with(&inferred));
+    if resource.at.is_some() && !is_inferred {
+        proposal
+            .reasons
+            .retain(|one| !one.rule.starts_with("name."));
+        proposal
+            .reasons
+            .push(infer::reason("name.mapping", "the mapping names it"));
+    }
+    proposal.name.clone_from(name);
+}
+
+/// Puts the operations that the entry names in place of the inferred ones.
+fn replace_operations(
+    api: &Api,
+    proposal: &mut Proposal,
+    resource: &ResourceMapping,
+    decided: &mut [Option<&'static str>],
+    sink: &mut Sink,
+) {
+    let name = &proposal.name;
+    let mut in_list = None;
+    for (verb, slot, own) in [
+        ("create", &mut proposal.create, &resource.create),
+        ("read", &mut proposal.read, &resource.read),
+        ("update", &mut proposal.update, &resource.update),
+        ("delete", &mut proposal.delete, &resource.delete),
+        ("list", &mut proposal.list, &resource.list),
+    ] {
+        if let Some(own) = own {
+            let before = *slot;
+            *slot = lookup::find(api, own, sink).or(before);
+            if let (Some(_), Some(index)) = (&own.call, *slot) {
+                methods::report(verb, &api.operations[index], &own.position, sink);
+            }
+            if let ("list", Some(index)) = (verb, *slot) {
+                envelope::report_list(api, &api.operations[index], own, sink);
+            }
+            if let (true, Some(list)) = (own.call.is_none(), &own.list) {
+                // Read in a list, although there may be a call for one.
+                in_list = lookup::called(api, list, sink);
+                if let Some(index) = in_list {
+                    methods::report("list", &api.operations[index], &list.position, sink);
+                }
+                *slot = None;
+            }
+            if own.call.is_none() && own.list.is_none() && slot.is_none() {
+                let message = format!("no operation was found that could {verb} `{name}`");
+                sink.push(
+                    Diagnostic::error(Code::MappingUnmatched, message)
+                        .at(&own.position, "described here")
+                        .help(format!(
+                            "name it: `{verb}: {{call: …}}`, or remove the entry"
+                        )),
+                );
+            }
+            if let Some(index) = before.filter(|_| before != *slot) {
+                decided[index] = Some("the mapping calls another operation instead");
+            }
+        }
+    }
+    proposal.list = in_list.or(proposal.list);
+}
+
+fn refuse_deleting_then(
+    api: &Api,
+    proposal: &Proposal,
+    resource: &ResourceMapping,
+    sink: &mut Sink,
+) {
+    let name = &proposal.name;
+    let following = resource.then.iter();
+    for then in following.filter(|then| !then.when.is_of_deletion()) {
+        let called = lookup::find(api, &then.operation, &mut Sink::default());
+        if called.is_some() && called == proposal.delete {
+            sink.push(
+                Diagnostic::error(
+                    Code::MappingContradiction,
+                    format!("`{name}` would be deleted as soon as it is there"),
+                )
+                .at(&then.operation.position, "this is the call that deletes it")
+                .help("name a call that completes the object"),
+            );
+        }
+    }
+}
+
+/// Takes away an operation that the mapping does not want.
+fn skip(slot: &mut Option<usize>, decided: &mut [Option<&'static str>]) {
+    if let Some(index) = slot.take() {
+        decided[index] = Some("the mapping skips it");
+    }
+}
+
+/// Takes away the operations that `METHOD /path`, `/path` or `/path/**` means. Whether there were any.
+fn ignore_paths(api: &Api, proposals: &mut Vec<Proposal>, pattern: &str) -> bool {
+    let ignored: Vec<bool> = api
+        .operations
+        .iter()
+        .map(|operation| lookup::means(pattern, operation))
+        .collect();
+    for proposal in proposals.iter_mut() {
+        for slot in [
+            &mut proposal.create,
+            &mut proposal.read,
+            &mut proposal.update,
+            &mut proposal.delete,
+            &mut proposal.list,
+        ] {
+            *slot = slot.filter(|index| !ignored[*index]);
+        }
+    }
+    proposals.retain(|proposal| {
+        proposal.create.is_some() || proposal.read.is_some() || proposal.list.is_some()
+    });
+    ignored.contains(&true)
+}
+
+/// The proposal that `at` means: by its own path, else by its collection, else by where it is created.
+fn at_path(api: &Api, proposals: &[Proposal], at: &str) -> Option<usize> {
+    let is = |at: &str, path: &str| {
+        !path.is_empty() && infer::key(&infer::with_version_of(at, path)) == infer::key(path)
+    };
+    let find = |fits: &dyn Fn(&Proposal) -> bool| proposals.iter().position(fits);
+    let item = format!("{}/{{id}}", at.trim_end_matches('/'));
+    find(&|one| one.at == at)
+        .or_else(|| find(&|one| is(at, infer::path(api, one))))
+        .or_else(|| find(&|one| is(&item, infer::path(api, one))))
+        .or_else(|| {
+            find(&|one| {
+                one.create
+                    .is_some_and(|create| is(at, &api.operations[create].path))
+            })
+        })
+}
+
+fn names(proposals: &[Proposal]) -> Vec<String> {
+    proposals
+        .iter()
+        .map(|proposal| proposal.name.clone())
+        .collect()
+}
+
+fn paths(api: &Api, proposals: &[Proposal]) -> Vec<String> {
+    proposals
+        .iter()
+        .flat_map(|proposal| {
+            let path = infer::path(api, proposal);
+            let collection = path
+                .rsplit_once('/')
+                .filter(|(_, last)| last.ends_with('}'));
+            [Some(path), collection.map(|(above, _)| above)]
+        })
+        .flatten()
+        .map(str::to_owned)
+        .collect()
+}
+
+/// The proposals without calls that the mapping lists as actions or ephemeral resources: a person
+/// has said what they are. What can be read is still read.
+pub fn without_claimed(
+    api: &openapi::Api,
+    proposals: Vec<Proposal>,
+    mapping: &Mapping,
+) -> Vec<Proposal> {
+    let actions = mapping.actions.values().map(|own| &own.operation);
+    let ephemeral = mapping.ephemeral.values().map(|own| &own.open);
+    let mut unread = Sink::default();
+    let claimed: Vec<usize> = actions
+        .chain(ephemeral)
+        .filter_map(|own| lookup::find(api, own, &mut unread))
+        .collect();
+    let open = proposals.into_iter().filter_map(|mut proposal| {
+        let own = mapping.resources.contains_key(&proposal.name);
+        if own
+            || !proposal
+                .create
+                .is_some_and(|index| claimed.contains(&index))
+        {
+            return Some(proposal);
+        }
+        (proposal.create, proposal.update, proposal.delete) = (None, None, None);
+        (proposal.read.is_some() || proposal.list.is_some()).then_some(proposal)
+    });
+    open.collect()
+}

@@ -1,0 +1,63 @@
+//! Forms of a plain object that no value tells apart: each requires something that no other variant has, and
+//! an object has exactly one of these.
+
+use super::variant::Variant;
+use crate::lower::schema::relations;
+use crate::model::AttributeMap;
+use crate::openapi::Relation;
+use std::collections::BTreeMap;
+
+/// By variant: the property that says that an object has it, and what else belongs to it alone.
+#[derive(Clone, Debug, Default)]
+pub struct ByPresence {
+    variants: Vec<(String, Vec<Own>)>,
+}
+
+#[derive(Clone, Debug)]
+struct Own {
+    property: String,
+    required: bool,
+}
+
+impl ByPresence {
+    /// Nothing, where some variant requires nothing of its own.
+    pub fn of(variants: &[Variant]) -> Option<Self> {
+        let mut had_by: BTreeMap<&str, usize> = BTreeMap::new();
+        for property in variants
+            .iter()
+            .flat_map(|variant| variant.schema.properties())
+        {
+            *had_by.entry(property.name.as_str()).or_default() += 1;
+        }
+        let told = variants.iter().map(|variant| {
+            let own = variant.schema.properties().iter();
+            let own = own.filter(|property| had_by.get(property.name.as_str()) == Some(&1));
+            let first = own.clone().find(|property| property.required)?;
+            let others = own.filter(|property| property.name != first.name);
+            let others = others.map(|property| Own {
+                property: property.name.clone(),
+                required: property.required,
+            });
+            Some((first.name.clone(), others.collect()))
+        });
+        let variants: Vec<_> = told.collect::<Option<_>>()?;
+        (variants.len() > 1).then_some(Self { variants })
+    }
+
+    /// Adds the checks to the attributes of the object.
+    pub fn check(&self, attributes: &mut AttributeMap) {
+        let names = self.variants.iter().map(|(name, _)| name.clone());
+        relations::add_one(&Relation::ExactlyOne(names.collect()), attributes);
+        for (first, others) in &self.variants {
+            let required = others.iter().filter(|own| own.required);
+            let required: Vec<String> = required.map(|own| own.property.clone()).collect();
+            if !required.is_empty() {
+                relations::add_one(&Relation::Requires(first.clone(), required), attributes);
+            }
+            for own in others {
+                let needs = Relation::Requires(own.property.clone(), vec![first.clone()]);
+                relations::add_one(&needs, attributes);
+            }
+        }
+    }
+}

@@ -1,0 +1,242 @@
+//! Splits a union into its shared properties and its variants, in each body.
+
+use super::flattened::Flat;
+use super::variant::{Tag, Variant, pair, variants, without};
+use crate::infer::keywords::choice;
+use crate::lower::field::per_body::Shapes;
+use crate::openapi::{Api, Choice, Object, Schema, Shape};
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+/// More variants than a practitioner can choose from, or variants in variants in variants: JSON text is better.
+const MOST: usize = 60;
+
+/// Levels of variants in variants.
+pub const DEEPEST: usize = 2;
+
+/// Why a choice among more variants than anybody can choose from is JSON text.
+pub const TOO_MANY: &str = "it may have one of too many forms";
+
+/// Why a choice inside other choices is JSON text.
+pub const TOO_DEEP: &str = "it is a choice among forms inside too many others";
+
+/// How the variants of an object become attributes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Layout<'a> {
+    /// One nested attribute for each variant.
+    Nested,
+    /// The properties of all variants side by side, with validators that keep them apart.
+    Flat,
+    /// The same without validators.
+    Merged,
+    /// Only the variant of this name.
+    Only(&'a str),
+}
+
+/// Why a union is JSON text when `variants` choices are around it.
+pub fn why_json(choice: &Choice, variants: usize) -> &'static str {
+    match choice.can_be_told {
+        true if choice.branches.len() > MOST => TOO_MANY,
+        true if variants >= DEEPEST => TOO_DEEP,
+        _ => "the schema allows several shapes",
+    }
+}
+
+/// A union as an object that is nothing but a choice. What only answers have stays JSON when it may
+/// be something else than an object: nobody has to write it.
+pub fn as_object(schema: &Rc<Schema>, configured: bool) -> Option<Rc<Schema>> {
+    match &schema.shape {
+        Shape::Object(_) => Some(Rc::clone(schema)),
+        Shape::Union(choice)
+            if choice.can_be_told
+                && (configured || choice.of_objects())
+                && choice.branches.len() <= MOST =>
+        {
+            Some(Rc::new(Schema {
+                shape: Shape::Object(Object {
+                    choice: Some(choice.clone()),
+                    ..Object::default()
+                }),
+                ..Schema::clone(schema)
+            }))
+        }
+        _ => None,
+    }
+}
+
+/// The union of a request, reduced to the variant whose type the response has.
+pub fn as_only_form(api: &Api, request: &Schema, response: &Schema) -> Option<Rc<Schema>> {
+    let Shape::Union(choice) = &request.shape else {
+        return None;
+    };
+    let only = choice
+        .wholes
+        .iter()
+        .find(|whole| api.schema(&whole.position).shape == response.shape)?;
+    let choice = Choice {
+        wholes: vec![only.clone()],
+        can_be_told: true,
+        ..Choice::default()
+    };
+    as_object(
+        &Rc::new(Schema {
+            shape: Shape::Union(Box::new(choice)),
+            ..response.clone()
+        }),
+        true,
+    )
+}
+
+/// The variants of the object that the shapes describe, when all of them let it have variants; and the
+/// shapes without what tells the variants apart. Where one side does not, the others are plain objects
+/// that may have all that any variant has.
+pub fn split(api: &Api, shapes: &Shapes, layout: Layout<'_>) -> Parts {
+    let present: Vec<&Rc<Schema>> = [&shapes.create, &shapes.update, &shapes.read]
+        .into_iter()
+        .flatten()
+        .collect();
+    if present.iter().all(|side| choice(side).is_none()) {
+        return Parts {
+            shapes: shapes.clone(),
+            ..Parts::default()
+        };
+    }
+    let of = |side: &Option<Rc<Schema>>| {
+        let side = side.as_ref()?;
+        Some(variants(api, side, choice(side)?))
+    };
+    let mut all = PairedVariants {
+        create: of(&shapes.create),
+        update: of(&shapes.update),
+        read: of(&shapes.read),
+    };
+    all.pair();
+    if let Layout::Only(only) = layout {
+        return all.one(shapes, only);
+    }
+    let (flat, nested) = (layout == Layout::Flat, layout == Layout::Nested);
+    let all_have = present.iter().all(|side| choice(side).is_some());
+    if let Some(first) = all.first().filter(|_| nested && all_have) {
+        let tags = first.iter().filter_map(|variant| variant.tag.as_ref());
+        let properties: BTreeSet<String> = tags.map(|tag| tag.property.clone()).collect();
+        let told_by = |name: &str| properties.contains(name);
+        return Parts {
+            shapes: shapes.map(|side| Some(without(side, told_by))),
+            variants: Some(all),
+            ..Parts::default()
+        };
+    }
+    let plain = shapes.map(|side| {
+        let (Shape::Object(object), Some(choice)) = (&side.shape, choice(side)) else {
+            return Some(Rc::clone(side));
+        };
+        let mut object = object.clone();
+        let known: BTreeSet<String> = object
+            .properties
+            .iter()
+            .map(|property| property.name.clone())
+            .collect();
+        let new = choice.properties.iter();
+        object
+            .properties
+            .extend(new.filter(|new| !known.contains(&new.name)).cloned());
+        object.properties.sort_by(|a, b| a.name.cmp(&b.name));
+        object.choice = None;
+        Some(Rc::new(Schema {
+            shape: Shape::Object(object),
+            ..Schema::clone(side)
+        }))
+    });
+    Parts {
+        shapes: plain,
+        flat: all
+            .first()
+            .filter(|_| flat)
+            .and_then(|variants| Flat::of(variants)),
+        ..Parts::default()
+    }
+}
+
+/// An object of which some parts have variants.
+#[derive(Clone, Debug, Default)]
+pub struct Parts {
+    /// An attribute for each of these.
+    pub variants: Option<PairedVariants>,
+    /// What the object has beside them.
+    pub shapes: Shapes,
+    /// Which of that belongs to which variant.
+    pub flat: Option<Flat>,
+    /// What requests say of the only variant.
+    pub tag: Option<Tag>,
+}
+
+/// The variants by side.
+#[derive(Clone, Debug, Default)]
+pub struct PairedVariants {
+    pub create: Option<Vec<Variant>>,
+    pub update: Option<Vec<Variant>>,
+    pub read: Option<Vec<Variant>>,
+}
+
+impl PairedVariants {
+    /// Lets all shapes call their variants as the first does.
+    fn pair(&mut self) {
+        let mut each = [&mut self.create, &mut self.update, &mut self.read]
+            .into_iter()
+            .flatten();
+        if let Some(first) = each.next() {
+            each.for_each(|other| pair(first, other));
+        }
+    }
+
+    /// The object as if it had no other variant than `only`.
+    fn one(&self, shapes: &Shapes, only: &str) -> Parts {
+        let found = |variants: &Option<Vec<Variant>>| {
+            let mut variants = variants.iter().flatten();
+            variants
+                .find(|variant| variant.name == only && !variant.whole)
+                .cloned()
+        };
+        let all = [&self.create, &self.update, &self.read].map(found);
+        let tag = all.iter().flatten().find_map(|variant| variant.tag.clone());
+        let with = |side: &Option<Rc<Schema>>, variant: &Option<Variant>| {
+            let side = side.as_ref()?;
+            let plain = without(side, |name| {
+                tag.as_ref().is_some_and(|tag| tag.property == name)
+            });
+            let Shape::Object(object) = &plain.shape else {
+                return Some(plain);
+            };
+            let mut object = object.clone();
+            object.choice = None;
+            let more = variant
+                .iter()
+                .flat_map(|variant| variant.schema.properties());
+            object.properties.extend(more.cloned());
+            object.properties.sort_by(|a, b| a.name.cmp(&b.name));
+            object.properties.dedup_by(|a, b| a.name == b.name);
+            Some(Rc::new(Schema {
+                shape: Shape::Object(object),
+                ..Schema::clone(&plain)
+            }))
+        };
+        Parts {
+            shapes: Shapes {
+                create: with(&shapes.create, &all[0]),
+                update: with(&shapes.update, &all[1]),
+                read: with(&shapes.read, &all[2]),
+                created: shapes.created.as_ref().map(|side| {
+                    let told = |name: &str| tag.as_ref().is_some_and(|tag| tag.property == name);
+                    without(side, told)
+                }),
+            },
+            tag,
+            ..Parts::default()
+        }
+    }
+
+    pub fn first(&self) -> Option<&Vec<Variant>> {
+        let shapes = [&self.create, &self.update, &self.read];
+        shapes.into_iter().flatten().next()
+    }
+}

@@ -1,0 +1,8 @@
+//! `oneOf` and `anyOf` of objects: their variants, and what distinguishes them.
+//!
+//! If only some bodies have variants, the properties of all variants are merged and optional.
+
+mod by_presence;
+mod flattened;
+pub mod layout;
+pub mod variant;

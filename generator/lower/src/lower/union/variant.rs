@@ -1,0 +1,234 @@
+//! The variants that an object may have: their names, and what tells them apart.
+
+use crate::infer::keywords;
+use crate::lower::field::per_body::Shapes;
+use crate::lower::schema::values;
+use crate::model::Literal;
+use crate::naming;
+use crate::openapi::{Api, Choice, Property, Schema, Shape};
+use crate::source::Tree;
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+
+/// Longer titles are sentences, not names.
+const LONGEST: usize = 40;
+
+/// The side without some of its properties.
+pub fn without(side: &Rc<Schema>, unwanted: impl Fn(&str) -> bool) -> Rc<Schema> {
+    let Shape::Object(object) = &side.shape else {
+        return Rc::clone(side);
+    };
+    let mut object = object.clone();
+    object
+        .properties
+        .retain(|property| !unwanted(&property.name));
+    object.required.retain(|name| !unwanted(name));
+    Rc::new(Schema {
+        shape: Shape::Object(object),
+        ..Schema::clone(side)
+    })
+}
+
+/// What tells a variant apart.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Tag {
+    pub property: String,
+    pub value: Literal,
+}
+
+/// One variant.
+#[derive(Clone, Debug)]
+pub struct Variant {
+    /// The attribute's name, as long as nothing else has it.
+    pub name: String,
+    pub tag: Option<Tag>,
+    pub schema: Rc<Schema>,
+    /// Whether it is no object but all of the value.
+    pub whole: bool,
+}
+
+/// The variants of one side, each without what the object has in all variants.
+pub fn variants(api: &Api, side: &Rc<Schema>, choice: &Choice) -> Vec<Variant> {
+    let schemas: Vec<Rc<Schema>> = choice
+        .branches
+        .iter()
+        .map(|branch| api.schema(&branch.position))
+        .collect();
+    let common = match choice.discriminator.is_empty() {
+        true => implicit(api, &schemas).unwrap_or_default(),
+        false => choice.discriminator.clone(),
+    };
+    let own: BTreeSet<&str> = side
+        .properties()
+        .iter()
+        .map(|property| property.name.as_str())
+        .collect();
+    // How many variants have a property: each with each other would take too long for hundreds.
+    let mut had_by: BTreeMap<&str, usize> = BTreeMap::new();
+    for property in schemas.iter().flat_map(|schema| schema.properties()) {
+        *had_by.entry(property.name.as_str()).or_default() += 1;
+    }
+    let mut taken = BTreeSet::new();
+    let mut variants = Vec::new();
+    for (index, (branch, schema)) in choice.branches.iter().zip(&schemas).enumerate() {
+        let property = match branch.told_by.is_empty() {
+            true => &common,
+            false => &branch.told_by,
+        };
+        let tag = (!property.is_empty()).then(|| {
+            let described = schema.property(property);
+            let described = described.map(|own| api.schema(&own.schema));
+            let stated = match described.as_deref().map(|schema| schema.values.as_slice()) {
+                Some([only]) if !branch.mapped => values::scalar_literal(only),
+                _ => None,
+            };
+            Tag {
+                property: property.clone(),
+                value: stated.unwrap_or_else(|| typed(&branch.name, described.as_deref())),
+            }
+        });
+        let told = tag.as_ref().map(|tag| match &tag.value {
+            Literal::String(text) | Literal::Number(text) => text.clone(),
+            _ => String::new(),
+        });
+        let mut distinct: Vec<&Property> = schema.properties().iter().collect();
+        distinct.retain(|property| had_by.get(property.name.as_str()) == Some(&1));
+        // What the variant must have says best which one it is.
+        let distinct = distinct
+            .into_iter()
+            .max_by_key(|property| (property.required, std::cmp::Reverse(&property.name)));
+        // Forms of a union within the union may share the value that tells that one apart.
+        let title = match branch.mapped {
+            true => schema.name().unwrap_or_else(|| branch.name.clone()),
+            false => branch.name.clone(),
+        };
+        let title = Some(title).filter(|name| name.len() <= LONGEST);
+        let distinct = distinct.map(|property| property.name.clone());
+        // A number tells variants apart, but does not say what they are.
+        let names = match &tag {
+            Some(Tag {
+                value: Literal::Number(_),
+                ..
+            }) if !branch.mapped => [title, told, distinct],
+            _ => [told, title, distinct],
+        };
+        let name = names
+            .into_iter()
+            .flatten()
+            .filter_map(|name| naming::attribute(&name).ok())
+            .find(|name| !taken.contains(name))
+            .unwrap_or_else(|| format!("form_{}", index + 1));
+        taken.insert(name.clone());
+        let mut schema = without(schema, |name| {
+            name == property.as_str() || own.contains(name)
+        });
+        if let Shape::Object(object) = &mut Rc::make_mut(&mut schema).shape {
+            for property in &mut object.properties {
+                property.required |= choice.required.contains(&property.name);
+            }
+        }
+        variants.push(Variant {
+            name,
+            tag,
+            schema,
+            whole: false,
+        });
+    }
+    for whole in &choice.wholes {
+        let mut name = whole.name.to_owned();
+        while !taken.insert(name.clone()) {
+            name.push_str("_form");
+        }
+        variants.push(Variant {
+            name,
+            tag: None,
+            schema: api.schema(&whole.position),
+            whole: true,
+        });
+    }
+    variants
+}
+
+/// The names of the variants that the object itself may have.
+pub fn names(api: &Api, shapes: &Shapes) -> Vec<String> {
+    let present = [&shapes.create, &shapes.update, &shapes.read];
+    let found = present.into_iter().flatten().find_map(|side| {
+        let variants = variants(api, side, keywords::choice(side)?);
+        Some(variants.into_iter().map(|variant| variant.name).collect())
+    });
+    found.unwrap_or_default()
+}
+
+/// Gives variants of another side the names of the same variants among `first`, where the names of their schemas
+/// differ (`Disk`, `DiskUpdate`). Two are the same when each is clearly the most similar to the other.
+pub fn pair(first: &[Variant], others: &mut [Variant]) {
+    /// Each is compared with each.
+    const MOST: usize = 200;
+    let unpaired = |variants: &[Variant], with: &[Variant]| -> Vec<Variant> {
+        let names: BTreeSet<&String> = with.iter().map(|variant| &variant.name).collect();
+        let left = variants
+            .iter()
+            .filter(|variant| !variant.whole && !names.contains(&variant.name));
+        left.take(MOST).cloned().collect()
+    };
+    let (own, foreign) = (unpaired(first, others), unpaired(others, first));
+    for variant in &own {
+        if let Some(same) = most_similar(variant, &foreign)
+            && most_similar(same, &own).is_some_and(|back| back.name == variant.name)
+            && let Some(other) = others.iter_mut().find(|other| other.name == same.name)
+        {
+            other.name.clone_from(&variant.name);
+        }
+    }
+}
+
+fn most_similar<'a>(variant: &Variant, among: &'a [Variant]) -> Option<&'a Variant> {
+    let may_be =
+        |other: &&Variant| variant.tag.is_none() || other.tag.is_none() || variant.tag == other.tag;
+    let scored = among.iter().filter(may_be).map(|other| {
+        let all = other.schema.properties();
+        let shared = all
+            .iter()
+            .filter(|one| variant.schema.property(&one.name).is_some());
+        ((shared.count(), std::cmp::Reverse(all.len())), other)
+    });
+    let mut scored: Vec<_> = scored.filter(|((shared, _), _)| *shared > 0).collect();
+    scored.sort_by_key(|(score, _)| *score);
+    let (score, best) = scored.pop()?;
+    scored
+        .last()
+        .is_none_or(|(next, _)| *next < score)
+        .then_some(best)
+}
+
+/// A property that has another single value in each variant.
+fn implicit(api: &Api, schemas: &[Rc<Schema>]) -> Option<String> {
+    let single = |schema: &Rc<Schema>, name: &str| {
+        let schema = api.schema(&schema.property(name)?.schema);
+        match schema.values.as_slice() {
+            [only @ (Tree::String(_) | Tree::Number(_) | Tree::Boolean(_))] => Some(only.to_json()),
+            _ => None,
+        }
+    };
+    let (first, others) = schemas.split_first()?;
+    let tells_apart = |name: &str| {
+        let mut seen: BTreeSet<String> = single(first, name).into_iter().collect();
+        !seen.is_empty()
+            && others
+                .iter()
+                .all(|other| single(other, name).is_some_and(|value| seen.insert(value)))
+    };
+    let names = first.properties().iter().map(|property| &property.name);
+    names.into_iter().find(|name| tells_apart(name)).cloned()
+}
+
+/// A name of a mapping, as the property's schema has it.
+fn typed(name: &str, schema: Option<&Schema>) -> Literal {
+    let numeric = schema.is_some_and(|schema| {
+        matches!(schema.shape, Shape::Integer | Shape::Number) && name.parse::<f64>().is_ok()
+    });
+    match numeric {
+        true => Literal::Number(name.to_owned()),
+        false => Literal::String(name.to_owned()),
+    }
+}
