@@ -39,6 +39,7 @@ pub(crate) fn model(case: &Path) -> Provider {
     };
     let inputs = Inputs {
         document: read("openapi.yaml").expect("openapi.yaml"),
+        more_documents: read("second.yaml").into_iter().collect(),
         mapping: read("mapping.yaml"),
         fallback_name: "sample".to_owned(),
         ..Inputs::default()

@@ -1,7 +1,7 @@
 //! A model as one line a fact, in which `wanted.txt` of a case says what an author would have
 //! chosen by hand. Unlike the golden it is written before the first run, and never updated.
 
-use generator::model::{
+use super::model::{
     Attribute, Attributes, Equality, Kind, Lookup, Operation, Pages, Paging, PlanRule, Presence,
     Provider, Resource, Returned, Sign,
 };
@@ -55,7 +55,7 @@ pub fn surface(model: &Provider) -> Vec<String> {
         attributes(&format!("data {name}"), &source.attributes, &mut lines);
     }
     for way in &model.authentication {
-        if let generator::model::Authentication::Granted(grant) = way {
+        if let super::model::Authentication::Granted(grant) = way {
             lines.push(format!(
                 "token by {}: {} [{}]",
                 way.name(),
