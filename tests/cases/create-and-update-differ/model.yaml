@@ -1,7 +1,7 @@
 # warning[G301]: the properties `signText` and `sign_text` would both be the attribute `sign_text`
-#   --> openapi.yaml:41:9
+#   --> openapi.yaml:42:9
 #    |
-# 41 |         sign_text: {type: string}
+# 42 |         sign_text: {type: string}
 #    |         ^^^^^^^^^ this one is left out
 #    |
 #   ::: openapi.yaml:28:9
@@ -17,13 +17,13 @@
 #    |     ^^^ this schema
 #    |
 #    = help: describe it under `properties`, with an overlay if the document is not yours
-# warning[G303]: `区` is required, and no Terraform name can be made of it
-#   --> openapi.yaml:29:9
+# warning[G303]: `$$` is required, and no Terraform name can be made of it
+#   --> openapi.yaml:30:9
 #    |
-# 29 |         区: {type: string}
+# 30 |         $$: {type: string}
 #    |         ^^ this property
 #    |
-#    = help: write `NAME: {from: 区}` among the `attributes` of the resource in the mapping
+#    = help: write `NAME: {from: $$}` among the `attributes` of the resource in the mapping
 name: garden
 registry: acme/garden
 version: 0.1.0
@@ -152,6 +152,20 @@ resources:
           because: a server sets what is called so once
         - rule: identity.path_parameter
           because: '`{id}` of the path is filled from it'
+      qu:
+        wire: 区
+        kind: string
+        presence: required
+        plan: as_configured
+        replaces: true
+        sent: on_create
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.required
+          because: the request that makes the object requires it
+        - rule: replace.create_only
+          because: the request that makes the object takes it, and the one that changes it does not
       sign_text:
         wire: signText
         kind: string
@@ -304,13 +318,13 @@ resources:
     - rule: read.get_item
       because: '`GET /beds/{id}` scores 10: GET on the item (10)'
     - rule: update.covers_create
-      because: '`PATCH /beds/{id}` scores 9: PATCH on the item with 5 of the create''s 8 fields (9)'
+      because: '`PATCH /beds/{id}` scores 9: PATCH on the item with 5 of the create''s 9 fields (9)'
     - rule: delete.item
       because: '`DELETE /beds/{id}` scores 10: DELETE on the item (10)'
     - rule: name.noun
       because: '`bed` is the last noun of its path'
     - rule: attribute.dropped
-      because: '`区` is left out: no Terraform name can be made of it'
+      because: '`$$` is left out: no Terraform name can be made of it'
     - rule: attribute.dropped
       because: '`sign_text` is left out: `signText` has the same Terraform name `sign_text`'
     - rule: unwrap.none
@@ -343,6 +357,6 @@ data_sources:
       because: it reads what the resource reads
 skipped:
 - subject: garden_bed
-  reason: '`sign_text` is left out: `signText` has the same Terraform name `sign_text`'
+  reason: '`$$` is left out: no Terraform name can be made of it'
 - subject: garden_bed
-  reason: '`区` is left out: no Terraform name can be made of it'
+  reason: '`sign_text` is left out: `signText` has the same Terraform name `sign_text`'

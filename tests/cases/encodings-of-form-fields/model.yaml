@@ -1,7 +1,7 @@
-# warning[G303]: `区` is required, and no Terraform name can be made of it
+# warning[G303]: `$$` is required, and no Terraform name can be made of it
 #  --> openapi.yaml:9:9
 #   |
-# 9 |       - {name: 区, in: query, required: true, schema: {type: string}}
+# 9 |       - {name: $$, in: query, required: true, schema: {type: string}}
 #   |         ^ this parameter
 #   |
 #   = help: give it a fixed value in the mapping, under `query`, `headers` or `cookies` of the call

@@ -171,6 +171,7 @@ pub fn name(api: &Api, mapping: &Mapping, fallback: &str, sink: &mut Sink) -> St
         mapping.provider.name.clone().unwrap_or_default(),
         naming::provider(&api.title),
         naming::provider(fallback),
+        naming::provider(&naming::transliterated(&api.title)),
     ]
     .into_iter()
     .find(|name| !name.is_empty());

@@ -258,7 +258,7 @@ impl Pinned {
 
 /// The attribute that is called `name` before the mapping renames it.
 fn member<'a>(object: &'a AttributeMap, name: &str) -> Option<&'a Attribute> {
-    let is_renamed = |one: &&Attribute| naming::attribute(&one.wire).is_ok_and(|own| own == name);
+    let is_renamed = |one: &&Attribute| naming::property(&one.wire).is_ok_and(|own| own == name);
     object
         .get(name)
         .or_else(|| object.values().find(is_renamed))

@@ -107,13 +107,13 @@ fn name_of(api: &Api, field: &Field, scope: &Scope) -> Option<String> {
     scope
         .given_name(&field.wire)
         .or_else(|| match scope.open.len() <= 1 {
-            true => Some(naming::root_attribute(called, &scope.noun).ok()?.name),
-            false => naming::attribute(called).ok(),
+            true => Some(naming::root_property(called, &scope.noun).ok()?.name),
+            false => naming::property(called).ok(),
         })
 }
 
 /// Of fields with one Terraform name, the least by this key keeps it.
-fn precedence(api: &Api, field: &Field, name: &str, scope: &Scope) -> [bool; 7] {
+fn precedence(api: &Api, field: &Field, name: &str, scope: &Scope) -> [bool; 8] {
     let Field { wire, bodies, .. } = field;
     let all = [&bodies.create, &bodies.update, &bodies.read]
         .map(|one| Some(api.schema(&one.as_ref()?.schema)));
@@ -123,9 +123,11 @@ fn precedence(api: &Api, field: &Field, name: &str, scope: &Scope) -> [bool; 7] 
     let sent = all[..2].iter().flatten().any(|schema| !schema.read_only);
     let required = sent && bodies.create.as_ref().is_some_and(|one| one.required);
     let odd = !wire.starts_with(char::is_alphabetic);
+    let transliterated = naming::attribute(wire).is_err();
     [
         !mapped,
         !released,
+        transliterated,
         !required,
         deprecated,
         !sent,

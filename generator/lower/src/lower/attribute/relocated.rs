@@ -155,7 +155,7 @@ fn readings(text: Option<&str>, scope: &Scope) -> Vec<Path> {
 }
 
 fn is_called(property: &str, name: &str) -> bool {
-    naming::attribute(property).is_ok_and(|own| own == name)
+    naming::property(property).is_ok_and(|own| own == name)
 }
 
 /// The word of `entry`, `from` or `to`, whose property was not found for `attribute`.

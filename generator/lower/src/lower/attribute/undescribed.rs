@@ -29,7 +29,7 @@ pub fn properties(api: &Api, schema: &Schema, is_named: impl Fn(&str) -> bool) -
                 .at(&schema.position, "this schema")
                 .help("describe it under `properties`, with an overlay if the document is not yours"),
         ),
-        Some(own) if naming::attribute(wire).is_err() && !is_named(wire) && !api.schema(&own.schema).read_only => Some(
+        Some(own) if naming::property(wire).is_err() && !is_named(wire) && !api.schema(&own.schema).read_only => Some(
             unnamed(wire)
                 .at(&own.schema, "this property")
                 .help(format!("write `NAME: {{from: {wire}}}` among the `attributes` of the resource in the mapping")),
@@ -61,7 +61,7 @@ pub fn undescribed(schema: &Schema) -> Vec<String> {
 /// Adds an attribute for each of those in the create. It is optional, because the name may be a mere leftover.
 pub fn add_undescribed(create: Option<&Schema>, noun: &str, attributes: &mut AttributeMap) {
     for wire in create.map(undescribed).unwrap_or_default() {
-        if let Ok(root) = naming::root_attribute(&wire, noun)
+        if let Ok(root) = naming::root_property(&wire, noun)
             && !attributes.contains_key(&root.name)
             && attributes.values().all(|one| one.wire != wire)
         {

@@ -179,7 +179,7 @@ fn single(api: &Api, schema: &Position, at: &str) -> BTreeMap<String, bool> {
             value.shape,
             Shape::String | Shape::Integer | Shape::Number | Shape::Boolean
         );
-        let name = naming::attribute(&property.name).unwrap_or_default();
+        let name = naming::property(&property.name).unwrap_or_default();
         let secret = secrets::is_likely(&name, &value, &Kind::String)
             || value.format == "password"
             || value.write_only;

@@ -163,7 +163,7 @@ fn in_path(
     wire: &str,
     noun: &str,
 ) -> Option<(String, Attribute)> {
-    let name = naming::root_attribute(wire, noun).ok()?.name;
+    let name = naming::root_property(wire, noun).ok()?.name;
     let mut declared = call.parameters.iter();
     let declared = declared.find(|one| one.location == Location::Path && one.name == wire);
     let Some(parameter) = declared else {

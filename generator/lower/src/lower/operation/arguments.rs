@@ -143,7 +143,7 @@ impl<'a> Parameters<'a> {
         let named = needed.filter_map(|parameter| {
             let stated = extensions::parameter(self.api, &parameter.position);
             let called = stated.as_deref().unwrap_or(&parameter.name);
-            let Ok(root) = naming::root_attribute(called, self.noun) else {
+            let Ok(root) = naming::root_property(called, self.noun) else {
                 sink.push(undescribed::parameter(parameter)?);
                 return None;
             };

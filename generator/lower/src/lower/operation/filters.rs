@@ -31,7 +31,7 @@ pub fn add(
         own,
     };
     let wanted = operation.parameters.iter().filter_map(|parameter| {
-        let Ok(naming::RootName { name: root, .. }) = naming::root_attribute(&parameter.name, noun)
+        let Ok(naming::RootName { name: root, .. }) = naming::root_property(&parameter.name, noun)
         else {
             sink.push(undescribed::parameter(parameter)?);
             return None;

@@ -66,7 +66,7 @@ impl Names {
         let mut holders: BTreeMap<String, &Parameter> = BTreeMap::new();
         let all = operations.iter().flat_map(|one| &one.parameters);
         for parameter in all.filter(|one| one.location == Location::Path) {
-            if let Ok(root) = naming::root_attribute(&parameter.name, noun) {
+            if let Ok(root) = naming::root_property(&parameter.name, noun) {
                 holders.entry(root.name).or_insert(parameter);
             }
         }

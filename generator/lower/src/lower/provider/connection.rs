@@ -2,6 +2,7 @@
 
 use crate::mapping::Mapping;
 use crate::model::{Connection, Source};
+use crate::naming;
 use crate::openapi::{Api, SecurityScheme};
 
 /// `None` when nothing is said.
@@ -9,7 +10,7 @@ pub fn lower(api: &Api, mapping: &Mapping, provider: &str) -> Option<Connection>
     let stated = &mapping.provider.connection;
     let source = |attribute: &str| Source {
         attribute: attribute.to_owned(),
-        environment: format!("{provider}_{attribute}").to_ascii_uppercase(),
+        environment: naming::environment_variable(&format!("{provider}_{attribute}")),
     };
     let mut schemes = api.security_schemes.values();
     let certified = schemes.any(|scheme| *scheme == SecurityScheme::Certificate);

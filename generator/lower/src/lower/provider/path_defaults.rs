@@ -49,7 +49,7 @@ pub fn lower(
         let environment = said.value.environment.clone();
         let decided = PathParameter {
             environment: environment
-                .unwrap_or_else(|| format!("{provider}_{name}").to_ascii_uppercase()),
+                .unwrap_or_else(|| naming::environment_variable(&format!("{provider}_{name}"))),
             description: description::clean(&description),
         };
         if parameters.insert(name.clone(), decided).is_some() {

@@ -132,7 +132,7 @@ impl<'a> Servers<'a> {
     }
 
     fn environment(&self, attribute: &str) -> String {
-        format!("{}_{attribute}", self.provider).to_ascii_uppercase()
+        naming::environment_variable(&format!("{}_{attribute}", self.provider))
     }
 
     /// The address with each variable named as its attribute. One that can have but one value is

@@ -48,7 +48,7 @@ pub fn find(
         if wanted.location == Location::Path || pages || parameter::is_ours(api, wanted) {
             continue;
         }
-        let name = naming::root_attribute(&wanted.name, &proposal.noun)
+        let name = naming::root_property(&wanted.name, &proposal.noun)
             .ok()?
             .name;
         let name = renaming::renamed(own, &name);

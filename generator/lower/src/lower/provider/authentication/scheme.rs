@@ -4,6 +4,7 @@ use super::{Way, keys};
 use crate::lower::provider::server;
 use crate::mapping::Mapping;
 use crate::model::{self, Authentication, Client, Grant, KeyLocation, Source};
+use crate::naming;
 use crate::openapi::{self, Api, SecurityScheme};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -25,7 +26,7 @@ impl Names {
     pub fn new(api: &Api, mapping: &Mapping, provider: &str) -> Self {
         let mut schemes = api.security_schemes.values();
         Self {
-            prefix: provider.to_ascii_uppercase(),
+            prefix: naming::environment_variable(provider),
             origin: None,
             host: String::new(),
             keys: keys::attributes(api, mapping, provider),
