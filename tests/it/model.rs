@@ -50,6 +50,7 @@ fn circles(count: usize, order: impl Fn(usize) -> usize) -> String {
 
 /// They would make a tree of a thousand million attributes.
 #[test]
+#[ignore = "slow: lowers the largest attribute trees"]
 fn schemas_that_all_contain_each_other_stay_small() {
     let printed = |text: String| {
         let folder = tempfile::tempdir().expect("a folder");

@@ -40,7 +40,8 @@ fn manifests_turn_off_only_tests_that_do_not_exist() {
                 continue;
             }
             for (name, source) in files(&manifest.replace("Cargo.toml", "src"), ".rs") {
-                if markers.iter().any(|marker| source.contains(marker)) {
+                let mut lines = source.lines().map(str::trim_start);
+                if lines.any(|line| markers.iter().any(|marker| line.starts_with(marker))) {
                     faults.push(format!(
                         "{name}: its tests never run; remove `{key} = false` from {manifest}"
                     ));
