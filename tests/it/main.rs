@@ -3,6 +3,7 @@
 mod acceptance;
 mod awkward;
 mod commands;
+mod compatibility;
 mod diagnostics;
 mod evolve;
 mod examples;

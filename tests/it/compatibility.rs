@@ -1,0 +1,280 @@
+//! What users of the last release wrote and stored, in `tests/compatibility`, with the current code.
+
+use axum::http::{HeaderMap, Method, StatusCode, Uri};
+use base64::prelude::{BASE64_STANDARD, Engine};
+use serde_json::{Value as Json, json};
+use std::collections::{BTreeMap, BTreeSet};
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::sync::{Arc, Mutex};
+use tests::build::{program, root};
+use tests::preview::Preview;
+use tfsdk_testing::terraform::Workspace;
+use tfsdk_testing::{Action, Core, Failure, Instance};
+
+const REGENERATE: &str = "provider --spec openapi.yaml --out crate --sdk 0.1";
+
+fn frozen(path: &str) -> PathBuf {
+    root().join("tests/compatibility").join(path)
+}
+
+fn read(path: &str) -> String {
+    fs::read_to_string(frozen(path)).expect(path)
+}
+
+fn copy(from: &Path, to: &Path) {
+    fs::create_dir_all(to).expect("a folder");
+    for entry in fs::read_dir(from).expect("a folder") {
+        let entry = entry.expect("an entry");
+        let (from, to) = (entry.path(), to.join(entry.file_name()));
+        if from.is_dir() {
+            copy(&from, &to);
+        } else {
+            fs::copy(from, to).expect("a copy");
+        }
+    }
+}
+
+fn gen_in(folder: &Path, arguments: &str) -> Command {
+    let mut command = Command::new(program("gen"));
+    command.args(arguments.split(' ')).current_dir(folder);
+    command
+}
+
+fn succeed(folder: &Path, arguments: &str) -> String {
+    let output = gen_in(folder, arguments).output().expect("gen runs");
+    let text = String::from_utf8([output.stdout, output.stderr].concat()).expect("UTF-8");
+    assert!(output.status.success(), "gen {arguments}: {text}");
+    text
+}
+
+fn instances(provider: &str) -> BTreeMap<String, Instance> {
+    let state: Json = serde_json::from_str(&read(&format!("{provider}/state.json"))).expect("JSON");
+    let text = |value: &Json| value.as_str().unwrap_or_default().to_owned();
+    let resources = state["resources"].as_array().expect("resources").iter();
+    let instances = resources.map(|resource| {
+        let stored = &resource["instances"][0];
+        let instance = Instance {
+            schema_version: stored["schema_version"].as_i64().expect("a version"),
+            attributes: stored["attributes"].to_string(),
+            private: BASE64_STANDARD
+                .decode(text(&stored["private"]))
+                .expect("base 64")
+                .into(),
+            tainted: stored["status"] == "tainted",
+        };
+        (
+            text(&resource["type"]) + "." + &text(&resource["name"]),
+            instance,
+        )
+    });
+    instances.collect()
+}
+
+/// Serves the recorded objects and refuses writes.
+struct Api {
+    url: String,
+    /// Method, URI and `If-Match` of each request.
+    requests: Arc<Mutex<Vec<String>>>,
+}
+
+impl Api {
+    async fn start() -> Self {
+        let objects: Json = serde_json::from_str(&read("depot/api.json")).expect("JSON");
+        let requests = Arc::<Mutex<Vec<_>>>::default();
+        let log = Arc::clone(&requests);
+        let respond = move |method: Method, uri: Uri, headers: HeaderMap| async move {
+            let etag = headers
+                .get("if-match")
+                .map_or("", |tag| tag.to_str().expect("ASCII"));
+            log.lock()
+                .expect("no panic")
+                .push(format!("{method} {uri} {etag}").trim_end().to_owned());
+            match objects.get(uri.path()).filter(|_| method == Method::GET) {
+                Some(object) => Ok(axum::Json(object.clone())),
+                None => Err(StatusCode::BAD_REQUEST),
+            }
+        };
+        let listener = tokio::net::TcpListener::bind("127.0.0.1:0")
+            .await
+            .expect("a port");
+        let url = format!("http://{}", listener.local_addr().expect("an address"));
+        tokio::spawn(axum::serve(listener, axum::Router::new().fallback(respond)).into_future());
+        Self { url, requests }
+    }
+
+    #[track_caller]
+    fn assert_received(&self, request: &str) {
+        let all = self.requests.lock().expect("no panic");
+        assert!(all.iter().any(|one| one == request), "{request} in {all:?}");
+    }
+}
+
+fn workspace(name: &str, binary: &str) -> Workspace {
+    let workspace = Workspace::with_override(name, &program(binary));
+    copy(&frozen(name), workspace.path());
+    workspace.write("terraform.tfstate", &read(&format!("{name}/state.json")));
+    workspace
+}
+
+#[test]
+fn mappings_and_models_load_and_give_no_breaking_change() {
+    for (folder, model) in [("depot", "crate/model.yaml"), ("kiosk", "model.yaml")] {
+        let changes = succeed(
+            &frozen(folder),
+            &format!("diff {model} --spec openapi.yaml"),
+        );
+        assert!(changes.contains(", 0 breaking"), "{changes}");
+        let out = tempfile::tempdir().expect("a folder");
+        copy(&frozen(folder), out.path());
+        succeed(
+            out.path(),
+            &format!("provider --model {model} --out replayed --sdk 0.1"),
+        );
+        assert_eq!(
+            succeed(out.path(), &format!("diff {model} replayed")),
+            "0 changes, 0 breaking\n"
+        );
+    }
+}
+
+#[test]
+fn the_crate_regenerates_and_keeps_its_history_and_the_users_files() {
+    let folder = tempfile::tempdir().expect("a folder");
+    let folder = folder.path();
+    copy(&frozen("depot"), folder);
+    let output = succeed(folder, REGENERATE);
+    assert!(!output.contains("G402"), "{output}");
+    succeed(folder, &format!("{REGENERATE} --check"));
+    let both = |file: &str| {
+        [&frozen("depot"), folder]
+            .map(|root| fs::read_to_string(root.join("crate").join(file)).expect(file))
+    };
+    for file in [
+        "src/hooks/label.rs",
+        "tests/overrides.yaml",
+        "tests/known_failures.yaml",
+    ] {
+        let [before, after] = both(file);
+        assert_eq!(before, after);
+    }
+    for text in both("model.yaml") {
+        let model: Json = serde_yaml::from_str(&text).expect("YAML");
+        assert_eq!(
+            model["resources"]["depot_locker"]["state"]["upgrades"][0],
+            json!({"version": 1, "derived": [{"to_integer": "size"}]})
+        );
+    }
+}
+
+#[test]
+fn the_states_have_every_kind_of_private_data() {
+    let all = ["depot", "notes"].into_iter().flat_map(instances);
+    let stored = all
+        .filter_map(|(_, one)| serde_json::from_slice::<BTreeMap<String, Json>>(&one.private).ok());
+    let keys: BTreeSet<_> = stored.flat_map(BTreeMap::into_keys).collect();
+    assert_eq!(
+        Vec::from_iter(keys),
+        [
+            "author",
+            "created",
+            "etag",
+            "singleton",
+            "underway",
+            "write_only"
+        ]
+    );
+}
+
+#[tokio::test]
+async fn private_data_keeps_its_meaning() -> Result<(), Failure> {
+    const LOCKER: &str = "depot_locker.created";
+    let api = Api::start().await;
+    let mut core = Core::start(&program("terraform-provider-depot")).await?;
+    core.configure(json!({"endpoint": api.url})).await?;
+    for (address, instance) in instances("depot") {
+        core.set_state(&address, Some(instance));
+    }
+    let locker = |pin: &str, seal: Option<&str>| json!({"name": "first", "size": 3, "tags": ["a", "b"], "door": {"colour": "red"}, "pin": pin, "seal": seal});
+    core.plan(LOCKER, locker("1234", None))
+        .await?
+        .expect_empty();
+    assert_eq!(
+        core.state(LOCKER).expect("a state").get("/token"),
+        "shown-once"
+    );
+    assert_eq!(
+        core.plan(LOCKER, locker("4321", None)).await?.action,
+        Action::Update
+    );
+    // Only `created` shows that the object has no seal.
+    assert_eq!(
+        core.plan(LOCKER, locker("1234", Some("wax"))).await?.action,
+        Action::Replace
+    );
+
+    core.plan("depot_van.interrupted", json!({"name": "interrupted"}))
+        .await?
+        .expect_empty();
+    api.assert_received("GET /jobs/interrupted");
+    core.plan("depot_label.hooked", json!({"text": "fragile"}))
+        .await?
+        .expect_empty();
+    api.assert_received("GET /labels/1?view=full");
+    Ok(())
+}
+
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs Terraform"]
+async fn the_generated_crate_plans_empty_and_sends_the_stored_etag() {
+    let api = Api::start().await;
+    let mut workspace = workspace("depot", "terraform-provider-depot");
+    workspace
+        .env("DEPOT_ENDPOINT", &api.url)
+        .expect_empty_plan();
+    workspace
+        .run(&[
+            "destroy",
+            "-auto-approve",
+            "-refresh=false",
+            "-target=depot_locker.created",
+        ])
+        .failure("400");
+    api.assert_received("DELETE /lockers/1 \"v1\"");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs Terraform"]
+async fn the_regenerated_provider_plans_empty() {
+    let api = Api::start().await;
+    let mut workspace = Workspace::new();
+    for (from, to) in [
+        ("depot/main.tf", "main.tf"),
+        ("depot/state.json", "terraform.tfstate"),
+    ] {
+        // A preview has the mapping's source address, and runs no hook that would remove the prefix.
+        let text = read(from).replace("example.com/test", "registry.terraform.io/acme");
+        workspace.write(to, &text.replace("fragile", "label:fragile"));
+    }
+    let mut command = gen_in(&frozen("depot"), "preview --spec openapi.yaml --lock crate");
+    let preview = Preview::start(command.env("DEPOT_ENDPOINT", &api.url));
+    preview.attach(&mut workspace);
+    workspace.expect_empty_plan();
+    api.assert_received("GET /lockers/1");
+}
+
+#[test]
+#[ignore = "needs Terraform"]
+fn the_hand_written_provider_plans_empty_and_keeps_its_private_data() {
+    let workspace = workspace("notes", "compatibility-notes");
+    workspace.expect_empty_plan();
+    workspace.apply().success();
+    let [before, after] = ["state.json", "terraform.tfstate"].map(|file| {
+        let state: Json =
+            serde_json::from_slice(&fs::read(workspace.path().join(file)).expect(file))
+                .expect("JSON");
+        state["resources"][0]["instances"][0]["private"].clone()
+    });
+    assert_eq!(before, after);
+}
