@@ -2,15 +2,17 @@
 
 mod changes;
 mod command;
+mod losses;
 mod names;
 mod properties;
 mod replay;
+mod requests;
 mod upgrades;
 
 use generator::diagnostic::Sink;
 use generator::evolve::Lock;
 use generator::model::Provider;
-use generator::source::Sources;
+use generator::source::{Sources, to_yaml};
 use generator::{Inputs, understand};
 use serde_json::{Value as Json, json};
 use std::path::Path;
@@ -46,13 +48,18 @@ fn attempt(
 ) -> Result<Provider, String> {
     let sources = Sources::default();
     let add = |name, text| sources.add(Path::new(name), text).expect("YAML");
+    let folder = tempfile::tempdir().expect("a folder");
+    if let Some(model) = previous {
+        let text = to_yaml(model).expect("YAML");
+        std::fs::write(folder.path().join("model.yaml"), text).expect("written");
+    }
     let inputs = Inputs {
         document: add("openapi.json", document.to_owned()),
         mapping: Some(add(
             "mapping.yaml",
             format!("version: 1\nresources: {{{resources}}}"),
         )),
-        lock: previous.cloned().map(Lock::of).unwrap_or_default(),
+        lock: Lock::in_crate(folder.path()),
         ..Inputs::default()
     };
     let mut sink = Sink::default();

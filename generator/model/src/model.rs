@@ -2,6 +2,8 @@
 //!
 //! `lower` makes it, `gen model` prints it, every generated crate carries it as `model.yaml`, and
 //! `view` spells it in Rust. Nothing in it knows OpenAPI's schemas or Rust's identifiers.
+//!
+//! It holds no source positions, which would change `model.yaml` with every edit of the document.
 
 mod action;
 mod attribute_map;
@@ -14,6 +16,7 @@ mod custom;
 mod data_source;
 mod destroy;
 mod element;
+mod format;
 mod identity;
 mod method;
 mod operation;
@@ -49,6 +52,7 @@ pub use custom::Custom;
 pub use data_source::{DataSource, Lookup};
 pub use destroy::{Gone, OnDestroy, SoftDelete};
 pub use element::Element;
+pub use format::{FORMAT_KEY, FORMAT_VERSION};
 pub use identity::{OnConflict, Told};
 pub use method::Method;
 pub use operation::Operation;
@@ -72,7 +76,7 @@ use std::collections::BTreeMap;
 
 /// A provider.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
+#[serde(deny_unknown_fields, remote = "Self")] // `format` wraps the derived code.
 pub struct Provider {
     /// The prefix of all type names.
     pub name: String,

@@ -33,6 +33,7 @@ fn a_breaking_change_is_reported_recorded_and_then_settled() {
     write("api.json", &api(&["/drinks"], "size: {type: string}"));
     provider("", 0, "");
     assert_eq!(read(&log), "");
+    assert!(read(&model).contains("\nformat_version: 2\n"));
     write("old.yaml", &read(&model));
     write(&log, "# Mine\n");
 
@@ -72,4 +73,38 @@ fn a_breaking_change_is_reported_recorded_and_then_settled() {
     provider("", 1, "--no-lock");
     provider("--no-lock", 0, "");
     assert!(read(&model).contains("schema_version: 0"));
+}
+
+#[test]
+fn every_command_asks_for_a_newer_gen_and_leaves_a_newer_model_alone() {
+    let folder = tempfile::tempdir().expect("a folder");
+    let newer = "surprise: 1\nsurprise: 2\nformat_version: 99\n";
+    let model = folder.path().join("out/model.yaml");
+    std::fs::create_dir(folder.path().join("out")).expect("a folder");
+    std::fs::write(&model, newer).expect("written");
+    std::fs::write(folder.path().join("api.json"), api(&["/drinks"], "")).expect("written");
+    for arguments in [
+        "provider --spec api.json --out out --sdk 1",
+        "provider --model out --out other --sdk 1",
+        "diff out out",
+        "diff out --spec api.json",
+        "model --spec api.json --lock out",
+        "coverage --spec api.json --lock out",
+        "test --spec api.json --lock out",
+    ] {
+        let mut command = Command::new(tests::build::program("gen"));
+        let output = command
+            .args(arguments.split(' '))
+            .current_dir(&folder)
+            .output()
+            .expect("gen runs");
+        let text = String::from_utf8(output.stderr).expect("UTF-8");
+        assert_eq!(output.status.code(), Some(1), "{arguments}: {text}");
+        assert_eq!(text.matches("error[").count(), 1, "{arguments}: {text}");
+        assert!(
+            text.contains("upgrade gen") && !text.contains("--no-lock"),
+            "{arguments}: {text}"
+        );
+    }
+    assert_eq!(std::fs::read_to_string(model).expect("readable"), newer);
 }

@@ -5,7 +5,7 @@ use generator::diagnostic::Sink;
 use generator::evolve::{Lock, diff};
 use generator::files::Destination;
 use generator::model::Provider;
-use generator::source::{Sources, to_yaml};
+use generator::source::{Sources, canonical, to_yaml};
 use generator::{Inputs, generate, replay, understand};
 use serde_json::{Value as Json, json};
 use std::collections::BTreeMap;
@@ -65,9 +65,15 @@ fn every_case_reads_back_and_is_unchanged_under_its_own_lock() {
         let Some(first) = model(Lock::default()) else {
             continue;
         };
+        let file = tempfile::NamedTempFile::new().expect("a file");
+        std::fs::write(&file, &first).expect("written");
+        let whole: Provider = canonical::read(file.path(), &mut |_, _, _| false).expect(&first);
+        assert_eq!(to_yaml(&whole).as_ref(), Ok(&first));
+        let baseline = replay::baseline(file.path()).expect("the fast path");
         match replayed("model.yaml", first.clone()) {
             Ok(read)
-                if diff(&read, &read).is_empty()
+                if diff(&baseline, &read).is_empty()
+                    && model(Lock::of(baseline)).as_ref() == Some(&first)
                     && model(Lock::of(read.clone())) == Some(first) => {}
             other => faults.push(format!("{}: {:?}", case.display(), other.err())),
         }

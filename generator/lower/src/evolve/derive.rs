@@ -1,7 +1,7 @@
 //! The migrations that follow from two schemas of one resource.
 
-use super::{pairs, simulate, type_name};
-use crate::model::{Attribute, Attributes, Kind, Migration, Presence, Resource, Returned};
+use super::{equivalence, pairs, simulate, type_name};
+use crate::model::{Attribute, Attributes, Kind, Migration, Presence, Resource, Returned, Sent};
 
 /// Begins the name under which a value waits while two attributes exchange their names.
 pub(super) const PARKED: &str = "_renaming_";
@@ -13,6 +13,17 @@ pub(super) struct Derived {
     /// A list became a set or the reverse: both are stored alike, but the schema is another.
     pub(super) retyped: bool,
     pub(super) obstacles: Vec<Obstacle>,
+    pub(super) losses: Vec<Loss>,
+    /// Whether no read returns the object that is being compared.
+    in_unreturned: bool,
+}
+
+/// A stored value that has no place in the new schema, and that no refresh would bring back.
+#[derive(Debug)]
+pub(super) struct Loss {
+    pub(super) path: String,
+    /// A new attribute that may be the same one under another name.
+    pub(super) successor: Option<String>,
 }
 
 /// A change for which no step can be derived.
@@ -61,13 +72,24 @@ pub(super) fn derive(old: &Resource, stored: &Attributes, new: &Resource) -> Der
 impl Derived {
     /// `at` is the path of the object in the new schema, `was` in the old; both end with a dot.
     fn object(&mut self, old: &Attributes, new: &Attributes, at: &str, was: &str) {
-        if old == new {
+        if equivalence::attributes(old, new) {
             return;
         }
         let old = self.across_levels(old, new, at);
         let pairs = pairs::attributes(&old, new);
-        for name in pairs.removed.keys() {
-            self.steps.push(Migration::Drop(format!("{at}{name}")));
+        for (name, removed) in &pairs.removed {
+            if !is_only_in_state(removed, self.in_unreturned) {
+                self.steps.push(Migration::Drop(format!("{at}{name}")));
+                continue;
+            }
+            let successor = pairs.added.iter().find(|(_, one)| {
+                (one.presence, one.returned) == (removed.presence, removed.returned)
+                    && equivalence::kinds(&one.kind, &removed.kind)
+            });
+            self.losses.push(Loss {
+                path: format!("{was}{name}"),
+                successor: successor.map(|(name, _)| format!("{was}{name}")),
+            });
         }
         let names = pairs.kept.iter().map(|((from, _), (to, _))| (*from, *to));
         self.rename(
@@ -75,7 +97,10 @@ impl Derived {
             at,
         );
         for ((from, old), (to, new)) in pairs.kept {
+            let outer = self.in_unreturned;
+            self.in_unreturned |= old.returned == Returned::Never;
             self.attribute(old, new, &format!("{at}{to}"), &format!("{was}{from}"));
+            self.in_unreturned = outer;
         }
     }
 
@@ -151,6 +176,16 @@ impl Derived {
             return;
         }
         self.steps.truncate(before);
+        if !old.write_only
+            && [old, new]
+                .iter()
+                .any(|one| is_only_in_state(one, self.in_unreturned))
+        {
+            return self.losses.push(Loss {
+                path: was.to_owned(),
+                successor: None,
+            });
+        }
         if old.write_only || new.presence == Presence::Computed && new.returned == Returned::Always
         {
             // Nothing is lost: it was never stored, or the next refresh reads it again.
@@ -189,6 +224,26 @@ impl Derived {
         self.steps
             .push(conversion(at.trim_end_matches(".*").to_owned()));
         true
+    }
+}
+
+/// Whether the attribute holds a property of the object that a read may not return.
+fn is_only_in_state(attribute: &Attribute, in_unreturned: bool) -> bool {
+    if attribute.write_only || attribute.presence == Presence::Constant {
+        return false;
+    }
+    let is_unreturned = in_unreturned || attribute.returned == Returned::Never;
+    let is_computed = attribute.presence == Presence::Computed;
+    // Servers omit or mask the secrets that they generate, whatever their documents promise.
+    let is_generated_secret =
+        attribute.sensitive && (is_computed || attribute.presence == Presence::OptionalComputed);
+    // Parameters and switches such as deletion protection are not properties.
+    let is_property = is_computed || attribute.sent != Sent::Never;
+    match attribute.kind.object() {
+        Some(members) => members
+            .values()
+            .any(|one| is_only_in_state(one, is_unreturned && is_property || is_generated_secret)),
+        None => is_unreturned && is_property || is_generated_secret,
     }
 }
 

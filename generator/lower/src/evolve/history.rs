@@ -1,6 +1,9 @@
 //! Gives each resource its version, upgrades and former names: stated, carried along and derived.
+//!
+//! Upgrades are data that the runtime interprets. The mapping keys them by the version that they start from,
+//! as the plugin framework does.
 
-use super::derive::{Obstacle, derive};
+use super::derive::{Derived, Loss, Obstacle, derive};
 use super::{AFRESH, Lock, pairs, simulate};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::mapping::{Mapping, Placed, StateMapping};
@@ -58,9 +61,14 @@ pub fn record(model: &mut Provider, mapping: &Mapping, lock: &Lock, sink: &mut S
         let version = resource
             .schema_version
             .max(old.schema_version.saturating_add(1));
-        let obstacles = upgrade(old, resource, stated, version, sink);
-        for obstacle in obstacles.iter().filter(|_| !lock.is_preview) {
-            let error = underivable(short, version - 1, obstacle);
+        let Derived {
+            obstacles, losses, ..
+        } = upgrade(old, resource, stated, version, sink);
+        let obstacles = obstacles
+            .iter()
+            .map(|one| underivable(short, version - 1, one));
+        let losses = losses.iter().map(|one| undecided(short, version - 1, one));
+        for error in obstacles.chain(losses).filter(|_| !lock.is_preview) {
             sink.push(match own {
                 Some(own) => error.at(&own.position, "the upgrade belongs here"),
                 None => error,
@@ -130,7 +138,7 @@ fn upgrade(
     own: &StateMapping,
     version: i64,
     sink: &mut Sink,
-) -> Vec<Obstacle> {
+) -> Derived {
     let fresh = own
         .upgrades
         .iter()
@@ -195,13 +203,16 @@ fn upgrade(
     let identity = |resource: &Resource| BTreeSet::from_iter(resource.identity().to_vec());
     if derived.retyped || !derived.steps.is_empty() || identity(old) != identity(new) {
         new.schema_version = version;
-        all.entry(version).or_default().derived = derived.steps;
+        all.entry(version)
+            .or_default()
+            .derived
+            .clone_from(&derived.steps);
     }
     let all = all
         .into_iter()
         .map(|(version, one)| Upgrade { version, ..one });
     new.state.upgrades = all.filter(|one| one.steps().next().is_some()).collect();
-    derived.obstacles
+    derived
 }
 
 fn misfit(step: &Placed<Migration>, schema: &str, why: &str) -> Diagnostic {
@@ -212,6 +223,19 @@ fn misfit(step: &Placed<Migration>, schema: &str, why: &str) -> Diagnostic {
     .at(&step.position, why)
     .help(format!(
         "steps run in the order in which they are written; {AFRESH}"
+    ))
+}
+
+fn undecided(resource: &str, version: i64, Loss { path, successor }: &Loss) -> Diagnostic {
+    let message = format!(
+        "upgrading `{resource}` would discard the stored value of `{path}`, which the API may never return again"
+    );
+    let line = |step: String| format!("`upgrades: {{\"{version}\": {{{step}}}}}`");
+    let successor = successor.as_deref().unwrap_or("NEW_ATTRIBUTE");
+    Diagnostic::error(Code::UpgradeUnderivable, message).help(format!(
+        "under `resources: {resource}:` write {} to keep it, or {} to discard it; {AFRESH}",
+        line(format!("move: {{{path}: {successor}}}")),
+        line(format!("drop: [{path}]")),
     ))
 }
 

@@ -1,13 +1,15 @@
 //! The lock: the `model.yaml` that the previous run wrote.
+//!
+//! It is the only record of names, schemas and upgrades, so no second file can disagree with it.
 
-use crate::diagnostic::Sink;
+use crate::diagnostic::{Sink, Stopped};
 use crate::model::Provider;
 use crate::source::Sources;
 use crate::{naming, replay};
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, OnceLock};
 
-/// The way out that every message about the lock offers.
+/// The way out that messages about the lock offer, unless a newer `gen` wrote it.
 pub const AFRESH: &str = "if the provider is not released yet, `--no-lock` starts afresh";
 
 /// Where the previous model is. The default has none. Clones share the model once it is read.
@@ -61,43 +63,52 @@ impl Lock {
 
     /// Reads the model of the provider `name`, unless that was done.
     pub fn open(&self, name: &str, sources: &Sources, sink: &mut Sink) -> Option<&Provider> {
-        let mut faults = Sink::default();
-        let mut read = || {
-            let path = match self.place.as_ref()? {
-                Place::Crate(folder) => folder.join("model.yaml"),
-                Place::Below(folder) => folder.join(naming::package(name)).join("model.yaml"),
-            };
-            // Writing refuses links and folders, and says so.
-            path.symlink_metadata()
-                .ok()
-                .filter(|entry| entry.is_file())?;
-            // The text and the tree are several times the model's size, and only messages need them.
-            let model = parse(&path, &Sources::default(), &mut Sink::default())
-                .or_else(|| parse(&path, sources, &mut faults));
-            for fault in faults.diagnostics() {
-                let help =
-                    format!("this file is the lock: restore it from version control; {AFRESH}");
-                sink.push(fault.clone().help(help));
-            }
-            model
-        };
         if self.model.get().is_none() {
-            let model = read();
+            let model = self.file(name).map(|path| read(&path, sources, sink));
             // With `--watch` the next run must not take a broken lock for none.
-            if !faults.has_errors() {
-                self.model.get_or_init(|| model);
-            }
+            let model = model.transpose().ok()?;
+            self.model.get_or_init(|| model);
         }
         self.previous()
     }
 
-    /// The previous model, once it is open.
+    fn file(&self, name: &str) -> Option<PathBuf> {
+        let path = match self.place.as_ref()? {
+            Place::Crate(folder) => folder.join("model.yaml"),
+            Place::Below(folder) => folder.join(naming::package(name)).join("model.yaml"),
+        };
+        // Writing refuses links and folders, and says so.
+        path.symlink_metadata().ok()?.is_file().then_some(path)
+    }
+
+    /// The previous model, once it is open. It may lack documentation: see [`replay::baseline`].
     pub fn previous(&self) -> Option<&Provider> {
         self.model.get()?.as_ref()
     }
 }
 
-fn parse(path: &Path, sources: &Sources, sink: &mut Sink) -> Option<Provider> {
-    let number = sources.read(path).map_err(|fault| sink.push(*fault)).ok()?;
-    replay::read(sources, number, sink).ok()
+fn read(path: &Path, sources: &Sources, sink: &mut Sink) -> Result<Provider, Stopped> {
+    // The text and the tree are several times the model's size, so `sources` gets them only for messages.
+    replay::baseline(path)
+        .or_else(|| parse(path, &Sources::default(), &mut Sink::default()).ok())
+        .map_or_else(|| parse(path, sources, sink), Ok)
+}
+
+fn parse(path: &Path, sources: &Sources, sink: &mut Sink) -> Result<Provider, Stopped> {
+    let mut faults = Sink::default();
+    let model = match sources.read(path) {
+        Ok(number) => {
+            replay::check_format(sources, number, sink)?;
+            replay::read(sources, number, &mut faults)
+        }
+        Err(fault) => {
+            faults.push(*fault);
+            Err(Stopped)
+        }
+    };
+    for fault in faults.diagnostics() {
+        let help = format!("this file is the lock: restore it from version control; {AFRESH}");
+        sink.push(fault.clone().help(help));
+    }
+    model
 }

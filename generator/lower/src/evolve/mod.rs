@@ -3,6 +3,7 @@
 pub mod changelog;
 mod derive;
 mod diff;
+mod equivalence;
 mod history;
 mod lock;
 mod pairs;

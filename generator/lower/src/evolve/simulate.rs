@@ -4,6 +4,9 @@ use super::type_name;
 use crate::diagnostic::nearest;
 use crate::model::{Attribute, AttributeMap, Attributes, Kind, Migration};
 
+/// Starts the `wire` of an attribute that a step has moved.
+pub(super) const MOVED: &str = "moved to ";
+
 /// The attribute at `path`.
 pub(super) fn find<'a>(attributes: &'a AttributeMap, path: &str) -> Result<&'a Attribute, String> {
     let (name, rest) = path.split_once('.').unwrap_or((path, ""));
@@ -51,7 +54,7 @@ pub(super) fn after(attributes: &Attributes, step: &Migration) -> Result<Attribu
     }
     if let Migration::Move { to, .. } = step {
         // From now on it is paired by its new name, not by the property that it once was.
-        attribute.wire = format!("moved to {to}");
+        attribute.wire = format!("{MOVED}{to}");
     }
     if step.target().is_some() {
         put(object, &to[shared..], attribute)?;

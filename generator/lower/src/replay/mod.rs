@@ -1,12 +1,15 @@
 //! Reads a `model.yaml` back. Anyone may have edited it, so nothing in it is trusted.
 
+mod baseline;
 mod nesting;
 mod references;
 mod values;
 
+pub use baseline::baseline;
+
 use crate::check;
 use crate::diagnostic::{Code, Diagnostic, Sink, Stopped, nearest};
-use crate::model::Provider;
+use crate::model::{FORMAT_KEY, FORMAT_VERSION, Provider};
 use crate::naming;
 use crate::source::{self, Pointer, Position, Sources};
 
@@ -16,6 +19,7 @@ use crate::source::{self, Pointer, Position, Sources};
 /// # Errors
 /// What is wrong is in the sink.
 pub fn read(sources: &Sources, number: usize, sink: &mut Sink) -> Result<Provider, Stopped> {
+    check_format(sources, number, sink)?;
     let file = sources.file(number);
     let error = |message: String| Diagnostic::error(Code::ModelFile, message);
     let twice = |key: &str| error(format!("the key `{key}` appears twice")).help("remove one");
@@ -35,6 +39,29 @@ pub fn read(sources: &Sources, number: usize, sink: &mut Sink) -> Result<Provide
         sink.push(error(message));
     }
     sink.stop_if_errors().map(|()| model)
+}
+
+/// Refuses a model from a newer `gen`, before its new fields can be reported as mistakes.
+pub(crate) fn check_format(sources: &Sources, file: usize, sink: &mut Sink) -> Result<(), Stopped> {
+    let stated = sources
+        .file(file)
+        .tree
+        .get(FORMAT_KEY)
+        .map(source::Tree::to_json);
+    let is_newer = |text: &String| {
+        text.trim_matches('"')
+            .parse()
+            .is_ok_and(|version: f64| version > FORMAT_VERSION as f64)
+    };
+    let Some(version) = stated.filter(is_newer) else {
+        return Ok(());
+    };
+    Faults { file, sink }.add(
+        &Pointer::root().child(FORMAT_KEY),
+        format!("this model has format version {version}, but this gen reads only up to {FORMAT_VERSION}"),
+        "upgrade gen to the release that wrote the file, or a later one",
+    );
+    Err(Stopped)
 }
 
 /// A model to generate from: it also passes every check that a model made of a document does.

@@ -151,6 +151,9 @@ impl Walk<'_, '_> {
             depth: 1,
         };
         for (name, attribute) in attributes {
+            if attribute.kind.object().is_none() && crate::naming::is_legal(name) {
+                continue;
+            }
             let at = at.child(name);
             self.faults.name(&at, name);
             let Some((object, place)) = object_in(&attribute.kind, at.child("kind")) else {

@@ -53,7 +53,9 @@ fn printed(case: &Path) -> Result<(String, Vec<String>), String> {
     let mut facts = surface::surface(&model);
     facts.extend(messages.lines().map(str::to_owned));
     let messages: String = messages.lines().map(|line| format!("# {line}\n")).collect();
-    Ok((messages + &to_yaml(&model)?, facts))
+    let text = to_yaml(&model)?;
+    let (_format_version, text) = text.split_once('\n').ok_or("an empty model")?;
+    Ok((messages + text, facts))
 }
 
 #[test]

@@ -96,6 +96,8 @@ impl Serialize for AttributeMap {
 
 impl<'de> Deserialize<'de> for AttributeMap {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        LiteMap::deserialize(deserializer).map(Self)
+        let mut map = Self(LiteMap::deserialize(deserializer)?);
+        map.shrink_to_fit();
+        Ok(map)
     }
 }

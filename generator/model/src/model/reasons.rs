@@ -4,13 +4,13 @@ use super::Reason;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::collections::HashSet;
 use std::ops::{Deref, DerefMut};
-use std::sync::Arc;
+use std::sync::{Arc, LazyLock};
 
 /// The rule of an optional attribute that some request requires.
 pub const NEEDED: &str = "request.needs";
 
 /// Reasons, read like a list; changing those of one attribute leaves the others alone.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Reasons(Arc<Vec<Reason>>);
 
 impl Reasons {
@@ -22,6 +22,13 @@ impl Reasons {
                 known.insert(self.clone());
             }
         }
+    }
+}
+
+impl Default for Reasons {
+    fn default() -> Self {
+        static NONE: LazyLock<Reasons> = LazyLock::new(|| Vec::new().into());
+        NONE.clone()
     }
 }
 

@@ -1,4 +1,8 @@
 //! Objects that stand in several places are spelled out once, under a name of their own.
+//!
+//! Objects with equal attributes are one. With two uses or more it goes to [`Provider::objects`]; a data source
+//! that has a resource's attributes is no further use. [`Attributes`] reads like a map either way, so only
+//! serialization, [`Provider::link`] and the view see the difference.
 
 use super::{Attribute, AttributeMap, Attributes, Provider, Reasons, Resource};
 use crate::naming;

@@ -1,6 +1,7 @@
 //! Where the API has an attribute.
 
 use super::Attribute;
+use crate::source::Pointer;
 
 impl Attribute {
     /// The properties that lead to it in requests, from the object that has it.
@@ -10,10 +11,9 @@ impl Attribute {
         } else {
             &self.sent_at
         };
-        let name = |step: &str| step.replace("~1", "/").replace("~0", "~");
-        match place.strip_prefix('/') {
-            Some(steps) => steps.split('/').map(name).collect(),
-            None => vec![place.clone()],
+        match place.starts_with('/') {
+            true => Pointer::parse(place).segments().collect(),
+            false => vec![place.clone()],
         }
     }
 

@@ -1,5 +1,6 @@
 //! Where input comes from: files, their text, the tree in it, and the place of each node.
 
+pub mod canonical;
 mod file_type;
 pub mod glob;
 mod limits;

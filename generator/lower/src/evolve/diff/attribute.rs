@@ -1,8 +1,8 @@
 //! Changes of attributes, at any depth.
 
-use super::{Log, Rule, code, validation};
+use super::{Log, Rule, code, request, validation};
 use crate::diagnostic::surely;
-use crate::evolve::{pairs, type_name};
+use crate::evolve::{equivalence, pairs, type_name};
 use crate::model::{Attribute, AttributeMap, Literal, Presence};
 
 /// What users do with attributes.
@@ -22,8 +22,11 @@ pub(super) fn compare(
     usage: Usage,
     log: &mut Log,
 ) {
-    if old == new {
+    if equivalence::attributes(old, new) {
         return;
+    }
+    if usage != Usage::Output {
+        request::constants(old, new, at, log);
     }
     let is_shown =
         |one: &Attribute| usage != Usage::Output || log.kind != "data source" || one.is_readable();
@@ -35,10 +38,9 @@ pub(super) fn compare(
     });
     let pairs = pairs::attributes(&old, &new);
     for (name, gone) in &pairs.removed {
-        let alike = pairs
-            .added
-            .iter()
-            .filter(|(_, one)| one.kind == gone.kind && usage == Usage::Managed);
+        let alike = pairs.added.iter().filter(|(_, one)| {
+            equivalence::kinds(&one.kind, &gone.kind) && usage == Usage::Managed
+        });
         let hint = surely(alike.map(|(name, _)| *name), name).map(|new| {
             format!("If the API renamed it, `attributes: {{{at}{new}: {{rename: {name}}}}}` keeps its name and value.")
         });
@@ -48,43 +50,70 @@ pub(super) fn compare(
         }
     }
     for (name, one) in pairs.added {
-        match one.presence {
-            Presence::Required if usage != Usage::Output => {
-                newly_required(&format!("{at}{name}"), log)
-            }
-            _ => log.added(&format!("{at}{name}")),
-        }
+        added(one, &format!("{at}{name}"), usage, log);
     }
     for ((from, old), (to, new)) in pairs.kept {
         let path = format!("{at}{to}");
         log.renamed(&format!("{at}{from}"), &path);
-        value(old, new, &path, log);
-        if usage != Usage::Output {
-            presence(old.presence, new.presence, &path, log);
+        kept(old, new, &path, usage, log);
+    }
+}
+
+/// No existing configuration sets a new attribute, so existing objects get what is planned in its absence.
+fn added(attribute: &Attribute, path: &str, usage: Usage, log: &mut Log) {
+    let what = match attribute.presence {
+        Presence::Required if usage != Usage::Output => return newly_required(path, log),
+        Presence::Computed => return log.added(path),
+        // Existing objects are of another variant.
+        _ if usage != Usage::Managed || attribute.is_form() => return log.added(path),
+        _ if attribute.default.is_some() => "was added with a default: objects with another value",
+        Presence::Optional if attribute.is_readable() => {
+            "was added and is null unless it is set: objects that have a value"
         }
-        let is_computed = [old.presence, new.presence].contains(&Presence::Computed);
-        let usage = if is_computed { Usage::Output } else { usage };
-        if usage != Usage::Output {
-            let is_required = [old.presence, new.presence].contains(&Presence::Required);
-            let mut values = [old, new].map(|one| one.default.as_ref().map(literal));
-            if values[0] != values[1] && (log.in_secret || has_secret(old) || has_secret(new)) {
-                for (value, mask) in values.iter_mut().zip(["the former secret", "a new secret"]) {
-                    *value = value.as_ref().map(|_| mask.to_owned());
-                }
-            }
-            default(values, is_required, &path, log);
-            validation::compare(&old.validators, &new.validators, &path, log);
-        }
-        if usage == Usage::Managed {
-            replacement(old, new, &path, log);
-        }
-        let in_secret = log.in_secret || old.sensitive || new.sensitive;
-        if let (Some(old), Some(new)) = (old.kind.object(), new.kind.object()) {
-            let outer = std::mem::replace(&mut log.in_secret, in_secret);
-            compare(old, new, &format!("{path}."), usage, log);
-            log.in_secret = outer;
+        _ => return log.added(path),
+    };
+    let (rule, effect) = match attribute.replaces || !attribute.replaces_when.is_empty() {
+        true => (Rule::Replace, "may be replaced"),
+        false => (Rule::Default, "will be updated"),
+    };
+    let advice = "Set it to each object's current value, or list it in `ignore_changes`.";
+    log.breaking(path, rule, &format!("{what} {effect}"), advice);
+}
+
+fn kept(old: &Attribute, new: &Attribute, path: &str, usage: Usage, log: &mut Log) {
+    value(old, new, path, log);
+    if usage != Usage::Output {
+        presence(old.presence, new.presence, path, log);
+    }
+    if usage != Usage::Output && new.presence != Presence::Computed {
+        let is_required = [old.presence, new.presence].contains(&Presence::Required);
+        default(shown_defaults(old, new, log), is_required, path, log);
+    }
+    let is_computed = [old.presence, new.presence].contains(&Presence::Computed);
+    let usage = if is_computed { Usage::Output } else { usage };
+    if usage != Usage::Output {
+        validation::compare(&old.validators, &new.validators, path, log);
+    }
+    if usage == Usage::Managed {
+        replacement(old, new, path, log);
+    }
+    request::attribute(old, new, path, usage, log);
+    let in_secret = log.in_secret || old.sensitive || new.sensitive;
+    if let (Some(old), Some(new)) = (old.kind.object(), new.kind.object()) {
+        let outer = std::mem::replace(&mut log.in_secret, in_secret);
+        compare(old, new, &format!("{path}."), usage, log);
+        log.in_secret = outer;
+    }
+}
+
+fn shown_defaults(old: &Attribute, new: &Attribute, log: &Log) -> [Option<String>; 2] {
+    let mut values = [old, new].map(|one| one.default.as_ref().map(literal));
+    if values[0] != values[1] && (log.in_secret || has_secret(old) || has_secret(new)) {
+        for (value, mask) in values.iter_mut().zip(["the former secret", "a new secret"]) {
+            *value = value.as_ref().map(|_| mask.to_owned());
         }
     }
+    values
 }
 
 fn has_secret(attribute: &Attribute) -> bool {

@@ -2,7 +2,9 @@
 
 mod attribute;
 mod block;
+mod request;
 mod resource;
+mod structure;
 mod validation;
 
 use super::pairs::{self, Pairs, call};
@@ -30,6 +32,7 @@ pub enum Rule {
     State,
     Deprecated,
     Added,
+    Request,
 }
 
 /// One difference.
@@ -71,14 +74,19 @@ pub fn diff(old: &Provider, new: &Provider) -> Vec<Change> {
         name: new.name.clone(),
         changes: Vec::new(),
         in_secret: false,
+        renames: structure::Renames::new(),
     };
     block::compare(old, new, &mut log);
+    request::provider(old, new, &mut log);
     log.types("resource", pairs::resources(old, new), resource::compare);
     let sources = pairs::types(&old.data_sources, &new.data_sources);
     log.types(
         "data source",
         sources.by(|_, one| call(&one.read)),
-        data_source,
+        |old, new, log| {
+            data_source(old, new, log);
+            request::data_source(old, new, log);
+        },
     );
     let actions = pairs::types(&old.actions, &new.actions).by(|_, one| call(&one.call));
     log.types("action", actions, |old, new, log| {
@@ -89,11 +97,13 @@ pub fn diff(old: &Provider, new: &Provider) -> Vec<Change> {
             new.limit.map(|_| "timeouts"),
         );
         attribute::compare(&old.arguments, &new.arguments, "", Usage::Input, log);
+        request::action(old, new, log);
     });
     let ephemeral = pairs::types(&old.ephemeral, &new.ephemeral).by(|_, one| call(&one.open));
     log.types("ephemeral resource", ephemeral, |old, new, log| {
         log.deprecation("", &old.deprecated, &new.deprecated);
         attribute::compare(&old.attributes, &new.attributes, "", Usage::Input, log);
+        request::ephemeral(old, new, log);
     });
     for (kind, old, new) in [
         ("resource", &old.custom.resources, &new.custom.resources),
@@ -145,6 +155,8 @@ struct Log {
     changes: Vec<Change>,
     /// Whether an attribute around the present ones is sensitive.
     in_secret: bool,
+    /// Of the current type.
+    renames: structure::Renames,
 }
 
 impl Log {
@@ -181,8 +193,15 @@ impl Log {
         self.compatible(attribute, Rule::Added, "was added");
     }
 
+    fn is_added_or_removed(&self, attribute: &str) -> bool {
+        let latest = self.changes.iter().rev();
+        let mut own = latest.take_while(|one| one.kind == self.kind && one.name == self.name);
+        own.any(|one| one.attribute == attribute && matches!(one.rule, Rule::Added | Rule::Removed))
+    }
+
     fn renamed(&mut self, from: &str, to: &str) {
         if from != to {
+            self.renames.insert(from.to_owned(), to.to_owned());
             let advice = "Use the new name in configurations and references.";
             self.breaking(
                 from,
@@ -235,6 +254,7 @@ impl Log {
                 self.breaking("", Rule::Renamed, &format!("was renamed to `{to}`"), advice);
             }
             self.name = to.to_owned();
+            self.renames.clear();
             compare(old, new, self);
         }
     }

@@ -1,7 +1,7 @@
 //! Changes that only a managed resource has: imports, identity, destruction and stored states.
 
 use super::attribute::{self, Usage};
-use super::{Log, Rule, code};
+use super::{Log, Rule, code, request};
 use crate::evolve::derive::{PARKED, derive};
 use crate::evolve::{pairs, simulate};
 use crate::model::{LifeStep, Migration, OnDestroy, Resource, Upgrade};
@@ -29,9 +29,25 @@ pub(super) fn compare(old: &Resource, new: &Resource, log: &mut Log) {
             }
         }
     }
+    // `destruction` reports the effect of this attribute's default.
+    if let Some(switch) = new.attributes.get(&new.protected_by)
+        && old.protected_by.is_empty()
+        && !renamed.contains_key(&new.protected_by)
+    {
+        renamed.insert(new.protected_by.clone(), switch.clone());
+        log.added(&new.protected_by);
+    }
     attribute::compare(&renamed, &new.attributes, "", Usage::Managed, log);
     log.members("timeouts.", timeouts(old), timeouts(new));
     imports(&formats, &new.import_formats(), log);
+    identity(old, new, log);
+    destruction(old, new, log);
+    let is_relocated = relocation(old, new, log);
+    request::resource(old, new, is_relocated, log);
+    state(old, new, log);
+}
+
+fn identity(old: &Resource, new: &Resource, log: &mut Log) {
     let [from, to] = [old, new].map(|one| {
         let mut names = one.identity().to_vec();
         names.sort();
@@ -45,6 +61,9 @@ pub(super) fn compare(old: &Resource, new: &Resource, log: &mut Log) {
         let what = format!("is identified by {to} instead of {from}");
         log.breaking("", Rule::Id, &what, "Update `identity` in `import` blocks.");
     }
+}
+
+fn destruction(old: &Resource, new: &Resource, log: &mut Log) {
     if old.on_destroy != new.on_destroy {
         let what = match new.on_destroy {
             OnDestroy::Delete => "now deletes the object on destroy",
@@ -66,6 +85,10 @@ pub(super) fn compare(old: &Resource, new: &Resource, log: &mut Log) {
         );
         log.breaking("", Rule::Destroy, "is now protected from deletion", &advice);
     }
+}
+
+/// Reports whether both the create and the read have other paths.
+fn relocation(old: &Resource, new: &Resource, log: &mut Log) -> bool {
     let [from, to] = [old, new].map(|one| {
         [Some(&one.operations.create), one.operations.read.as_ref()]
             .map(|call| call.map(pairs::call))
@@ -85,8 +108,9 @@ pub(super) fn compare(old: &Resource, new: &Resource, log: &mut Log) {
             &what,
             "Check that stored ids name the same objects there.",
         );
+        return true;
     }
-    state(old, new, log);
+    false
 }
 
 /// The steps that a state written by `old` goes through.
@@ -138,6 +162,15 @@ fn state(old: &Resource, new: &Resource, log: &mut Log) {
         simulate::after(&stored, step).unwrap_or(stored)
     });
     let left = derive(old, &stored, new);
+    for loss in &left.losses {
+        let what = "has no state upgrade, and the API may never return its value again";
+        log.breaking(
+            &loss.path.replace(".*", ""),
+            Rule::State,
+            what,
+            "Save the value before upgrading.",
+        );
+    }
     // Attributes that the schema no longer has are skipped when a state is read.
     let needed = left.steps.iter().filter(|step| {
         let is_there = simulate::find(&new.attributes, step.source()).is_ok();

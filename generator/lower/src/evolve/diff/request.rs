@@ -1,0 +1,216 @@
+//! Changes that no schema shows: what is sent, and how responses are interpreted.
+//!
+//! Every difference is reported. In a resource it is breaking unless a rule here knows it to be harmless.
+
+use super::attribute::Usage;
+use super::structure::{self, Difference, Renames, differences};
+use super::{Log, Rule, code};
+use crate::evolve::simulate::MOVED;
+use crate::model::{
+    Action, Attribute, AttributeMap, DataSource, Ephemeral, Kind, Presence, Provider, Resource,
+};
+use serde_json::Value;
+use std::collections::BTreeMap;
+
+const REVIEW: &str = "An unchanged configuration may have another effect: try it on a test object and review the first plan.";
+
+pub(super) fn provider(old: &Provider, new: &Provider, log: &mut Log) {
+    let found = differences!(old, new, log, Provider {
+        headers authentication signing connection
+    } except {
+        name registry version title description endpoint variables parameters servers resources
+        data_sources actions ephemeral pages docs tests custom objects candidates skipped
+    });
+    report("", found, log, |path, _| path[0] != "headers");
+}
+
+/// With `is_relocated`, the move to other paths has been reported as one breaking change.
+pub(super) fn resource(old: &Resource, new: &Resource, is_relocated: bool, log: &mut Log) {
+    let found = differences!(old, new, log, Resource {
+        operations find from_provider versions owns_listed soft_delete waiting on_conflict element hooks
+    } except {
+        at description deprecated attributes import on_destroy protected_by schema_version state doubts reasons
+    });
+    report("", found, log, |path, one| match path {
+        ["operations", _, "path"] if is_relocated => true,
+        // The rules `replace` and `destroy` judge whether these exist.
+        ["operations", "update" | "delete"] => true,
+        ["operations", "list", ..] | ["find" | "waiting" | "hooks", ..] => true,
+        ["operations", "create", "method" | "path"] | ["operations", "update", "path"] => true,
+        ["operations", "delete", "gone", ..] => true,
+        ["operations", "then", _, "call", field @ ..] | ["operations", _, field @ ..] => {
+            is_transport(field, one)
+        }
+        ["from_provider" | "owns_listed", _] => one.old.is_null(),
+        ["on_conflict"] => one.new == "error",
+        _ => false,
+    });
+}
+
+pub(super) fn data_source(old: &DataSource, new: &DataSource, log: &mut Log) {
+    let found = differences!(old, new, log, DataSource {
+        read from_provider search soft_delete hooks_of
+    } except { description lookup arguments attributes reasons });
+    report("", found, log, keeps_result);
+}
+
+pub(super) fn ephemeral(old: &Ephemeral, new: &Ephemeral, log: &mut Log) {
+    let found = differences!(old, new, log, Ephemeral {
+        open renew close from_provider expires
+    } except { description deprecated attributes reasons });
+    report("", found, log, keeps_result);
+}
+
+pub(super) fn action(old: &Action, new: &Action, log: &mut Log) {
+    let found = differences!(old, new, log, Action {
+        call from_provider waits limit tells
+    } except { description deprecated arguments reasons });
+    report("", found, log, |path, one| match path {
+        ["call", field @ ..] => is_transport(field, one),
+        _ => keeps_result(path, one),
+    });
+}
+
+pub(super) fn attribute(old: &Attribute, new: &Attribute, at: &str, usage: Usage, log: &mut Log) {
+    // These fields name properties of the API, which renames of attributes do not affect.
+    let renames = std::mem::take(&mut log.renames);
+    let mut found = differences!(old, new, log, Attribute {
+        wire sent_at plan sent returned inline whole clear equality
+    } except {
+        kind presence replaces replaces_when sensitive write_only default validators example description deprecated reasons
+    });
+    if let [Some(old), Some(new)] = [&old.kind, &new.kind].map(string_encoding) {
+        found.extend(structure::compare("kind", [old, new], &log.renames));
+    }
+    log.renames = renames;
+    found.retain(|one| match one.path[0].as_str() {
+        "wire" => !old.wire.starts_with(MOVED),
+        "plan" => log.kind == "resource" && old.presence == new.presence,
+        "returned" => log.kind == "resource",
+        "inline" | "whole" => true,
+        _ => usage != Usage::Output,
+    });
+    report(at, found, log, |path, one| match path[0] {
+        _ if usage != Usage::Managed => true,
+        "wire" | "sent_at" | "plan" | "sent" | "kind" | "inline" | "whole" => true,
+        "returned" => one.new == "never",
+        "equality" => one.old == "exact",
+        "clear" => one.new != "always_null",
+        _ => false,
+    });
+}
+
+/// The kinds that Terraform sees as a string, and the API may not.
+fn string_encoding(kind: &Kind) -> Option<&Kind> {
+    match kind {
+        Kind::List(element) | Kind::Set(element) | Kind::Map(element) => string_encoding(element),
+        Kind::String | Kind::Scalar(_) => Some(kind),
+        _ => None,
+    }
+}
+
+/// The properties of request bodies that have a fixed value and no attribute in Terraform.
+pub(super) fn constants(old: &AttributeMap, new: &AttributeMap, at: &str, log: &mut Log) {
+    let [old, new] = [old, new].map(|all| {
+        let constants = all
+            .values()
+            .filter(|one| one.presence == Presence::Constant);
+        BTreeMap::from_iter(constants.map(|one| {
+            (
+                one.request_path().join("."),
+                format!("{:?}", (&one.default, one.sent)),
+            )
+        }))
+    });
+    let found = structure::compare("constant", [&old, &new], &Renames::new());
+    report(at.trim_end_matches('.'), found, log, |_, _| false);
+}
+
+/// Whether a field of an operation only affects how the same values reach the API and come back.
+fn is_transport(field: &[&str], difference: &Difference) -> bool {
+    match field {
+        ["query" | "headers" | "cookies", ..] => !is_constant(field, difference),
+        ["body", "only"] => true,
+        ["mask", ..] => field.len() > 1 || !difference.new.is_null(),
+        [name, ..] => [
+            "always",
+            "anonymous",
+            "answers",
+            "brackets",
+            "content",
+            "entries",
+            "idempotency_key",
+            "if_match",
+            "media_type",
+            "paging",
+            "parts",
+            "signing",
+            "told",
+            "unwraps",
+            "wraps",
+        ]
+        .contains(name),
+        [] => false,
+    }
+}
+
+/// For types without objects of their own: whether the same configuration still asks for the same thing.
+fn keeps_result(path: &[&str], difference: &Difference) -> bool {
+    match path {
+        ["from_provider", _] => difference.old.is_null(),
+        _ => !is_constant(path, difference),
+    }
+}
+
+fn is_constant(path: &[&str], Difference { old, new, .. }: &Difference) -> bool {
+    let has = |key| path.contains(&key) || old.get(key).or(new.get(key)).is_some();
+    has("constant") || has("fixed")
+}
+
+fn report(
+    at: &str,
+    found: Vec<Difference>,
+    log: &mut Log,
+    is_harmless: impl Fn(&[&str], &Difference) -> bool,
+) {
+    for difference in found {
+        if difference
+            .attribute()
+            .is_some_and(|name| log.is_added_or_removed(name))
+        {
+            continue;
+        }
+        let path: Vec<_> = difference.path.iter().map(String::as_str).collect();
+        let what = describe(&path, &difference);
+        match is_harmless(&path, &difference) {
+            true => log.compatible(at, Rule::Request, &what),
+            false => log.breaking(at, Rule::Request, &what, REVIEW),
+        }
+    }
+}
+
+fn describe(path: &[&str], difference: &Difference) -> String {
+    let field = code(&path.strip_prefix(&["operations"]).unwrap_or(path).join("."));
+    // Constants may be credentials, and whole operations or schemes may contain some.
+    let is_secret = is_constant(path, difference)
+        || matches!(
+            path,
+            ["headers", ..] | ["authentication", _, "fields" | "default_address", ..]
+        );
+    let show = |value: &Value| match value {
+        _ if is_secret => None,
+        Value::String(text) if !text.is_empty() => Some(code(text)),
+        _ if path.contains(&"gone") || path.contains(&"paging") => Some(code(&value.to_string())),
+        Value::Object(_) => None,
+        Value::Array(all) if all.iter().any(Value::is_object) => None,
+        _ => Some(code(&value.to_string())),
+    };
+    let Difference { old, new, .. } = difference;
+    match (show(old), show(new)) {
+        _ if new.is_null() => format!("no longer has {field}"),
+        (_, Some(new)) if old.is_null() => format!("now has {field} set to {new}"),
+        _ if old.is_null() => format!("now has {field}"),
+        (Some(old), Some(new)) => format!("changed {field} from {old} to {new}"),
+        _ => format!("changed {field}"),
+    }
+}

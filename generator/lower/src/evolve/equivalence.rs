@@ -1,0 +1,31 @@
+//! Equality apart from documentation, which is not read from a lock and changes no plan.
+
+use crate::model::{Attribute, AttributeMap, Kind};
+
+pub(super) fn attributes(old: &AttributeMap, new: &AttributeMap) -> bool {
+    let mut pairs = old.iter().zip(new);
+    old.len() == new.len() && pairs.all(|(old, new)| old.0 == new.0 && attribute(old.1, new.1))
+}
+
+pub(super) fn kinds(old: &Kind, new: &Kind) -> bool {
+    match (old, new) {
+        (Kind::Object(old), Kind::Object(new)) => attributes(old, new),
+        (Kind::List(old), Kind::List(new))
+        | (Kind::Set(old), Kind::Set(new))
+        | (Kind::Map(old), Kind::Map(new)) => kinds(old, new),
+        _ => old == new,
+    }
+}
+
+fn attribute(old: &Attribute, new: &Attribute) -> bool {
+    macro_rules! equal {
+        ($($field:ident)*) => {{
+            let Attribute { $($field,)* kind, description: _, example: _, reasons: _ } = old;
+            $(*$field == new.$field &&)* kinds(kind, &new.kind)
+        }};
+    }
+    equal! {
+        wire sent_at presence plan replaces replaces_when sent returned sensitive write_only
+        inline whole clear equality default validators deprecated
+    }
+}

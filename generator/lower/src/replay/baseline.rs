@@ -1,0 +1,34 @@
+//! Reads a lock quickly: as a stream, and without the documentation that makes up most of it.
+
+use super::{Faults, nesting};
+use crate::diagnostic::Sink;
+use crate::model::Provider;
+use crate::source::canonical;
+use std::path::Path;
+
+/// Of a field in `resources.NAME.attributes.NAME`.
+const ROOT_ATTRIBUTE_DEPTH: usize = 5;
+
+/// What [`read`](super::read) returns, without descriptions, examples and explanations.
+/// `None` if the file is invalid or was reformatted; `read` then has the model or the errors.
+pub fn baseline(path: &Path) -> Option<Provider> {
+    let mut in_resources = false;
+    let mut model: Provider = canonical::read(path, &mut |owner, field, depth| {
+        if depth == 1 {
+            in_resources = field == "resources";
+            return matches!(field, "description" | "pages" | "candidates" | "skipped");
+        }
+        match field.as_bytes() {
+            // Lowering looks up whether the id came from a path parameter.
+            b"reasons" => !(in_resources && depth == ROOT_ATTRIBUTE_DEPTH),
+            b"example" => owner == "Attribute",
+            b"description" | b"doubts" => true,
+            _ => false,
+        }
+    })?;
+    let sink = &mut Sink::default();
+    nesting::check(&model, &mut Faults { file: 0, sink });
+    sink.stop_if_errors().ok()?;
+    model.link().ok()?;
+    Some(model)
+}
