@@ -29,6 +29,14 @@ pub(super) struct Reader<'a> {
     pub(super) sink: &'a mut Sink,
 }
 
+/// `GET /pets` is often pasted from a web page, with a no-break space.
+fn ordinary_spaces(call: &str) -> String {
+    match call.split_once(char::is_whitespace) {
+        Some((method, path)) if path.starts_with('/') => format!("{method} {path}"),
+        _ => call.to_owned(),
+    }
+}
+
 impl Reader<'_> {
     /// Adds what one file says.
     pub(super) fn mapping(&mut self, tree: &Tree, at: &Position, mapping: &mut Mapping) {
@@ -187,7 +195,7 @@ impl Reader<'_> {
     pub(super) fn operation(&mut self, tree: &Tree, at: &Position) -> OperationMapping {
         let mut operation = OperationMapping::at(at);
         if let Some(call) = tree.as_str() {
-            operation.call = Some(call.to_owned());
+            operation.call = Some(ordinary_spaces(call));
             return operation;
         }
         self.astray(tree, at);
@@ -197,10 +205,10 @@ impl Reader<'_> {
         self.contradictions(Words::Operation, tree, at);
         for (key, value, place) in self.members(tree, at, &keys::CALL) {
             match key {
-                "call" => operation.call = self.text(value, &place),
+                "call" => operation.call = self.text(value, &place).as_deref().map(ordinary_spaces),
                 "list" => {
                     operation.list = self.text(value, &place).map(|value| Placed {
-                        value,
+                        value: ordinary_spaces(&value),
                         position: place,
                     });
                 }

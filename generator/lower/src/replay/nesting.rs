@@ -80,7 +80,8 @@ pub(super) fn check(model: &Provider, faults: &mut Faults) {
         .map(|(name, one)| ("objects", name, one));
     for (section, name, attributes) in resources.chain(actions).chain(ephemeral).chain(objects) {
         match section {
-            "objects" => faults.name(&entry(section, name), name),
+            // A shared object may be named after the type that contains it.
+            "objects" => faults.name(&entry(section, name), &name.replace('-', "_")),
             _ => faults.type_name(&entry(section, name), name),
         }
         if attributes.shared().is_some() {

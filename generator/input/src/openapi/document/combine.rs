@@ -50,6 +50,32 @@ pub fn finish(api: &mut Api, documents: &[Document], sink: &mut Sink) {
             );
         }
     }
+    note_identical_paths(api, sink);
+}
+
+/// OpenAPI forbids paths that differ only in parameter names. They are merged, which loses nothing
+/// unless both have the same method.
+fn note_identical_paths(api: &Api, sink: &mut Sink) {
+    let mut seen = BTreeMap::new();
+    for operation in &api.operations {
+        let literals: Vec<&str> = operation.path.split(['{', '}']).step_by(2).collect();
+        let first = *seen
+            .entry((operation.method, literals))
+            .or_insert(operation);
+        if first.path != operation.path {
+            let message = format!(
+                "`{}` and `{}` differ only in parameter names",
+                first.call(),
+                operation.call()
+            );
+            sink.push(
+                Diagnostic::note(Code::Conflict, message)
+                    .at(&first.position, "here")
+                    .at(&operation.position, "and here")
+                    .help("only one of them is inferred; remove the other, with an overlay if the document is not yours"),
+            );
+        }
+    }
 }
 
 /// Calls go where their own document says.
