@@ -31,7 +31,9 @@ fn named(model: &Provider, inputs: &Inputs, sources: &Sources) -> Option<String>
         return None;
     }
     let short = |text: &str| view::plain(text).chars().take(60).collect::<String>();
-    Some(match naming::provider(&model.title) == model.name {
+    let is_from_title = naming::provider(&model.title) == model.name
+        || naming::provider(&inputs.fallback_name) != model.name;
+    Some(match is_from_title {
         true => format!("the title `{}`", short(&model.title)),
         false => format!("the file's name `{}`", short(&inputs.fallback_name)),
     })

@@ -5,6 +5,7 @@ mod corpus;
 mod discriminators;
 mod documents;
 mod hostile;
+mod inputs;
 mod interrupted;
 mod loading;
 mod middle;

@@ -344,7 +344,7 @@ blocks! {
     }
     GONE ["status"]: "A response that means the object does not exist." {
         "status": Whole(200, 599) => "Its status. A success also needs `body`.";
-        "body": Any => "What its body must contain, at any depth. `{}` means an empty object.";
+        "body": Any => "Members that its body must have, or a string that is part of its error text. `{}` means an empty object.";
     }
     RESET ["reset"]: "Destroying by an update." {
         "reset": Map(&Any) => "The values to set, by attribute.";

@@ -188,13 +188,13 @@ fn two_properties_of_one_name_are_told() {
 }
 
 #[test]
-fn a_property_without_a_latin_name_is_told() {
-    let provider = model(&widget("        名前: {type: string}\n"));
+fn a_property_without_letters_is_reported() {
+    let provider = model(&widget("        '***': {type: string}\n"));
     assert!(
         provider
             .skipped
             .iter()
-            .any(|skipped| skipped.reason.contains("名前"))
+            .any(|skipped| skipped.reason.contains("***"))
     );
 }
 
