@@ -18,6 +18,7 @@ mod model;
 mod names;
 mod parameters;
 mod protocol;
+mod protocol_codegen;
 mod publishing;
 mod real_documents;
 mod real_servers;

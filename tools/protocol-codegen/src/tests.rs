@@ -31,12 +31,12 @@ fn committed_code_is_fresh() {
     assert_eq!(
         fresh.keys().collect::<Vec<_>>(),
         committed.keys().collect::<Vec<_>>(),
-        "run `cargo run --package protocol-codegen`"
+        "run `cargo run -p protocol-codegen -F codegen`"
     );
     for (name, text) in fresh {
         assert!(
             committed[&name] == text,
-            "{name} is out of date: run `cargo run --package protocol-codegen`"
+            "{name} is out of date: run `cargo run -p protocol-codegen -F codegen`"
         );
     }
 }
