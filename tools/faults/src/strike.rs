@@ -1,11 +1,12 @@
 //! When a fault strikes.
 
 use crate::kind::{Fault, Moment, Operation};
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 use tokio::sync::{Notify, watch};
 
-/// How long a server that refuses connections once does so.
-const REFUSAL: Duration = Duration::from_millis(250);
+/// How long a server that refuses connections once does so: well below the shortest backoff.
+const REFUSAL: Duration = Duration::from_millis(100);
 
 /// A fault that waits for its call.
 #[derive(Debug)]
@@ -14,6 +15,8 @@ pub struct Strike {
     pub fault: Fault,
     pub moment: Moment,
     armed: watch::Sender<bool>,
+    /// A read between two attempts must not arm the fault a second time.
+    was_armed: AtomicBool,
     /// Whether the step has begun in which it strikes.
     begun: watch::Sender<bool>,
     struck: Notify,
@@ -28,6 +31,7 @@ impl Strike {
             fault,
             moment,
             armed: watch::Sender::new(operation.begins_after().is_none()),
+            was_armed: AtomicBool::new(false),
             begun: watch::Sender::new(false),
             struck: Notify::new(),
             released: watch::Sender::new(!matches!(moment, Moment::Interrupted | Moment::Killed)),
@@ -46,7 +50,9 @@ impl Strike {
 
     /// A call of `method` is about to be answered well.
     pub async fn answering(&self, method: &str) {
-        if self.operation.begins_after() == Some(method) && !*self.armed.borrow() {
+        if self.operation.begins_after() == Some(method)
+            && !self.was_armed.swap(true, Ordering::Relaxed)
+        {
             self.armed.send_replace(true);
             // So that a listener has gone before the next call.
             tokio::time::sleep(Duration::from_millis(30)).await;

@@ -78,7 +78,7 @@ pub fn run(told: impl Fn(usize, usize) + Sync) -> Result<Matrix> {
 const INTRODUCTION: &str = "\
 # What becomes of faults
 
-Written by `UPDATE=1 cargo test -p faults`, printed by `cargo run -p bench -- faults`; a test keeps it true. Each cell is a
+Written by `UPDATE=1 cargo test -p faults -- --ignored`, printed by `cargo run -p bench -- faults`; a test keeps it true. Each cell is a
 provider in front of a server that fails at one call, and then a second apply with the server well again. The fault happens
 once, or lasts; then also with Ctrl-C, or with the provider killed, while the call is on its way. In every cell the
 second apply ends well, with an empty plan after it, and no object is lost, pretended, or left over without a word.

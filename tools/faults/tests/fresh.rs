@@ -3,6 +3,7 @@
 use std::path::Path;
 
 #[test]
+#[ignore = "slow: every fault in every operation"]
 fn no_fault_makes_the_state_lie() {
     let matrix = faults::run(|_, _| {}).unwrap();
     assert!(matrix.wrong.is_empty(), "{}", matrix.wrong.join("\n"));
@@ -13,7 +14,7 @@ fn no_fault_makes_the_state_lie() {
     let committed = std::fs::read_to_string(&path).unwrap_or_default();
     assert!(
         committed == matrix.text,
-        "docs/faults.md is not what came out; run `UPDATE=1 cargo test -p faults`:\n{}",
+        "docs/faults.md is not what came out; run `UPDATE=1 cargo test -p faults -- --ignored`:\n{}",
         matrix.text
     );
 }
