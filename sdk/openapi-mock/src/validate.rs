@@ -36,10 +36,9 @@ impl Validator {
     fn new(schema: Value) -> Result<Self, String> {
         const URL: &str = "urn:openapi-mock:request";
         let (mut compiler, mut schemas) = (Compiler::new(), Schemas::new());
-        let index = compiler
-            .add_resource(URL, schema)
-            .and_then(|()| compiler.compile(URL, &mut schemas))
-            .map_err(|error| format!("{error:#}"))?;
+        let text = |error: boon::CompileError| format!("{error:#}");
+        compiler.add_resource(URL, schema).map_err(text)?;
+        let index = compiler.compile(URL, &mut schemas).map_err(text)?;
         Ok(Self(schemas, index))
     }
 

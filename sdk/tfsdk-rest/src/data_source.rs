@@ -266,7 +266,7 @@ impl RestDataSource {
             let single = self.declaration.single_value();
             let kind = single.map_or(declaration::Kind::Object(attributes), |value| value.kind);
             let value = decode_value(&kind, &element.json, &path, &element.at, &mut misfits);
-            misfits.retain(|misfit| misfit.weight == Weight::Wrong);
+            misfits.retain(|misfit| misfit.weight != Weight::OtherForm);
             if let Some(misfit) = misfits.first() {
                 return Err(exchange.misfit(misfit));
             }

@@ -3,7 +3,7 @@
 //! Each value has one canonical form per view; values are equal when these are. That makes sets
 //! and unordered lists cheap to compare: canonical forms can be sorted.
 
-use crate::declaration::{Attribute, Equality, Form, Kind, Presence};
+use crate::declaration::{Attribute, Equality, Form, Kind, Presence, Validator};
 use crate::form;
 use crate::request::free;
 use std::collections::BTreeMap;
@@ -151,6 +151,18 @@ fn of_form(equality: Equality, value: &Value) -> Value {
         _ => None,
     };
     canonical.unwrap_or_else(|| value.clone())
+}
+
+/// Empty unless the attribute is an enum.
+pub(crate) fn enum_members(attribute: &Attribute) -> &'static [&'static str] {
+    let members = attribute
+        .validators
+        .iter()
+        .find_map(|validator| match validator {
+            Validator::OneOf(members) => Some(*members),
+            _ => None,
+        });
+    members.unwrap_or_default()
 }
 
 /// Null, no text, no elements, or an object in which nothing is set.

@@ -365,7 +365,15 @@ impl<'a> Exchange<'a> {
         match response::unwrap(json, operation.unwraps) {
             Some(object @ Json::Object(_)) => {
                 let base = crate::pointer::of(operation.unwraps);
-                self.decoded(self.attributes, object, &base)
+                // A hook may already unwrap it.
+                match response::undocumented_envelope(self.attributes, object)
+                    .filter(|_| self.hooked.is_none())
+                {
+                    Some((name, inner)) => {
+                        self.decoded(self.attributes, inner, &(base + &crate::pointer::of(name)))
+                    }
+                    None => self.decoded(self.attributes, object, &base),
+                }
             }
             Some(other) => Err(Failure::new(format!(
                 "The answer to {} should hold an object{}, but has {} there.",
@@ -394,7 +402,11 @@ fn place(operation: &Operation) -> String {
 /// # Errors
 /// That there is something.
 pub(crate) fn fitting(exchange: &Exchange<'_>, decoded: &Decoded) -> Result<(), Failure> {
-    let texts = described(exchange, decoded, Weight::Wrong);
+    let mut texts = described(exchange, decoded, Weight::Wrong);
+    // Computed values are the whole result of anything but a managed resource.
+    if exchange.object.is_none() {
+        texts.extend(described(exchange, decoded, Weight::Computed));
+    }
     match texts.is_empty() {
         true => Ok(()),
         false => Err(Failure::new(texts.join("\n"))),
@@ -413,6 +425,13 @@ pub(crate) fn other_forms(
              version of the provider may know the form."
         );
         diagnostics.warning("Unknown form", detail);
+    }
+    for text in described(exchange, decoded, Weight::Computed) {
+        let detail = format!(
+            "{text} The attribute is null in the state. The provider's maintainer can read it with \
+             `{{type: json}}` in the attribute's mapping entry, or drop it with `{{ignore: true}}`."
+        );
+        diagnostics.warning("Unexpected type in the response", detail);
     }
 }
 

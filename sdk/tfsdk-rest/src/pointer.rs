@@ -8,8 +8,17 @@ pub(crate) fn of(wire: &str) -> String {
     if wire.is_empty() || wire.starts_with('/') {
         wire.to_owned()
     } else {
-        format!("/{}", wire.replace('~', "~0").replace('/', "~1"))
+        format!("/{}", escape(wire))
     }
+}
+
+/// A property name as one token of a pointer.
+pub(crate) fn escape(name: &str) -> String {
+    name.replace('~', "~0").replace('/', "~1")
+}
+
+pub(crate) fn unescape(token: &str) -> String {
+    token.replace("~1", "/").replace("~0", "~")
 }
 
 /// The pointer to `attribute` from the object that has it; to that object for one of its forms.

@@ -3,19 +3,21 @@
 //! 1. What the API never returns stays as planned; null if that was unknown.
 //! 2. What is equal, as the attribute declares it, keeps the planned spelling and order.
 //!    So does a secret whose mask is answered.
-//! 3. Nothing and empty are the same: the planned one stays.
+//! 3. Nothing and empty are the same, and nothing stands for `false` and 0: the planned one stays.
 //! 4. Objects and collections are compared part by part by these rules.
 //! 5. Otherwise a read takes the answer (drift), while after a create or update the plan is the
 //!    contract: the planned value stays, and a warning tells of the other one.
 
+use crate::convergence::is_zero;
 use crate::declaration::{Attribute, Equality, Kind, Presence};
-use crate::equality::{View, equal, is_empty, of_elements};
+use crate::equality::{View, enum_members, equal, is_empty, of_elements};
+use crate::findings::Mismatch;
 use crate::response::chosen;
 use std::collections::BTreeMap;
 use tfsdk::{AttributePath, Value};
 
 mod collection;
-mod mask;
+pub(crate) mod mask;
 mod subset;
 
 /// What `expected` is.
@@ -31,6 +33,7 @@ pub(crate) enum Against {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Difference {
     pub path: AttributePath,
+    pub mismatch: Mismatch,
     /// What was planned and what was answered, unless that is secret.
     pub values: Option<(Value, Value)>,
 }
@@ -160,6 +163,8 @@ impl Work {
             known(&attribute.kind, expected, answer)
         } else if self.against == Against::State && expected.is_null() {
             self.found(attribute, answer)
+        } else if is_same_member(attribute, expected, answer) {
+            expected.clone()
         } else {
             self.value(
                 &attribute.kind,
@@ -180,7 +185,9 @@ impl Work {
         let is_form = attribute.inline && !is_rest;
         match attribute.presence {
             Presence::Required if answer.is_null() => empty(&attribute.kind),
-            Presence::Optional if attribute.default.is_none() && !is_form && is_empty(answer) => {
+            Presence::Optional
+                if attribute.provider_default().is_none() && !is_form && is_empty(answer) =>
+            {
                 Value::Null
             }
             _ => self.adopted(&attribute.kind, answer),
@@ -201,7 +208,7 @@ impl Work {
             (_, Value::Unknown(_), answer) => self.adopted(kind, answer),
             (_, expected, answer)
                 if expected.is_wholly_known()
-                    && (is_empty(expected) && is_empty(answer)
+                    && (is_zero(expected) && is_empty(answer)
                         || equal(kind, equality, expected, answer, View::Whole)) =>
             {
                 expected.clone()
@@ -283,6 +290,11 @@ impl Work {
         let values = (expected.clone(), answer.clone());
         self.differences.push(Difference {
             path: place.path.clone(),
+            mismatch: match (expected, answer) {
+                (Value::Null, _) => Mismatch::Kept,
+                (_, answer) if is_zero(answer) => Mismatch::Missing,
+                _ => Mismatch::Changed,
+            },
             values: (!hidden).then_some(values),
         });
     }
@@ -321,8 +333,21 @@ impl Work {
     }
 }
 
+/// Whether the response has the expected member of an enum in another letter case.
+fn is_same_member(attribute: &Attribute, expected: &Value, response: &Value) -> bool {
+    let members = enum_members(attribute);
+    expected
+        .as_str()
+        .zip(response.as_str())
+        .is_some_and(|(expected, response)| {
+            members.contains(&expected)
+                && !members.contains(&response)
+                && expected.eq_ignore_ascii_case(response)
+        })
+}
+
 /// Whether something inside a value of `kind` is sensitive.
-fn holds_secrets(kind: &Kind) -> bool {
+pub(crate) fn holds_secrets(kind: &Kind) -> bool {
     match kind {
         Kind::List(element) | Kind::Set(element) | Kind::Map(element) => holds_secrets(element),
         Kind::Object(attributes) => attributes

@@ -100,6 +100,8 @@ pub struct Attribute {
     /// What is sent when it was removed.
     pub clear: Clear,
     compared: Compared,
+    /// Whether removing it restores the server's default. `default` is then the server's, and not planned for a create.
+    resets: bool,
     /// Checks.
     pub validators: &'static [Validator],
     /// The value when the configuration has none.
@@ -129,6 +131,7 @@ const fn new(name: &'static str, kind: Kind) -> Attribute {
             Kind::Json => Compared::Json,
             _ => Compared::Exact,
         },
+        resets: false,
         validators: &[],
         default: None,
         doc: "",
@@ -340,6 +343,39 @@ impl Attribute {
     pub const fn default(mut self, value: &'static Literal) -> Self {
         self.default = Some(value);
         self
+    }
+
+    /// Removing it from the configuration restores the server's default, also if it is computed.
+    pub const fn resets(mut self) -> Self {
+        self.resets = true;
+        self
+    }
+
+    /// Like [`resets`](Self::resets), with the default that the document states. A create does not send it, and a
+    /// default that the provider observes takes precedence.
+    pub const fn resets_to(self, value: &'static Literal) -> Self {
+        self.resets().default(value)
+    }
+
+    pub(crate) fn is_reset(&self) -> bool {
+        self.resets
+    }
+
+    /// Whether any value but the default is a diff while it is not configured.
+    pub(crate) fn is_enforced(&self) -> bool {
+        self.resets && (self.default.is_some() || matches!(self.kind, Kind::Boolean))
+    }
+
+    pub(crate) fn is_argument(&self) -> bool {
+        !matches!(self.presence, Presence::Computed | Presence::Constant)
+    }
+
+    pub(crate) fn provider_default(&self) -> Option<&'static Literal> {
+        self.default.filter(|_| !self.resets)
+    }
+
+    pub(crate) fn server_default(&self) -> Option<tfsdk::Value> {
+        crate::schema::literal_value(&self.kind, self.default.filter(|_| self.resets)?)
     }
 
     /// Markdown for documentation.

@@ -24,6 +24,30 @@ pub(super) fn covers(answer: &str, secret: &str) -> bool {
     true
 }
 
+/// Like [`covers`], and also for an ellipsis, a run of `x`, a bare word, or only the start or the end.
+pub(crate) fn abbreviates(shown: &str, secret: &str) -> bool {
+    let same =
+        |left: &mut dyn Iterator<Item = char>, right: &mut dyn Iterator<Item = char>| -> usize {
+            left.zip(right)
+                .take_while(|(a, b)| a == b)
+                .map(|(a, _)| a.len_utf8())
+                .sum()
+        };
+    let rest = &shown[same(&mut shown.chars(), &mut secret.chars())..];
+    let middle = &rest[..rest.len() - same(&mut rest.chars().rev(), &mut secret.chars().rev())];
+    let hides = match middle.len() {
+        0 => shown.len() < secret.len(),
+        length => {
+            length >= 3
+                && middle
+                    .chars()
+                    .all(|one| "*xX.#-_ \u{2026}\u{2022}".contains(one))
+        }
+    };
+    let word = shown.trim_matches(|one: char| !one.is_alphabetic());
+    hides || covers(shown, secret) || is_word(&format!("<{word}>"))
+}
+
 /// What stands between runs of three signs or more that hide; one piece when there is no such run.
 fn pieces(text: &str) -> Vec<&str> {
     const SHORTEST: usize = 3;

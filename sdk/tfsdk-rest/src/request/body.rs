@@ -371,7 +371,10 @@ fn changed_members<'a>(
             })?;
             members.push((attribute, Some(member)));
         } else {
-            let member = encode::member(attribute, part.wanted, step.phase)?;
+            let mut member = encode::member(attribute, part.wanted, step.phase)?;
+            if let Some(member) = &mut member {
+                cleared::complete_inside(member, &attribute.kind, part);
+            }
             members.push((attribute, member));
         }
     }

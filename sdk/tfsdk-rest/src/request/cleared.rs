@@ -2,6 +2,7 @@
 
 use super::body::Step;
 use super::encode;
+use crate::convergence::pair;
 use crate::declaration::{Attribute, Clear, Kind, Validator};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
@@ -51,10 +52,54 @@ pub(super) fn complete(object: &mut Json, attributes: &[Attribute], step: Step<'
             if let Some(cleared) = full(attribute) {
                 encode::put(object, attribute, cleared);
             }
-        } else if let (Kind::Object(members), false) = (&attribute.kind, attribute.inline)
-            && let Some(inner) = object.pointer_mut(&crate::pointer::in_request(attribute))
-        {
-            complete(inner, members, part);
+        } else if let Some(inner) = object.pointer_mut(&crate::pointer::in_request(attribute)) {
+            complete_inside(inner, &attribute.kind, part);
         }
+    }
+}
+
+/// The same for the objects in a value that is sent whole.
+pub(super) fn complete_inside(json: &mut Json, kind: &Kind, step: Step<'_>) {
+    match (kind, json, step.wanted, step.prior) {
+        (_, _, wanted, prior) if wanted == prior => {}
+        (Kind::Object(members), json @ Json::Object(_), Value::Object(_), _) => {
+            complete(json, members, step)
+        }
+        (Kind::Map(element), Json::Object(entries), Value::Map(wanted), Value::Map(prior)) => {
+            for (key, entry) in entries {
+                if let Some((wanted, prior)) = wanted.get(key).zip(prior.get(key)) {
+                    complete_inside(
+                        entry,
+                        element,
+                        Step {
+                            wanted,
+                            prior,
+                            ..step
+                        },
+                    );
+                }
+            }
+        }
+        (
+            Kind::List(element @ Kind::Object(_)) | Kind::Set(element @ Kind::Object(_)),
+            Json::Array(all),
+            Value::List(wanted) | Value::Set(wanted),
+            Value::List(prior) | Value::Set(prior),
+        ) => {
+            for ((json, wanted), partner) in all.iter_mut().zip(wanted).zip(pair(wanted, prior)) {
+                if let Some(at) = partner {
+                    complete_inside(
+                        json,
+                        element,
+                        Step {
+                            wanted,
+                            prior: &prior[at],
+                            ..step
+                        },
+                    );
+                }
+            }
+        }
+        _ => {}
     }
 }

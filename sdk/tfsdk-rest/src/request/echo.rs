@@ -86,7 +86,7 @@ fn remove(object: &mut Json, place: &str) {
     let Some((around, last)) = place.rsplit_once('/') else {
         return;
     };
-    let name = last.replace("~1", "/").replace("~0", "~");
+    let name = pointer::unescape(last);
     if let Some(members) = object.pointer_mut(around).and_then(Json::as_object_mut) {
         members.shift_remove(&name);
     }

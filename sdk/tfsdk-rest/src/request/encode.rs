@@ -25,10 +25,19 @@ pub(crate) fn travels(attribute: &Attribute, phase: Phase) -> bool {
 /// What the configuration leaves to the API is null here, whatever the plan keeps of it.
 pub(crate) fn configured<'a>(attribute: &Attribute, config: &'a Value) -> Cow<'a, Value> {
     let value = config.attribute(attribute.name).unwrap_or(&Value::Null);
-    match attribute.default {
+    match attribute.provider_default() {
         Some(literal) if value.is_null() => Cow::Owned(of_literal(attribute, literal)),
         _ => Cow::Borrowed(value),
     }
+}
+
+/// A null that every style of body sends as `null`. Terraform's own nulls never have this type.
+pub(crate) fn explicit_null() -> Value {
+    Value::Dynamic(Box::new((tfsdk::Type::Dynamic, Value::Null)))
+}
+
+pub(crate) fn is_explicit_null(value: &Value) -> bool {
+    matches!(value, Value::Dynamic(inner) if matches!(**inner, (tfsdk::Type::Dynamic, Value::Null)))
 }
 
 fn of_literal(attribute: &Attribute, literal: &Literal) -> Value {
@@ -84,6 +93,9 @@ pub(super) fn member(
     value: &Value,
     phase: Phase,
 ) -> Result<Option<Json>, Failure> {
+    if is_explicit_null(value) {
+        return Ok(Some(Json::Null));
+    }
     if value.is_null() || value.is_unknown() {
         // In an update, null would clear what only the API knows.
         let kept = phase == Phase::Update && (value.is_unknown() || attribute.write_only);

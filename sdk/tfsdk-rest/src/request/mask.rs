@@ -51,9 +51,7 @@ fn names(attributes: &[Attribute], step: Step<'_>) -> Vec<String> {
     for attribute in body::changing(attributes, step) {
         let place = pointer::in_request(attribute);
         let steps = place.split('/').skip(1);
-        let steps: Vec<_> = steps
-            .map(|step| step.replace("~1", "/").replace("~0", "~"))
-            .collect();
+        let steps: Vec<_> = steps.map(pointer::unescape).collect();
         if !steps.is_empty() {
             names.push(steps.join("."));
         }

@@ -25,7 +25,7 @@ pub(crate) use body::{
     Content, Phase, carries, element_body, is_merge_patch, kind, may_be_merged, sent_unchanged,
 };
 pub(crate) use changes::changed;
-pub(crate) use encode::configured;
+pub(crate) use encode::{configured, explicit_null};
 pub(crate) use removed::with_nulls;
 pub(crate) use sent::Sending;
 

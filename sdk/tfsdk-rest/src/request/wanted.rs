@@ -1,6 +1,6 @@
 //! What an object shall be once a request was accepted.
 
-use super::encode::{configured, write_only_inside};
+use super::encode::{configured, is_explicit_null, write_only_inside};
 use crate::declaration::{Attribute, Kind};
 use std::collections::BTreeMap;
 use tfsdk::Value;
@@ -15,7 +15,7 @@ pub(crate) fn wanted(attributes: &[Attribute], config: &Value, plan: &Value) -> 
         let configured = configured(attribute, config);
         let value = if attribute.write_only {
             configured.into_owned()
-        } else if planned.is_null() {
+        } else if planned.is_null() && !is_explicit_null(planned) {
             config
                 .attribute(attribute.name)
                 .cloned()

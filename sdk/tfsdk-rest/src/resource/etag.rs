@@ -208,11 +208,14 @@ impl RestResource {
     /// The configurable attributes in which a refresh of `expected` would find drift.
     fn differs(&self, expected: &Value, current: &Value) -> Vec<&'static str> {
         let attributes = self.declaration.attributes;
+        let recalled = self.refreshed(expected, current.clone());
         let mut current = current.clone();
         self.take_foreign(expected, &mut current);
         let current = reconcile(attributes, expected, &current, Against::State).value;
         let differs =
-            |one: &&Attribute| changed(one, at(expected, one.name), at(&current, one.name));
+            |one: &&Attribute| {
+// `expected` may have a value as configured, or as the server filled it in.
+[&current, &recalled].iter().all(|found| changed(one, at(expected, one.name), at(found, one.name))) };
         attributes
             .iter()
             .filter(differs)

@@ -47,7 +47,7 @@ fn inside(kind: &Kind, config: &Value, plan: &mut Value) {
 }
 
 /// Whether what the object is planned to be excludes `attribute`.
-fn is_of_another(attribute: &Attribute, plan: &Value) -> bool {
+pub(crate) fn is_of_another(attribute: &Attribute, plan: &Value) -> bool {
     attribute.validators.iter().any(|validator| {
         let Validator::OnlyWith(name, values) = validator else {
             return false;

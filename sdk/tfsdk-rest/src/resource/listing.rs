@@ -83,6 +83,7 @@ impl ListResourceType<Client> for RestListResourceType {
     fn list_resource(&self, data: Option<Arc<Client>>) -> Box<dyn ListResource> {
         Box::new(RestListResource {
             resource: RestResource {
+                memory: std::sync::Arc::default(),
                 tag: Default::default(),
                 declaration: self.declaration,
                 client: data,

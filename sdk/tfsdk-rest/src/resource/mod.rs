@@ -8,10 +8,9 @@ mod element;
 mod etag;
 mod evidence;
 mod find;
-mod forms;
+pub(crate) mod forms;
 mod identity;
 mod import;
-mod leftover;
 pub(crate) mod listing;
 mod location;
 mod moved;
@@ -21,6 +20,7 @@ mod owned;
 mod provided;
 mod read;
 mod replacement;
+mod settle;
 mod stopped;
 mod then;
 pub(crate) mod time_limits;
@@ -35,16 +35,14 @@ pub(crate) use identity::identity;
 pub(crate) use import::typed;
 
 use crate::client::Client;
+use crate::convergence::{Memory, make_configurable, plan};
 use crate::declaration;
-use crate::exchange::Exchange;
 use crate::failure::Failure;
 use crate::hooks::{self, Known};
-use crate::reconcile::Difference;
-use crate::request::Sending;
 use crate::schema;
 use crate::tag::Tag;
 use async_trait::async_trait;
-use std::sync::Arc;
+use std::sync::{Arc, Mutex};
 use std::time::Duration;
 use tfsdk::identity::IdentitySchema;
 use tfsdk::resource::{
@@ -55,7 +53,7 @@ use tfsdk::resource::{
 };
 use tfsdk::schema::Schema;
 use tfsdk::timeouts::Operation;
-use tfsdk::{Diagnostics, Value};
+use tfsdk::{AttributePath, Value};
 
 /// One kind of managed resource, as declared.
 #[derive(Clone, Copy, Debug)]
@@ -88,6 +86,7 @@ impl ResourceType<Client> for RestResourceType {
             declaration: self.declaration,
             client: data,
             tag: Tag::default(),
+            memory: Arc::default(),
         })
     }
 }
@@ -99,6 +98,7 @@ pub struct RestResource {
     client: Option<Arc<Client>>,
     /// The version of the object that one call is about.
     tag: Tag,
+    memory: Arc<Mutex<Arc<Memory>>>,
 }
 
 impl RestResource {
@@ -119,6 +119,20 @@ impl RestResource {
         }
     }
 
+    fn plan_update(&self, request: &ModifyPlanRequest<'_>, response: &mut ModifyPlanResponse) {
+        let (attributes, memory) = (self.declaration.attributes, Memory::load(&response.private));
+        let objects = [request.config, request.prior];
+        replacement::spare_unchanged(self.declaration, &memory, request, response);
+        plan::reset_removed(attributes, &memory, objects, &mut response.plan);
+        for name in plan::removed_create_only(attributes, &memory, objects) {
+            identity::put(&mut response.plan, name, Value::unknown());
+            response
+                .requires_replace
+                .push(AttributePath::root().attribute(name));
+        }
+        plan::predict_computed(self.declaration, objects, &mut response.plan);
+    }
+
     /// `Cannot create kiosk_drink`
     fn cannot(&self, verb: &str) -> String {
         format!("Cannot {verb} {}", self.declaration.type_name)
@@ -128,41 +142,6 @@ impl RestResource {
 #[cfg(test)]
 mod tests;
 
-/// A warning for each value that is not as planned: the API has not taken it, or has changed it
-/// although the request did not have it.
-fn warn(
-    exchange: &Exchange<'_>,
-    differences: Vec<Difference>,
-    sent: &[Sending<'_>],
-    diagnostics: &mut Diagnostics,
-) {
-    for difference in differences {
-        let text = |value: &Value| exchange.shown(value).to_string();
-        let (planned, answered) = match &difference.values {
-            Some((planned, answered)) => (text(planned), text(answered)),
-            None => (
-                "(sensitive value)".to_owned(),
-                "(sensitive value)".to_owned(),
-            ),
-        };
-        let path = difference.path;
-        let (summary, explained) = if sent.iter().any(|sending| sending.has(&path)) {
-            ("The API has not taken a value as planned", "")
-        } else {
-            (
-                "The API has a value that was not planned",
-                " The request did not have the value, so the API has set it by itself.",
-            )
-        };
-        let detail = format!(
-            "`{}` was planned as {planned}, but the API answers {answered}.{explained} The planned \
-             value is stored; the next refresh shows what the API has.",
-            exchange.shown_text(&path.to_string())
-        );
-        diagnostics.attribute_warning(path, summary, detail);
-    }
-}
-
 #[async_trait]
 impl Resource for RestResource {
     async fn modify_plan(&self, request: ModifyPlanRequest<'_>, response: &mut ModifyPlanResponse) {
@@ -171,7 +150,9 @@ impl Resource for RestResource {
         {
             failure.report(self.cannot("destroy"), &mut response.diagnostics);
         }
-        replacement::spare_unchanged(self.declaration, &request, response);
+        if !request.prior.is_null() && !response.plan.is_null() {
+            self.plan_update(&request, response);
+        }
         if let Err(failure) = self.plan_provided(&request, response) {
             failure.report(self.cannot("plan"), &mut response.diagnostics);
         }
@@ -210,8 +191,18 @@ impl Resource for RestResource {
 
     async fn read(&self, request: ReadRequest<'_>, response: &mut ReadResponse) {
         let limits = time_limits::given(self.declaration, request.prior);
+        self.use_memory(Memory::load(&response.private));
         if let Err(failure) = self.refresh(request, response).await {
             failure.report(self.cannot("read"), &mut response.diagnostics);
+        }
+        if let Some(state) = response
+            .state
+            .as_mut()
+            .filter(|_| self.memory().is_imported())
+        {
+            let mut memory = Memory::clone(&self.memory());
+            make_configurable(self.declaration, &mut memory, state);
+            memory.save(&mut response.private);
         }
         self.tag
             .keep(self.declaration.binding, &mut response.private);
@@ -226,6 +217,7 @@ impl Resource for RestResource {
     async fn update(&self, request: UpdateRequest<'_>, response: &mut UpdateResponse) {
         let binding = self.declaration.binding;
         self.tag.recall(binding, &response.private);
+        self.use_memory(Memory::load(&response.private));
         let limits = time_limits::given(self.declaration, request.plan);
         let config = request.config;
         match self.change(request, response).await {
@@ -241,6 +233,7 @@ impl Resource for RestResource {
 
     async fn delete(&self, request: DeleteRequest<'_>, response: &mut DeleteResponse) {
         self.tag.recall(self.declaration.binding, request.private);
+        self.use_memory(Memory::load(request.private));
         let known = Known::nothing().prior(request.prior);
         match self.remove(request, response).await {
             Ok(()) => hooks::deleted(self.declaration, known, &mut response.diagnostics),
@@ -284,6 +277,7 @@ impl Resource for RestResource {
         if let Err(failure) = self.adopt(request, response).await {
             failure.report(self.cannot("import"), &mut response.diagnostics);
         }
+        Memory::of_import().save(&mut response.private);
         self.protect(&mut response.state);
         if let Some(limits) = time_limits::given(self.declaration, &Value::Null) {
             time_limits::keep(&mut response.state, limits);

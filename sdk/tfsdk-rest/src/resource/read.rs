@@ -5,7 +5,6 @@ use super::identity::{nothing, put};
 use crate::exchange::{Exchange, Reply, fitting, other_forms};
 use crate::failure::Failure;
 use crate::hooks::Known;
-use crate::reconcile::{Against, reconcile};
 use crate::request::look_up;
 use crate::response::{self, Decoded, is_disguised};
 use tfsdk::Value;
@@ -62,10 +61,7 @@ impl RestResource {
                 put(&mut decoded.value, name, value.clone());
             }
         }
-        let attributes = self.declaration.attributes;
-        self.take_foreign(prior, &mut decoded.value);
-        let reconciled = reconcile(attributes, prior, &decoded.value, Against::State);
-        response.state = Some(reconciled.value);
+        response.state = Some(self.refreshed(prior, decoded.value));
         Ok(())
     }
 

@@ -1,7 +1,10 @@
 //! Differences inside an object or a list that are no reason to replace the resource.
 
-use super::unreturned;
-use crate::declaration::{Attribute, Kind, Resource};
+use super::{identity, unreturned};
+use crate::convergence::Memory;
+use crate::declaration::{Attribute, Kind, Presence, Resource};
+use crate::reconcile::{Against, reconcile};
+use crate::request::{declared, look_up};
 use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
 use tfsdk::{Step, Value};
 
@@ -11,14 +14,65 @@ type Values<'a> = [&'a Value; 3];
 /// Withdraws replacements caused only by members that the API computes, or that an import could not read.
 pub(super) fn spare_unchanged(
     resource: &Resource,
+    memory: &Memory,
     request: &ModifyPlanRequest<'_>,
     response: &mut ModifyPlanResponse,
 ) {
     let imported = !unreturned::was_created(&response.private);
     let values = [request.config, request.prior, &response.plan];
-    response
-        .requires_replace
-        .retain(|path| changes_at(resource.attributes, path.steps(), values, imported));
+    response.requires_replace.retain(|path| {
+        changes_at(resource.attributes, path.steps(), values, imported)
+            && !fits_import(
+                resource,
+                memory,
+                &path.to_string(),
+                [&response.plan, request.prior],
+            )
+    });
+}
+
+/// Whether the imported object already has what is planned at `address`. An import cannot know which part of a
+/// value the configuration will state.
+pub(super) fn fits_import(
+    resource: &Resource,
+    memory: &Memory,
+    address: &str,
+    objects: [&Value; 2],
+) -> bool {
+    let Some(attribute) = declared(resource.attributes, address).filter(|_| memory.is_imported())
+    else {
+        return false;
+    };
+    let [plan, prior] = objects.map(|object| look_up(object, address).unwrap_or(&Value::Null));
+    match attribute.kind {
+        _ if resource.binding.owns_listed.contains(&address) => prior.is_null(),
+        Kind::Object(members) if plan.as_object().is_some() => members.iter().all(|one| {
+            let [plan, prior] =
+                [plan, prior].map(|object| object.attribute(one.name).unwrap_or(&Value::Null));
+            plan == prior
+                || one.presence == Presence::Computed
+                || fits_import(
+                    resource,
+                    memory,
+                    &format!("{address}.{}", one.name),
+                    objects,
+                )
+        }),
+        _ if plan.is_null() || !plan.is_wholly_known() || identity(resource).contains(&address) => {
+            false
+        }
+        _ => {
+            let [planned, stored] =
+                [plan, prior].map(|value| Value::object([(attribute.name, value.clone())]));
+            let compared = reconcile(
+                std::slice::from_ref(attribute),
+                &planned,
+                &stored,
+                Against::Plan,
+            );
+            attribute.returned && compared.differences.is_empty()
+        }
+    }
 }
 
 /// Collections are compared as a whole, because their elements may have moved.

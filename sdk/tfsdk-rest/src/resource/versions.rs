@@ -3,24 +3,16 @@
 
 use super::identity::put;
 use crate::declaration::{Attribute, Body, Resource};
+use crate::digest;
 use crate::request::free;
 use crate::request::{kind, look_up};
-use base64::Engine;
-use base64::engine::general_purpose::STANDARD;
-use ring::pbkdf2;
-use ring::rand::{SecureRandom, SystemRandom};
 use std::collections::BTreeMap;
-use std::num::NonZeroU32;
 use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
 use tfsdk::value::json::Json;
 use tfsdk::{AttributePath, Number, PrivateState, Value};
 
 const KEY: &str = "write_only";
 const NULL: &Value = &Value::Null;
-const HALF: usize = 16;
-/// A state is read by more people than may know the secret, and secrets can be short: guessing has
-/// to be slow.
-const ROUNDS: NonZeroU32 = NonZeroU32::new(20_000).unwrap();
 
 /// Plans the next number where a value is another one than the API was told last. A number that is
 /// configured is the practitioner's own affair.
@@ -49,7 +41,9 @@ pub(super) fn count(
             _ if is_new => prior.clone(),
             _ if !value.is_wholly_known() => Value::unknown(),
             None => prior.clone(),
-            Some(text) if digest.is_some_and(|digest| is_of(digest, &text)) => prior.clone(),
+            Some(text) if digest.is_some_and(|digest| digest::matches(digest, &text)) => {
+                prior.clone()
+            }
             Some(_) => {
                 if only_made && !request.prior.is_null() {
                     response.requires_replace.push(path(version));
@@ -76,11 +70,11 @@ pub(super) fn remember(declaration: &Resource, config: &Value, private: &mut Pri
             continue;
         }
         let digest = match known.get(*secret) {
-            Some(digest) if is_of(digest, &text) => Some(digest.clone()),
-            _ => made(&text),
+            Some(digest) if digest::matches(digest, &text) => Some(digest.clone()),
+            _ => digest::of(&text),
         };
         if let (Some(digest), Some(members)) = (digest, json.as_object_mut()) {
-            members.insert((*secret).to_owned(), Json::String(STANDARD.encode(digest)));
+            members.insert((*secret).to_owned(), Json::String(digest));
         }
     }
     // The key is one of ours, and the text that of a JSON value.
@@ -139,11 +133,14 @@ fn text(value: &Value) -> Option<String> {
     }
 }
 
-fn recall(private: &PrivateState) -> BTreeMap<String, Vec<u8>> {
+fn recall(private: &PrivateState) -> BTreeMap<String, String> {
     let read = || {
         let json = Json::parse_bytes(private.get_key(KEY).ok()??).ok()?;
         let members = json.as_object()?.iter().filter_map(|(name, digest)| {
-            let digest = STANDARD.decode(digest.as_str()?).ok()?;
+            let digest = digest
+                .as_str()
+                .filter(|text| digest::is_valid(text))?
+                .to_owned();
             Some((name.clone(), digest))
         });
         Some(members.collect())
@@ -151,37 +148,9 @@ fn recall(private: &PrivateState) -> BTreeMap<String, Vec<u8>> {
     read().unwrap_or_default()
 }
 
-/// A salt and the digest with it.
-fn made(text: &str) -> Option<Vec<u8>> {
-    let mut digest = [0; 2 * HALF];
-    let (salt, rest) = digest.split_at_mut(HALF);
-    SystemRandom::new().fill(salt).ok()?;
-    let algorithm = pbkdf2::PBKDF2_HMAC_SHA256;
-    pbkdf2::derive(algorithm, ROUNDS, salt, text.as_bytes(), rest);
-    Some(digest.to_vec())
-}
-
-fn is_of(digest: &[u8], text: &str) -> bool {
-    let Some((salt, digest)) = digest.split_at_checked(HALF) else {
-        return false;
-    };
-    let algorithm = pbkdf2::PBKDF2_HMAC_SHA256;
-    pbkdf2::verify(algorithm, ROUNDS, salt, text.as_bytes(), digest).is_ok()
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn a_digest_is_of_its_value_alone_and_salted() {
-        let digest = made("\"1234\"").unwrap();
-        assert!(is_of(&digest, "\"1234\""));
-        assert!(!is_of(&digest, "\"1235\""));
-        assert!(!is_of(&[], ""));
-        assert!(!is_of(&digest[..HALF], ""));
-        assert_ne!(digest, made("\"1234\"").unwrap());
-    }
 
     #[test]
     fn what_makes_no_sense_is_nothing() {

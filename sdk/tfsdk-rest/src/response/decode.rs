@@ -1,7 +1,7 @@
 //! JSON as values: tolerant where nothing is lost, exact in what it says otherwise.
 
 use super::{Misfit, Weight, variant};
-use crate::declaration::{Attribute, Kind};
+use crate::declaration::{Attribute, Kind, Presence};
 use crate::pointer;
 use tfsdk::value::json::Json;
 use tfsdk::{AttributePath, Number, Value};
@@ -27,7 +27,7 @@ pub(crate) fn value(
         }
         (Kind::Map(element), Json::Object(members)) => {
             Value::map(members.iter().map(|(key, member)| {
-                let at = format!("{at}/{}", key.replace('~', "~0").replace('/', "~1"));
+                let at = format!("{at}/{}", pointer::escape(key));
                 let value = value(element, member, &path.key(key.clone()), &at, misfits);
                 (key.clone(), value)
             }))
@@ -135,13 +135,24 @@ pub(super) fn object(
             }
             Some(member) if !attribute.write_only => {
                 let path = path.attribute(attribute.name);
-                value(
+                let before = misfits.len();
+                let found = value(
                     &attribute.kind,
                     member,
                     &path,
                     &format!("{at}{pointer}"),
                     misfits,
-                )
+                );
+                if matches!(
+                    attribute.presence,
+                    Presence::Computed | Presence::OptionalComputed
+                ) {
+                    let wrong = misfits[before..]
+                        .iter_mut()
+                        .filter(|one| one.weight == Weight::Wrong);
+                    wrong.for_each(|misfit| misfit.weight = Weight::Computed);
+                }
+                found
             }
             _ => Value::Null,
         };

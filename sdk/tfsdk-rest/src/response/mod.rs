@@ -36,6 +36,8 @@ pub(crate) enum Weight {
     Wrong,
     /// It has a form that the provider does not know: worth a warning.
     OtherForm,
+    /// A computed attribute has another type. The rest of the object is usable.
+    Computed,
 }
 
 impl Misfit {
@@ -123,6 +125,42 @@ pub(crate) fn is_disguised(attributes: &[Attribute], decoded: &Decoded, body: &[
 pub(crate) fn unwrap<'a>(json: &'a Json, unwraps: &str) -> Option<&'a Json> {
     json.pointer(&pointer::of(unwraps))
         .filter(|json| !json.is_null())
+}
+
+/// The member of `json` that is the object, where the document omits an envelope: the root has none of the
+/// arguments, and exactly one member has more of the attributes than the root and every other member.
+pub(crate) fn undocumented_envelope<'a>(
+    attributes: &[Attribute],
+    json: &'a Json,
+) -> Option<(&'a str, &'a Json)> {
+    let present = |json: &'a Json| {
+        let named = attributes.iter().filter(|one| !one.inline);
+        named.filter(move |one| json.pointer(&pointer::of_attribute(one)).is_some())
+    };
+    if attributes.iter().any(|one| one.inline)
+        || present(json).any(Attribute::is_argument)
+        || reports_error(json)
+    {
+        return None;
+    }
+    let is_attribute = |name: &str| {
+        let token = pointer::escape(name);
+        attributes
+            .iter()
+            .any(|one| pointer::of_attribute(one).split('/').nth(1) == Some(&token))
+    };
+    let members = json
+        .as_object()?
+        .iter()
+        .filter(|(name, _)| !is_attribute(name));
+    let mut counted: Vec<_> = members
+        .map(|(name, one)| (present(one).count(), name.as_str(), one))
+        .collect();
+    counted.sort_by_key(|(count, ..)| *count);
+    let (most, name, object) = counted.pop()?;
+    let is_clear =
+        most > 2 * present(json).count() && counted.last().is_none_or(|(next, ..)| *next < most);
+    (is_clear && present(object).any(Attribute::is_argument)).then_some((name, object))
 }
 
 /// Whether an object is not one that a lookup or a list is about: deleted, or of another form.

@@ -19,7 +19,7 @@ const LONGEST_MATCHED: u64 = 10_000;
 const ALWAYS_MATCHED: u64 = 1_000;
 
 /// The checks of `attribute`, and those that its kind implies.
-pub(super) fn of(attribute: &'static Attribute) -> Vec<Arc<dyn schema::Validator>> {
+pub(super) fn of(attribute: &Attribute) -> Vec<Arc<dyn schema::Validator>> {
     // What is far longer than it may be is refused without a look at its pattern.
     let limits = attribute
         .validators
@@ -44,6 +44,20 @@ pub(super) fn of(attribute: &'static Attribute) -> Vec<Arc<dyn schema::Validator
         Arc::new(check) as Arc<dyn schema::Validator>
     });
     declared.chain(of_kind(&attribute.kind)).collect()
+}
+
+/// Whether a configuration may have `value`, apart from rules about other attributes.
+pub(crate) fn is_valid(attribute: &Attribute, value: &Value) -> bool {
+    let mut diagnostics = Diagnostics::new();
+    for (declared, check) in attribute.validators.iter().zip(of(attribute)) {
+        if beside::of(declared)
+            .or_else(|| together(declared))
+            .is_none()
+        {
+            check.validate(&AttributePath::root(), value, &mut diagnostics);
+        }
+    }
+    !diagnostics.has_errors()
 }
 
 /// Rules about attributes that stand beside each other.

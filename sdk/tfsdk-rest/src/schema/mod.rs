@@ -6,6 +6,7 @@ mod literal;
 pub(crate) mod replacement;
 mod same;
 
+pub(crate) use check::is_valid;
 pub(crate) use literal::value as literal_value;
 
 use crate::declaration::{Attribute, Equality, Kind, Plan, Presence, Resource};
@@ -110,7 +111,7 @@ pub(crate) fn attribute(declared: &'static Attribute, sets: Sets) -> schema::Att
         if presence != schema::Presence::Computed {
             attribute.validators = check::of(declared);
             attribute.default = declared
-                .default
+                .provider_default()
                 .and_then(|literal| literal_value(&declared.kind, literal))
                 .map(DefaultValue::Static);
         }
@@ -126,7 +127,7 @@ fn presence(declared: &Attribute) -> schema::Presence {
         Presence::Computed => schema::Presence::Computed,
         Presence::OptionalComputed => schema::Presence::OptionalComputed,
         Presence::Constant => schema::Presence::Computed,
-        Presence::Optional | Presence::Unstated if declared.default.is_some() => {
+        Presence::Optional | Presence::Unstated if declared.provider_default().is_some() => {
             schema::Presence::OptionalComputed
         }
         Presence::Optional | Presence::Unstated => schema::Presence::Optional,

@@ -5,7 +5,7 @@ use super::conflict::Before;
 use super::identify::NewObject;
 use super::response::is_open;
 use crate::declaration::{Sent, Step, When};
-use crate::exchange::{Exchange, fitting};
+use crate::exchange::{Exchange, fitting, other_forms};
 use crate::failure::Failure;
 use crate::request::{Content, Phase, configured, look_up};
 use crate::resource::RestResource;
@@ -94,6 +94,7 @@ impl RestResource {
         creation: &Creation<'_>,
         object: &mut NewObject,
         followed: bool,
+diagnostics: &mut tfsdk::Diagnostics,
     ) -> Result<Option<Value>, Failure> {
         let (exchange, state) = (creation.exchange, &object.state);
         let returned = object.returned.take();
@@ -117,6 +118,7 @@ impl RestResource {
             fitting(exchange, &found)?;
             Some(found)
         };
+if let Some(last) = &last { other_forms(exchange, last, diagnostics); }
         Ok(last.map(|last| self.with_identity(last.value, state, creation.request.plan)))
     }
 

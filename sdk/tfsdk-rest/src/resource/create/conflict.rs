@@ -1,6 +1,7 @@
 //! What happens when there is an object already where one is to be made.
 
 use super::Creation;
+use crate::convergence::hide_unconfigured;
 use crate::declaration::{OnConflict, OnDestroy};
 use crate::exchange::{Exchange, fitting};
 use crate::failure::Failure;
@@ -150,7 +151,8 @@ impl RestResource {
         };
         fitting(exchange, &decoded)?;
         self.take_foreign(request.plan, &mut decoded.value);
-        let prior = self.known(request.plan, &decoded);
+        let mut prior = self.known(request.plan, &decoded);
+self.use_memory(hide_unconfigured(self.declaration.attributes, request.plan, &mut prior));
         let which = self.told(exchange, &prior);
         self.changeable(request.plan, &prior, &which)?;
         let mut plan = request.plan.clone();

@@ -1,29 +1,27 @@
 //! The last step of a create: the state, from the plan and what the API has.
 
 use super::Creation;
-use crate::reconcile::{Against, reconcile};
 use crate::request::{Content, Phase, Sending};
 use crate::resource::identity::put;
-use crate::resource::{RestResource, warn};
+use crate::resource::RestResource;
+use crate::resource::settle::Written;
 use tfsdk::Value;
 use tfsdk::resource::CreateResponse;
 
 impl RestResource {
     /// `first` is the state after the create's response, `last` the object as the API has it now.
     /// `followed` is whether other writes came in between.
-    pub(super) fn store_created(
+    pub(super) async fn store_created(
         &self,
         creation: &Creation<'_>,
         first: &Value,
-        mut last: Value,
+        last: Value,
         followed: bool,
         response: &mut CreateResponse,
     ) {
         let (binding, content) = (self.declaration.binding, creation.content);
         let plan = self.with_shown_once(content.plan, first);
         let attributes = self.declaration.attributes;
-        self.take_foreign(&plan, &mut last);
-        let reconciled = reconcile(attributes, &plan, &last, Against::Plan);
         let sending = |operation, phase| Sending {
             operation,
             attributes,
@@ -36,14 +34,9 @@ impl RestResource {
             sending(update, Phase::Update),
         ];
         sent.extend(then.map(|operation| sending(operation, Phase::Update)));
-        let diagnostics = &mut response.diagnostics;
-        warn(
-            creation.exchange,
-            reconciled.differences,
-            &sent,
-            diagnostics,
-        );
-        response.created(reconciled.value);
+        let written = Written { exchange: creation.exchange, content: Content { plan: &plan, ..content }, known: first, requests: &sent };
+let state = self.settle(written, last, &mut response.private, &mut response.diagnostics).await;
+response.created(state);
     }
 
     /// The plan with what the answer to the create alone has shown, so that reading does not lose it.

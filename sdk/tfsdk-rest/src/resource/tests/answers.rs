@@ -251,7 +251,7 @@ async fn warnings_show_no_secrets() {
         let note = format!("{}{token}", "x".repeat(70));
         answer(
             200,
-            TEA.replace("null, \"mode\"", &format!("\"{note}\", \"mode\"")),
+            TEA.replace("\"tags\": []", &format!("\"tags\": [\"{note}\"]")),
         )
     })
     .await;
@@ -259,10 +259,13 @@ async fn warnings_show_no_secrets() {
     let given = [
         ("stand", "n".into()),
         ("name", "Tea".into()),
-        ("note", "y".into()),
+        ("tags", Value::list(["y".into(), "z".into()])),
     ];
     let warnings = text(&front.create(&given).await.diagnostics);
-    assert!(warnings.contains("`note` was planned as"), "{warnings}");
+    assert!(
+        warnings.contains("`tags` was planned as") && warnings.contains("xxx"),
+        "{warnings}"
+    );
     assert!(
         !crate::secrets::tests::leaks(token, &warnings),
         "{warnings}"

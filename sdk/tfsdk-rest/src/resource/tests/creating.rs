@@ -106,7 +106,10 @@ async fn other_values_than_planned_are_warned_of() {
         .await;
     assert!(!response.diagnostics.has_errors());
     let warnings = text(&response.diagnostics);
-    assert!(warnings.contains("`name` was planned as \"tea\", but the API answers \"Tea\""));
+    assert!(
+        !warnings.contains("`name`"),
+        "a normalised value is remembered: {warnings}"
+    );
     assert!(warnings.contains("`tags` was planned as"), "{warnings}");
     assert_eq!(response.state().unwrap().attribute("tags"), Some(&tags));
 }

@@ -66,17 +66,21 @@ async fn a_put_sends_what_is_planned() {
 
 #[tokio::test]
 async fn only_what_was_sent_can_be_refused_silently() {
-    let answered = TEA.replace("auto", "manual").replace("Tea", "Cocoa");
+    let answered = TEA.replace("auto", "manual");
     let mock = Mock::start(move |_| answer(200, answered.clone())).await;
     let front = Front::new(&BY_PATCH, &mock).await;
     let response = change(&front).await;
     assert_eq!(
         text(&response.diagnostics),
         "The API has not taken a value as planned: `name` was planned as \"Coffee\", but the API \
-         answers \"Cocoa\". The planned value is stored; the next refresh shows what the API has.\n\
+         returns \"Tea\". The next refresh shows what the API has.\n\n\
+         If the API always does this, the provider's maintainer can add \
+         `attributes: {name: {replace: true}}` to the mapping of kiosk_drink.\n\
          The API has a value that was not planned: `mode` was planned as \"auto\", but the API \
-         answers \"manual\". The request did not have the value, so the API has set it by itself. \
-         The planned value is stored; the next refresh shows what the API has."
+         returns \"manual\". The request did not have the value, so the API has set it by itself. \
+         The next refresh shows what the API has.\n\n\
+         If the API always does this, the provider's maintainer can add \
+         `attributes: {mode: {volatile: true}}` to the mapping of kiosk_drink."
     );
 }
 

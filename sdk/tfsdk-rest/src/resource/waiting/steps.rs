@@ -115,8 +115,7 @@ impl RestResource {
         response.state = match object {
             Some(mut object) => {
                 fill(&mut object.value, &self.identity(), known);
-                let attributes = self.declaration.attributes;
-                reconcile(attributes, request.prior, &object.value, Against::State).value
+                self.refreshed(request.prior, object.value)
             }
             None if underway.has_operations() => request.prior.clone(),
             None => {

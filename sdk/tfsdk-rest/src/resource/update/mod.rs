@@ -1,16 +1,32 @@
-//! Changing an object.
+//! Updating an object: the main request, the wait, follow-up requests, and the state.
+
+mod repair;
+mod request;
 
 use super::identity::fill;
+use super::settle::Written;
 use super::then::Main;
-use super::{RestResource, versions, warn};
+use super::{RestResource, versions};
+use crate::convergence::keep_secrets;
 use crate::declaration::{Argument, Attribute, Clear, Operation, Step, When};
-use crate::exchange::{Reply, fitting};
+use crate::exchange::{Accepted, Exchange, fitting, other_forms};
 use crate::failure::Failure;
 use crate::hooks::Known;
 use crate::reconcile::{Against, reconcile};
 use crate::request::{Content, Phase, Sending, carries, changed, configured, look_up};
+use crate::response::Decoded;
 use tfsdk::Value;
 use tfsdk::resource::{UpdateRequest, UpdateResponse};
+
+/// An update between its steps.
+struct Progress {
+    /// The values for paths, queries and headers.
+    arguments: Value,
+    /// The object in the latest response, while that is current.
+    returned: Option<Decoded>,
+    /// The id that the update gave the object.
+    new_id: Option<Value>,
+}
 
 impl RestResource {
     pub(super) async fn change(
@@ -42,131 +58,197 @@ impl RestResource {
             request.plan,
             request.prior,
         );
-        let content = Content {
+        let planned = Content {
             phase: Phase::Update,
             config: &config,
             plan: request.plan,
             prior: request.prior,
+        };
+        let plan = self.with_removals(planned);
+        let content = Content {
+            plan: &plan,
+            ..planned
         };
         let sending = Sending {
             operation: self.update_to_send(content)?,
             attributes,
             content,
         };
-        let mut answered = None;
-        let mut told = None;
-        let mut main = Main::NotNeeded;
-        let mut arguments = self.update_arguments(content);
+        let mut progress = Progress {
+            arguments: self.update_arguments(content),
+            returned: None,
+            new_id: None,
+        };
+
         self.finish_earlier(&exchange, request.prior, &mut response.private)
             .await?;
         if let Some(update) = sending.operation {
-            let accepted = match self
-                .send_update(&exchange, update, &arguments, content)
-                .await?
-            {
-                Reply::Gone(failure) => {
-                    return Err(failure.and(
-                        "The object does not exist any more. Plan again to have it made anew.",
-                    ));
-                }
-                reply => reply.carried_out()?,
-            };
+            let accepted = self
+                .request_update(&exchange, update, &progress.arguments, content)
+                .await?;
             // From here on the change has happened, whatever comes after.
             response.state = settled(attributes, request.plan, request.prior);
-            // Of an element, the parent is answered.
-            if self.declaration.binding.element.is_none() {
-                answered = exchange.object(update, &accepted).unwrap_or_default();
-            }
-            main = Main::Called;
-            // The object may be another one from here on.
-            if update.told.is_some() {
-                let value = self.told_id(&exchange, update, &accepted, request.plan);
-                let identity = self.identity();
-                fill_unknown_of(&mut arguments, request.plan, &value, &identity);
-                fill_unknown_of(&mut response.state, request.plan, &value, &identity);
-                (answered, told) = (None, Some(value));
-            } else if let Some(answer) = &answered {
-                fill_unknown_of(
-                    &mut arguments,
-                    request.plan,
-                    &answer.value,
-                    &self.identity(),
-                );
-                let state = &mut response.state;
-                self.settle_moved(&exchange, request.plan, &answer.value, state)
-                    .await?;
-            }
-            let underway = self.underway(Step::Update, &exchange, &accepted, &arguments);
-            if let Some(answer) = answered.as_ref().filter(|_| !underway.has_operations()) {
-                let open = [self.told_by_answers(), self.identity()].concat();
-                fill_unknown_of(&mut response.state, request.plan, &answer.value, &open);
-            }
-            let waited = self.wait_changed(&exchange, &underway, &request, &arguments, response);
-            let Some(waited) = waited.await? else {
+            self.locate_updated(
+                &exchange,
+                (update, &accepted),
+                request.plan,
+                &mut progress,
+                &mut response.state,
+            )
+            .await?;
+            if !self
+                .await_update(&exchange, &accepted, &request, &mut progress, response)
+                .await?
+            {
                 return self.stopped_update(content, &mut response.state);
-            };
-            if underway.has_operations() || self.reads_must_agree() {
-                answered = None;
             }
-            answered = waited.object.or(answered);
         }
+        let main = sending.operation.map_or(Main::NotNeeded, |_| Main::Called);
         let stored = (&mut response.state, &mut response.private);
-        let followed = self.then_after_update(&exchange, content, &arguments, main, stored);
-        if followed.await? {
-            answered = None;
+        if self
+            .then_after_update(&exchange, content, &progress.arguments, main, stored)
+            .await?
+        {
+            progress.returned = None;
         }
-        let complete = answered
-            .as_ref()
-            .is_some_and(|answer| answer.lacks.is_empty());
-        if !complete && self.declaration.binding.read.is_some() {
-            let mut known = request.plan.clone();
-            for value in answered.iter().map(|answer| &answer.value).chain(&told) {
-                fill_unknown(&mut known, value);
-            }
-            fill_unknown(&mut known, request.prior);
-            let Some(decoded) = self.fetch(&exchange, &known).await? else {
-                return Err(Failure::new(
-                    "The change was accepted, but reading the object back says that it does not \
-                     exist.",
-                ));
-            };
-            answered = Some(match sending.operation {
-                Some(_) => self.agreed(&exchange, &known, decoded).await?,
-                None => decoded,
-            });
-        }
-        let Some(mut decoded) = answered else {
+        let known = self.known_after(&request, &progress, &response.state);
+        let Some(stored) = self
+            .read_updated(&exchange, &known, progress.returned, main)
+            .await?
+        else {
             response.state = settled(attributes, request.plan, request.prior);
             return Ok(());
         };
-        if let Some(update) = sending.operation {
-            decoded = self
-                .remove_leftovers(&exchange, (update, &arguments), decoded, &request, response)
-                .await?;
-        }
-        fitting(&exchange, &decoded)?;
-        let identity = self.identity();
-        fill(&mut decoded.value, &identity, request.plan);
-        if let Some(told) = &told {
-            fill(&mut decoded.value, &identity, told);
-        }
-        fill(&mut decoded.value, &identity, request.prior);
-        let plan = self.with_known_unreturned(request.plan, request.prior);
-        self.take_foreign(&plan, &mut decoded.value);
-        let reconciled = reconcile(attributes, &plan, &decoded.value, Against::Plan);
-        let diagnostics = &mut response.diagnostics;
-        let then = self.declaration.binding.then.iter();
-        let mut sent: Vec<_> = then
-            .filter(|then| matches!(then.when, When::Update | When::Either))
-            .map(|then| Sending {
-                operation: Some(&then.operation),
-                ..sending
-            })
-            .collect();
-        sent.push(sending);
-        warn(&exchange, reconciled.differences, &sent, diagnostics);
-        response.state = reconciled.value;
+        fitting(&exchange, &stored)?;
+        other_forms(&exchange, &stored, &mut response.diagnostics);
+        let written = Written {
+            exchange: &exchange,
+            content: Content {
+                plan: &self.with_known_unreturned(request.plan, request.prior),
+                ..planned
+            },
+            known: &known,
+            requests: &self.update_requests(sending),
+        };
+        response.state = self
+            .settle(
+                written,
+                stored.value,
+                &mut response.private,
+                &mut response.diagnostics,
+            )
+            .await;
         Ok(())
+    }
+
+    /// Takes the object and its id from the response: an update may move it.
+    async fn locate_updated(
+        &self,
+        exchange: &Exchange<'_>,
+        (update, accepted): (&'static Operation, &Accepted),
+        plan: &Value,
+        progress: &mut Progress,
+        state: &mut Value,
+    ) -> Result<(), Failure> {
+        let identity = self.identity();
+        if update.told.is_some() {
+            let id = self.told_id(exchange, update, accepted, plan);
+            fill_unknown_of(&mut progress.arguments, plan, &id, &identity);
+            fill_unknown_of(state, plan, &id, &identity);
+            progress.new_id = Some(id);
+        // The update of an element returns its parent.
+        } else if self.declaration.binding.element.is_none()
+            && let Ok(Some(returned)) = exchange.object(update, accepted)
+        {
+            fill_unknown_of(&mut progress.arguments, plan, &returned.value, &identity);
+            self.settle_moved(exchange, plan, &returned.value, state)
+                .await?;
+            progress.returned = Some(returned);
+        }
+        Ok(())
+    }
+
+    /// Returns false if Terraform stopped the wait.
+    async fn await_update(
+        &self,
+        exchange: &Exchange<'_>,
+        accepted: &Accepted,
+        request: &UpdateRequest<'_>,
+        progress: &mut Progress,
+        response: &mut UpdateResponse,
+    ) -> Result<bool, Failure> {
+        let underway = self.underway(Step::Update, exchange, accepted, &progress.arguments);
+        let returned = progress
+            .returned
+            .take()
+            .filter(|_| !underway.has_operations());
+        if let Some(returned) = &returned {
+            let open = [self.told_by_answers(), self.identity()].concat();
+            fill_unknown_of(&mut response.state, request.plan, &returned.value, &open);
+            keep_secrets(
+                self.declaration.attributes,
+                request.prior,
+                &mut response.state,
+            );
+        }
+        let waited = self.wait_changed(exchange, &underway, request, &progress.arguments, response);
+        let Some(waited) = waited.await? else {
+            return Ok(false);
+        };
+        progress.returned = waited
+            .object
+            .or(returned.filter(|_| !self.reads_must_agree()));
+        Ok(true)
+    }
+
+    /// The plan, with the latest known value wherever it has an unknown one.
+    fn known_after(
+        &self,
+        request: &UpdateRequest<'_>,
+        progress: &Progress,
+        state: &Value,
+    ) -> Value {
+        let mut known = request.plan.clone();
+        let returned = progress.returned.iter().map(|returned| &returned.value);
+        for value in returned
+            .chain(&progress.new_id)
+            .chain([state, request.prior])
+        {
+            fill_unknown(&mut known, value);
+        }
+        fill(&mut known, &self.identity(), request.prior);
+        keep_secrets(self.declaration.attributes, state, &mut known);
+        known
+    }
+
+    /// The object after the update. It is read unless the response had all of it.
+    async fn read_updated(
+        &self,
+        exchange: &Exchange<'_>,
+        known: &Value,
+        returned: Option<Decoded>,
+        main: Main,
+    ) -> Result<Option<Decoded>, Failure> {
+        if returned.as_ref().is_some_and(|one| one.lacks.is_empty())
+            || self.declaration.binding.read.is_none()
+        {
+            return Ok(returned);
+        }
+        match (self.fetch(exchange, known).await?, main) {
+            (Some(found), Main::Called) => self.agreed(exchange, known, found).await.map(Some),
+            (Some(found), Main::NotNeeded) => Ok(Some(found)),
+            (None, _) => Err(Failure::new(
+                "The change was accepted, but reading the object back says that it does not exist.",
+            )),
+        }
+    }
+
+    fn update_requests<'a>(&self, main: Sending<'a>) -> Vec<Sending<'a>> {
+        let follow_ups = self.after(When::Update).map(|then| Sending {
+            operation: Some(&then.operation),
+            ..main
+        });
+        follow_ups.chain([main]).collect()
     }
 
     /// The update operation, if the change is one that the API has to know.
@@ -178,11 +260,19 @@ impl RestResource {
         let differs = |attribute: &&Attribute| {
             let plan = content.plan.attribute(attribute.name);
             let prior = content.prior.attribute(attribute.name);
-            changed(
-                attribute,
-                plan.unwrap_or(&Value::Null),
-                prior.unwrap_or(&Value::Null),
-            )
+            let is_adopted = attribute.replaces
+                && super::replacement::fits_import(
+                    self.declaration,
+                    &self.memory(),
+                    attribute.name,
+                    [content.plan, content.prior],
+                );
+            !is_adopted
+                && changed(
+                    attribute,
+                    plan.unwrap_or(&Value::Null),
+                    prior.unwrap_or(&Value::Null),
+                )
         };
         let attributes = self.declaration.attributes;
         let Some(update) = &binding.update else {

@@ -1,0 +1,159 @@
+//! Makes the state of an imported object a valid configuration, which `-generate-config-out` copies.
+
+use super::memory::Memory;
+use super::tolerance::is_zero;
+use super::visit::{Beside, attribute_key, elements, member, visit};
+use crate::declaration::{Attribute, Kind, Presence, Resource, Validator};
+use crate::equality::enum_members;
+use crate::reconcile::holds_secrets;
+use crate::request::look_up;
+use crate::resource::forms::is_of_another;
+use crate::resource::identity;
+use crate::schema::is_valid;
+use std::collections::BTreeSet;
+use tfsdk::Value;
+
+/// Takes the optional values that no configuration may have out of `state`. The memory keeps them, like values
+/// that the server filled in, so updates do not erase them.
+pub(crate) fn make_configurable(resource: &Resource, memory: &mut Memory, state: &mut Value) {
+    let (attributes, identity) = (resource.attributes, identity(resource));
+    let stored = state.clone();
+    let mut excluded: BTreeSet<String> = excluded_members(attributes, "", &stored).collect();
+    visit(
+        attributes,
+        state,
+        &Beside::root(&stored, &Value::Null),
+        &mut |attribute, value, beside| {
+            let is_id = identity.iter().any(|name| {
+                look_up(&stored, name).is_some_and(|id| std::ptr::eq(id, beside.prior))
+            });
+            if is_id || !attribute.is_argument() || !attribute.returned {
+                return false;
+            }
+            let valid = match excluded.contains(&beside.key) {
+                true => Value::Null,
+                false => configurable(attribute, value),
+            };
+            if valid != *value {
+                let secret = beside.secret || holds_secrets(&attribute.kind);
+                memory.record(&beside.key, &attribute.kind, [&valid, value], secret);
+                *value = valid;
+            }
+            match attribute.kind {
+                Kind::Object(members) => {
+                    excluded.extend(excluded_members(members, &beside.key, value))
+                }
+                Kind::List(Kind::Object(members)) => {
+                    for (at, element) in elements(value).iter().enumerate() {
+                        excluded.extend(excluded_members(
+                            members,
+                            &format!("{}/{at}", beside.key),
+                            element,
+                        ));
+                    }
+                }
+                _ => {}
+            }
+            true
+        },
+    );
+}
+
+/// The same for the values of an adopted object that `plan` lacks: a plan to create it did not show their removal.
+pub(crate) fn hide_unconfigured(attributes: &'static [Attribute], plan: &Value, state: &mut Value) -> Memory {
+    let (mut memory, stored) = (Memory::default(), state.clone());
+    visit(attributes, state, &Beside::root(&stored, plan), &mut |attribute, value, beside| {
+        if attribute.is_reset() && beside.other.is_null() && !value.is_null() {
+            let secret = beside.secret || holds_secrets(&attribute.kind);
+            memory.record(&beside.key, &attribute.kind, [&Value::Null, &std::mem::take(value)], secret);
+        }
+        beside.other.as_object().is_some()
+    });
+    memory
+}
+
+fn configurable(attribute: &Attribute, value: &Value) -> Value {
+    if value.is_null() {
+        return omitted(attribute)
+            .filter(|zero| is_valid(attribute, zero))
+            .unwrap_or_default();
+    }
+    if is_valid(attribute, value) && !lacks_required(attribute, value) {
+        return value.clone();
+    }
+    let text = value.as_str().unwrap_or_default();
+    match enum_members(attribute)
+        .iter()
+        .find(|one| one.eq_ignore_ascii_case(text))
+    {
+        Some(spelling) => Value::string(*spelling),
+        None if attribute.presence == Presence::Required
+            || attribute.provider_default().is_some() =>
+        {
+            value.clone()
+        }
+        None => Value::Null,
+    }
+}
+
+/// The zero value that an absent property stands for.
+fn omitted(attribute: &Attribute) -> Option<Value> {
+    match (attribute.presence, attribute.kind) {
+        _ if attribute.sensitive || attribute.write_only => None,
+        (Presence::Required, Kind::Boolean) => Some(Value::Bool(false)),
+        (Presence::Required, Kind::Integer | Kind::Number) => Some(Value::from(0_i64)),
+        (Presence::OptionalComputed, _)
+            if attribute
+                .validators
+                .iter()
+                .all(|one| matches!(one, Validator::AtLeast(_) | Validator::AtMost(_))) =>
+        {
+            crate::schema::literal_value(&attribute.kind, attribute.default?).filter(is_zero)
+        }
+        _ => None,
+    }
+}
+
+/// Servers return an object of zero values for one that is not set.
+fn lacks_required(attribute: &Attribute, value: &Value) -> bool {
+    let Kind::Object(members) = attribute.kind else {
+        return false;
+    };
+    let mut required = members
+        .iter()
+        .filter(|one| one.presence == Presence::Required && one.returned);
+    !attribute.inline
+        && is_zero(value)
+        && required.any(|one| {
+            let own = member(value, one.name);
+            own.is_null() || !is_valid(one, own)
+        })
+}
+
+/// The keys of the members that may not be configured beside the others.
+fn excluded_members<'a>(
+    members: &'static [Attribute],
+    key: &'a str,
+    object: &'a Value,
+) -> impl Iterator<Item = String> + 'a {
+    let conflicts = |one: &Attribute, other: &Attribute| {
+        one.validators.iter().any(|rule| {
+            matches!(rule, Validator::ConflictsWith(names) | Validator::ExactlyOneOf(names) if names.contains(&other.name))
+        })
+    };
+    let rank = |one: &Attribute| (is_zero(member(object, one.name)), one.name);
+    let excluded = members.iter().filter(move |one| {
+        let own = member(object, one.name);
+        // Hiding the create-only value that the practitioner chose to configure would replace the object.
+        if own.is_null() || one.presence == Presence::Required || one.replaces && !is_zero(own) {
+            return false;
+        }
+        let mut rivals = members.iter().filter(|other| conflicts(one, other) || conflicts(other, one));
+        let lacks_companion = one.validators.iter().any(|rule| {
+            matches!(rule, Validator::Requires(names) if is_zero(own) && names.iter().any(|name| member(object, name).is_null()))
+        });
+        is_of_another(one, object) || lacks_companion
+            || rivals.any(|other| !member(object, other.name).is_null() && rank(other) < rank(one))
+    });
+    excluded.map(move |one| attribute_key(key, one))
+}

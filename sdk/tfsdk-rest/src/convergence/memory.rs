@@ -1,0 +1,207 @@
+//! What the provider has observed of one object, kept in its private state.
+
+use crate::declaration::{Equality, Kind};
+use crate::digest;
+use crate::equality::{View, canonical};
+use crate::request::free;
+use crate::response::decode_value;
+use std::collections::BTreeMap;
+use tfsdk::value::json::Json;
+use tfsdk::{AttributePath, PrivateState, Value};
+
+const KEY: &str = "observed";
+
+/// A fact about one value. The names are part of the stored format.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Fact {
+    /// The configured value, for which the server stores [`Fact::Stored`].
+    Sent,
+    Stored,
+    /// Replaces the two above for a secret.
+    Digest,
+    /// The value that the server chose when none was configured.
+    Default,
+    /// The last apply had this optional and computed argument.
+    Configured,
+    /// The server does not keep the order of this list.
+    Unordered,
+    /// Of the object: it has not been written since its import.
+    Imported,
+    /// Of the object: a partial update blanks the values that it leaves out.
+    BlanksOmitted,
+}
+
+impl Fact {
+    fn name(self) -> &'static str {
+        match self {
+            Self::Sent => "sent",
+            Self::Stored => "stored",
+            Self::Digest => "digest",
+            Self::Default => "default",
+            Self::Configured => "configured",
+            Self::Unordered => "unordered",
+            Self::Imported => "imported",
+            Self::BlanksOmitted => "blanks_omitted",
+        }
+    }
+}
+
+/// Facts by JSON pointer into the response, so that they survive the renaming of an attribute.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Memory(BTreeMap<String, Json>);
+
+impl Memory {
+    pub(crate) fn load(private: &PrivateState) -> Self {
+        let stored = private.get_key(KEY).ok().flatten();
+        match stored.map(Json::parse_bytes) {
+            Some(Ok(Json::Object(facts))) => Self(facts.into_iter().collect()),
+            _ => Self::default(),
+        }
+    }
+
+    pub(crate) fn save(self, private: &mut PrivateState) {
+        let text = match self.0.is_empty() {
+            true => String::new(),
+            false => self.0.into_iter().collect::<Json>().to_string(),
+        };
+        // The key is ours and the text is JSON, or empty to remove the key.
+        let _ = private.set_key(KEY, text.as_bytes());
+    }
+
+    pub(crate) fn of_import() -> Self {
+        let mut memory = Self::default();
+        memory.mark("", Fact::Imported);
+        memory
+    }
+
+    pub(crate) fn is_imported(&self) -> bool {
+        self.has("", Fact::Imported)
+    }
+
+    pub(crate) fn blanks_omitted(&self) -> bool {
+        self.has("", Fact::BlanksOmitted)
+    }
+
+    pub(crate) fn mark_blanks_omitted(&mut self) {
+        self.mark("", Fact::BlanksOmitted);
+    }
+
+    /// Whether there may be a fact at or below `key`.
+    pub(super) fn covers(&self, key: &str) -> bool {
+        let next = self.0.range(key.to_owned()..).next();
+        next.is_some_and(|(found, _)| found.starts_with(key))
+    }
+
+    pub(super) fn has(&self, key: &str, fact: Fact) -> bool {
+        self.get(key, fact).is_some()
+    }
+
+    pub(super) fn mark(&mut self, key: &str, fact: Fact) {
+        self.set(key, fact, &Value::Bool(true));
+    }
+
+    pub(super) fn value(&self, key: &str, fact: Fact, kind: &Kind) -> Option<Value> {
+        self.get(key, fact).map(|json| typed(kind, json))
+    }
+
+    pub(super) fn set(&mut self, key: &str, fact: Fact, value: &Value) {
+        let facts = self.0.entry(key.to_owned()).or_insert_with(Json::object);
+        facts.insert(&format!("/{}", fact.name()), json(value));
+    }
+
+    /// Records "sent X, the server stored Y".
+    pub(super) fn record(
+        &mut self,
+        key: &str,
+        kind: &Kind,
+        [sent, stored]: [&Value; 2],
+        secret: bool,
+    ) {
+        if !secret {
+            self.set(key, Fact::Sent, sent);
+            self.set(key, Fact::Stored, stored);
+        } else if let Some(digest) = digest::of(&self.pair_text(key, kind, [sent, stored])) {
+            self.set(key, Fact::Digest, &Value::string(digest));
+        }
+    }
+
+    /// X, if the server still has Y. A secret's X is not recorded, so the state must still have it.
+    pub(super) fn sent(
+        &self,
+        key: &str,
+        kind: &Kind,
+        [state, stored]: [&Value; 2],
+    ) -> Option<Value> {
+        if let Some(digest) = self.get(key, Fact::Digest).and_then(Json::as_str) {
+            let text = self.pair_text(key, kind, [state, stored]);
+            return digest::matches(digest, &text).then(|| state.clone());
+        }
+        let recorded = self.value(key, Fact::Stored, kind)?;
+        let unchanged = self.comparable(key, kind, &recorded) == self.comparable(key, kind, stored);
+        self.value(key, Fact::Sent, kind).filter(|_| unchanged)
+    }
+
+    /// The value that the server filled in and the state does not show.
+    pub(super) fn filled(&self, key: &str, kind: &Kind) -> Option<Value> {
+        self.get(key, Fact::Sent).filter(|sent| sent.is_null())?;
+        self.value(key, Fact::Stored, kind)
+    }
+
+    /// The pointer tokens directly below `key`.
+    pub(super) fn children(&self, key: &str) -> Vec<&str> {
+        let prefix = format!("{key}/");
+        let below = self.0.range(prefix.clone()..);
+        let rests = below.map_while(|(found, _)| found.strip_prefix(&prefix));
+        rests.filter(|rest| !rest.contains('/')).collect()
+    }
+
+    fn get(&self, key: &str, fact: Fact) -> Option<&Json> {
+        self.0.get(key)?.get(fact.name())
+    }
+
+    fn comparable(&self, key: &str, kind: &Kind, value: &Value) -> Value {
+        let equality = match self.has(key, Fact::Unordered) {
+            true => Equality::Unordered,
+            false => Equality::Exact,
+        };
+        canonical(kind, equality, value, View::Answered)
+    }
+
+    fn pair_text(&self, key: &str, kind: &Kind, pair: [&Value; 2]) -> String {
+        json(&Value::list(
+            pair.map(|value| self.comparable(key, kind, value)),
+        ))
+        .to_string()
+    }
+}
+
+fn json(value: &Value) -> Json {
+    free::json(value).unwrap_or_default()
+}
+
+/// The inverse of [`json`]. Whatever no longer fits the schema becomes null.
+fn typed(kind: &Kind, json: &Json) -> Value {
+    match (kind, json) {
+        (Kind::Json, Json::String(text)) => Value::string(text.as_str()),
+        (Kind::List(element), Json::Array(all)) => {
+            Value::list(all.iter().map(|one| typed(element, one)))
+        }
+        (Kind::Set(element), Json::Array(all)) => {
+            Value::set(all.iter().map(|one| typed(element, one)))
+        }
+        (Kind::Map(element), Json::Object(all)) => Value::map(
+            all.iter()
+                .map(|(key, one)| (key.clone(), typed(element, one))),
+        ),
+        (Kind::Object(attributes), Json::Object(_)) => {
+            let shown = attributes.iter().filter(|one| one.is_shown());
+            Value::object(shown.map(|one| {
+                (
+                    one.name,
+                    typed(&one.kind, json.get(one.name).unwrap_or(&Json::Null)),
+                )
+            }))
+        }
+        _ => decode_value(kind, json, &AttributePath::root(), "", &mut Vec::new()),
+    }
+}

@@ -1,0 +1,24 @@
+//! Makes the server end up as configured, and the next plan empty. Pure, no IO.
+//!
+//! After a write, [`learn`] compares the response with the configuration and records the harmless differences in
+//! a [`Memory`]. Reads go through [`recall`], which undoes exactly those, so that anything else is drift.
+
+mod import;
+mod learn;
+mod memory;
+mod pairing;
+pub(crate) mod plan;
+mod recall;
+pub(crate) mod removal;
+mod secrets;
+mod tolerance;
+mod visit;
+
+pub(crate) use import::{hide_unconfigured, make_configurable};
+pub(crate) use learn::learn;
+pub(crate) use memory::Memory;
+pub(crate) use pairing::pair;
+pub(crate) use recall::{recall, restore_blanked, restore_filled};
+pub(crate) use secrets::keep_secrets;
+pub(crate) use tolerance::{is_respelled, is_zero};
+pub(crate) use visit::member;

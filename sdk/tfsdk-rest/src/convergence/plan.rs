@@ -1,0 +1,275 @@
+//! Corrects the plan of an update with what the state and the memory show.
+
+use super::memory::{Fact, Memory};
+use super::tolerance::is_zero;
+use super::visit::{Beside, any_attribute, member, visit};
+use crate::declaration::{Attribute, Kind, Presence, Resource};
+use crate::request::{changed, look_up, parameter_attribute, path};
+use crate::resource::identity;
+use tfsdk::Value;
+
+/// Members that name the target of a reference.
+const NAMING: [&str; 7] = ["id", "uuid", "url", "href", "name", "slug", "key"];
+
+/// Plans the default for each optional and computed argument that was removed, or has drifted from its default.
+pub(crate) fn reset_removed(
+    attributes: &'static [Attribute],
+    memory: &Memory,
+    [config, prior]: [&Value; 2],
+    plan: &mut Value,
+) {
+    if !any_attribute(&Kind::Object(attributes), Attribute::is_reset) {
+        return;
+    }
+    let mut create_only: Vec<String> = Vec::new();
+    visit(
+        attributes,
+        plan,
+        &Beside::root(prior, config),
+        &mut |attribute, value, beside| {
+            if attribute.replaces {
+                create_only.push(format!("{}/", beside.key));
+            }
+            if !beside.other.is_null() || beside.guessed {
+                return !beside.guessed;
+            }
+            let replaces =
+                attribute.replaces || create_only.iter().any(|key| beside.key.starts_with(key));
+            if attribute.is_reset()
+                && attribute.presence == Presence::OptionalComputed
+                && !replaces
+                && value == beside.prior
+                && !value.is_null()
+                && let Some(reset) = reset_value(attribute, memory, beside)
+            {
+                *value = reset;
+            }
+            false
+        },
+    );
+}
+
+/// Unknown leaves the choice to the server.
+fn reset_value(attribute: &Attribute, memory: &Memory, beside: &Beside<'_>) -> Option<Value> {
+    let was_configured = memory.has(&beside.key, Fact::Configured);
+    if !was_configured && !attribute.is_enforced() {
+        return None;
+    }
+    let observed = memory.value(&beside.key, Fact::Default, &attribute.kind);
+    match (
+        observed.or_else(|| attribute.server_default()),
+        beside.prior,
+    ) {
+        (Some(default), prior) if !changed(attribute, &default, prior) => None,
+        (Some(default), prior) if !was_configured && super::is_respelled(&default, prior) => None,
+        (Some(default), _) if !any_attribute(&attribute.kind, |_| true) => Some(default),
+        (_, Value::Bool(true)) => Some(Value::Bool(false)),
+        _ => was_configured.then(Value::unknown),
+    }
+}
+
+/// The top-level create-only arguments that were removed and are not at their default. Only a replacement resets them.
+pub(crate) fn removed_create_only<'a>(
+    attributes: &'static [Attribute],
+    memory: &'a Memory,
+    [config, prior]: [&'a Value; 2],
+) -> impl Iterator<Item = &'static str> + 'a {
+    let removed = attributes
+        .iter()
+        .filter(|one| one.replaces && one.is_reset())
+        .filter(move |attribute| {
+            let own = Beside::root(prior, config).attribute(attribute);
+            let is_default = attribute
+                .server_default()
+                .map_or_else(|| is_zero(own.prior), |default| default == *own.prior);
+            own.other.is_null() && memory.has(&own.key, Fact::Configured) && !is_default
+        });
+    removed.map(|attribute| attribute.name)
+}
+
+/// The members that describe what a nested object was before its `id`, `name` or `type` changed.
+pub(super) fn stale_members(
+    attribute: &Attribute,
+    plan: &Value,
+    prior: &Value,
+) -> impl Iterator<Item = &'static Attribute> + use<> {
+    let members = match (attribute.kind, plan, prior) {
+        (Kind::Object(members), Value::Object(_), Value::Object(_)) if !attribute.inline => members,
+        _ => &[],
+    };
+    let changes = |names: &[&str]| {
+        let mut named = members
+            .iter()
+            .filter(|one| one.is_argument() && names.contains(&one.name));
+        named.any(|one| {
+            !member(plan, one.name).is_null() && member(plan, one.name) != member(prior, one.name)
+        })
+    };
+    let is_reference = members
+        .iter()
+        .any(|one| one.is_argument() && NAMING[..2].contains(&one.name));
+    let (retargeted, renamed, retyped) = (
+        changes(&NAMING[..2]),
+        is_reference && changes(&NAMING),
+        changes(&["type", "kind"]),
+    );
+    members.iter().filter(move |one| {
+        retargeted
+            || renamed && NAMING.contains(&one.name)
+            || retyped && matches!(one.kind, Kind::Object(_))
+    })
+}
+
+/// Makes computed values unknown that the update outdates, and keeps those that only identify the object.
+pub(crate) fn predict_computed(
+    resource: &Resource,
+    [config, prior]: [&Value; 2],
+    plan: &mut Value,
+) {
+    if plan == prior {
+        return;
+    }
+    let identity = identity(resource);
+    let stays = identity
+        .iter()
+        .all(|name| look_up(plan, name) == look_up(prior, name));
+    let own_path = own_path(resource, prior).filter(|_| stays);
+    let ids: Vec<&Value> = identity
+        .iter()
+        .filter_map(|name| look_up(prior, name))
+        .collect();
+    let outdated: Vec<String> = resource
+        .attributes
+        .iter()
+        .filter(|one| {
+            !member(config, one.name).is_null() && member(plan, one.name) != member(prior, one.name)
+        })
+        .filter_map(|one| member(prior, one.name).as_str().map(words))
+        .collect();
+    visit(
+        resource.attributes,
+        plan,
+        &Beside::root(prior, config),
+        &mut |attribute, value, beside| {
+            if beside.guessed {
+                return false;
+            }
+            if attribute.presence == Presence::Computed
+                && attribute.returned
+                && let Some(text) = beside.prior.as_str()
+            {
+                let is_link = text.contains('/') && !ids.contains(&beside.prior);
+                if own_path
+                    .as_ref()
+                    .is_some_and(|path| text.trim_end_matches('/').ends_with(path))
+                {
+                    *value = beside.prior.clone();
+                } else if is_link
+                    && !value.is_unknown()
+                    && outdated.iter().any(|old| words(text).contains(old))
+                {
+                    *value = Value::unknown();
+                }
+            }
+            for stale in stale_members(attribute, beside.other, beside.prior) {
+                let is_computed = matches!(
+                    stale.presence,
+                    Presence::Computed | Presence::OptionalComputed
+                );
+                if is_computed
+                    && stale.provider_default().is_none()
+                    && member(beside.other, stale.name).is_null()
+                    && !ids
+                        .iter()
+                        .any(|id| std::ptr::eq(*id, member(beside.prior, stale.name)))
+                    && let Some(members) = value.as_object_mut()
+                {
+                    members.insert(stale.name.to_owned(), Value::unknown());
+                }
+            }
+            true
+        },
+    );
+}
+
+/// Replaces the values that are the server's to choose by those that it now has, unless it blanked them.
+pub(crate) fn follow_server(
+    attributes: &'static [Attribute],
+    [config, stored]: [&Value; 2],
+    plan: &mut Value,
+) {
+    visit(
+        attributes,
+        plan,
+        &Beside::root(stored, config),
+        &mut |attribute, value, beside| {
+            let is_servers = match attribute.presence {
+                Presence::Computed => true,
+                Presence::OptionalComputed => {
+                    beside.other.is_null()
+                        && attribute.default.is_none()
+                        && !attribute.is_enforced()
+                        && !is_zero(beside.prior)
+                        && !(value.is_null() && attribute.is_reset())
+                }
+                _ => false,
+            };
+            if is_servers && attribute.returned {
+                *value = beside.prior.clone();
+            }
+            value != beside.prior
+        },
+    );
+}
+
+/// A version for optimistic locking changes with each update, and the request must still have the prior one.
+pub(crate) fn echo_versions(attributes: &'static [Attribute], prior: &Value, plan: &mut Value) {
+    visit(
+        attributes,
+        plan,
+        &Beside::root(prior, &Value::Null),
+        &mut |attribute, value, beside| {
+            if value.is_unknown()
+                && matches!(
+                    attribute.name,
+                    "resource_version" | "lock_version" | "row_version"
+                )
+            {
+                *value = beside.prior.clone();
+            }
+            matches!(attribute.kind, Kind::Object(_))
+        },
+    );
+}
+
+/// The last two segments of the path that reads the object, as in `/widgets/7`.
+fn own_path(resource: &Resource, state: &Value) -> Option<String> {
+    let read = resource
+        .binding
+        .read
+        .as_ref()
+        .filter(|read| read.among.is_empty())?;
+    let (expanded, _) = path::expand(read.path, |parameter| {
+        let name = parameter_attribute(
+            parameter,
+            resource.attributes,
+            resource.binding.path_parameters,
+        );
+        let json = name.and_then(|name| crate::request::free::json(look_up(state, name)?).ok());
+        Ok(json.and_then(|json| json.scalar_text()).unwrap_or_default())
+    })
+    .ok()?;
+    let expanded = expanded.trim_end_matches('/');
+    let (start, _) = expanded.rmatch_indices('/').nth(1)?;
+    Some(expanded[start..].to_owned())
+}
+
+/// `My Shop` and `/view/my-shop` become ` my shop ` and ` view my shop `.
+fn words(text: &str) -> String {
+    let text = text.to_lowercase().replace("%20", " ");
+    let words: Vec<_> = text
+        .split(|one: char| !one.is_alphanumeric())
+        .filter(|word| !word.is_empty())
+        .collect();
+    format!(" {} ", words.join(" "))
+}

@@ -1,0 +1,168 @@
+//! The values that an update sends for removed arguments.
+//!
+//! Documents rarely say how a value is cleared. So the first request uses the likeliest way, and a second one the
+//! other way if the server rejects the first or keeps the value.
+
+use super::memory::{Fact, Memory};
+use super::tolerance::is_zero;
+use super::visit::{Beside, member, visit};
+use crate::declaration::{Attribute, Body, Clear, Kind, Method, Operation, Presence, Sent};
+use crate::request::{explicit_null, kind, may_be_merged};
+use crate::schema::is_valid;
+use tfsdk::Value;
+
+/// Turns the unknown value that stands for the removal of an optional and computed argument into null.
+pub(crate) fn mark(
+    attributes: &'static [Attribute],
+    memory: &Memory,
+    prior: &Value,
+    plan: &mut Value,
+) {
+    visit(
+        attributes,
+        plan,
+        &Beside::root(prior, &Value::Null),
+        &mut |_, value, beside| {
+            if value.is_unknown() && memory.has(&beside.key, Fact::Configured) {
+                *value = Value::Null;
+            }
+            memory.covers(&beside.key)
+        },
+    );
+}
+
+/// The removals of one update request.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Removal<'a> {
+    pub attributes: &'static [Attribute],
+    pub update: &'a Operation,
+    pub memory: &'a Memory,
+    pub prior: &'a Value,
+}
+
+impl Removal<'_> {
+    /// `plan` with the values of the first request. Null is left to the body's style: omitted, null or `remove`.
+    pub(crate) fn first(self, plan: &Value) -> Value {
+        self.each(plan, self.prior, |attribute, beside, is_top| {
+            self.likeliest(attribute, beside, is_top)
+        })
+    }
+
+    /// `plan` with another value for each removed argument that `stored` still has.
+    pub(crate) fn second(self, plan: &Value, stored: &Value) -> Value {
+        self.each(plan, stored, |attribute, beside, is_top| {
+            let first = self.likeliest(attribute, beside, is_top);
+            let is_new_default =
+                attribute.presence == Presence::OptionalComputed && beside.other != beside.prior;
+            if is_zero(beside.other) || is_new_default || !attribute.returned {
+                return first;
+            }
+            let was_null = attribute.clear == Clear::Null || is_top && self.is_partial();
+            let is_nullable = attribute.clear == Clear::Null && attribute.is_reset();
+            match (first, attribute.kind) {
+                // The empty list of a nullable property is a value of its own.
+                (None, Kind::String | Kind::Boolean) if is_nullable => {
+                    zero(attribute, beside.other)
+                }
+                (first, _) if attribute.clear != Clear::ByBody => first,
+                // An empty map merges to nothing; its keys are then sent as null.
+                (Some(first), Kind::Map(_)) => Some(first),
+                (Some(_), _) => Some(explicit_null()),
+                (None, Kind::List(_) | Kind::Set(_)) if is_top && may_be_merged(self.update) => {
+                    Some(explicit_null())
+                }
+                // A number that stays may be the server's default, and 0 can do harm.
+                (None, Kind::Integer | Kind::Number)
+                    if !attribute.is_reset() || !may_be_merged(self.update) && !self.is_post() =>
+                {
+                    (!was_null).then(explicit_null)
+                }
+                (None, _) if !attribute.is_reset() && !was_null => Some(explicit_null()),
+                (None, _) => {
+                    zero(attribute, beside.other).or_else(|| (!was_null).then(explicit_null))
+                }
+            }
+        })
+    }
+
+    fn likeliest(self, attribute: &Attribute, beside: &Beside<'_>, is_top: bool) -> Option<Value> {
+        if !attribute.is_reset() || attribute.clear != Clear::ByBody {
+            return None;
+        }
+        // A plain PATCH has no defined meaning for null, and a value that is not returned cannot be checked.
+        let needs_value = is_top && may_be_merged(self.update) || !attribute.returned;
+        let has_empty = matches!(
+            attribute.kind,
+            Kind::String | Kind::Boolean | Kind::List(_) | Kind::Set(_) | Kind::Map(_)
+        );
+        let observed = self
+            .memory
+            .value(&beside.key, Fact::Default, &attribute.kind);
+        observed
+            .or_else(|| attribute.server_default())
+            .or_else(|| zero(attribute, &Value::Null).filter(|_| needs_value && has_empty))
+    }
+
+    fn each(
+        self,
+        plan: &Value,
+        stored: &Value,
+        choose: impl Fn(&Attribute, &Beside<'_>, bool) -> Option<Value>,
+    ) -> Value {
+        let mut plan = plan.clone();
+        visit(
+            self.attributes,
+            &mut plan,
+            &Beside::root(self.prior, stored),
+            &mut |attribute, value, beside| {
+                if !value.is_null() || beside.prior.is_null() {
+                    return attribute.is_argument() && value != beside.prior;
+                }
+                let is_top = std::ptr::eq(beside.prior, member(self.prior, attribute.name));
+                if attribute.is_argument() && !attribute.inline && attribute.sent != Sent::Never {
+                    *value = choose(attribute, beside, is_top).unwrap_or_default();
+                }
+                false
+            },
+        );
+        plan
+    }
+
+    fn is_partial(self) -> bool {
+        matches!(kind(self.update), Body::Changed | Body::JsonPatch)
+    }
+
+    fn is_post(self) -> bool {
+        self.update.method == Method::Post
+    }
+}
+
+/// The empty value, if the document allows it. That of an object clears each member that `stored` has.
+fn zero(attribute: &Attribute, stored: &Value) -> Option<Value> {
+    let zero = match attribute.kind {
+        Kind::String => Value::string(""),
+        Kind::Boolean => Value::Bool(false),
+        Kind::Integer | Kind::Number => Value::from(0_i64),
+        Kind::List(_) => Value::list([]),
+        Kind::Set(_) => Value::set([]),
+        Kind::Map(_) => Value::Map(std::collections::BTreeMap::new()),
+        Kind::Json if stored.as_str().is_some_and(|text| text.starts_with('{')) => {
+            Value::string("{}")
+        }
+        Kind::Object(members)
+            if members
+                .iter()
+                .all(|one| one.presence != Presence::Required && !one.is_form()) =>
+        {
+            Value::object(members.iter().filter(|one| one.is_shown()).map(|one| {
+                let own = member(stored, one.name);
+                let clears =
+                    !is_zero(own) && (one.presence == Presence::Optional || one.is_enforced());
+                let cleared = clears.then(|| one.server_default().or_else(|| zero(one, own)));
+                (one.name, cleared.flatten().unwrap_or_default())
+            }))
+        }
+        _ => return None,
+    };
+    is_valid(attribute, &zero).then_some(zero)
+}

@@ -1,0 +1,59 @@
+//! Keeps a secret that the API returned once, when later responses omit or mask it.
+
+use super::visit::{Beside, member, visit};
+use crate::declaration::{Attribute, Kind, Presence};
+use crate::equality::is_empty;
+use crate::reconcile::mask;
+use tfsdk::Value;
+
+/// Copies into `stored` each secret of `known` that the server generated and no longer shows.
+pub(crate) fn keep_secrets(attributes: &'static [Attribute], known: &Value, stored: &mut Value) {
+    if known == stored {
+        return;
+    }
+    visit(
+        attributes,
+        stored,
+        &Beside::root(known, &Value::Null),
+        &mut |attribute, value, beside| {
+            let known = beside.prior;
+            if value == known || is_empty(known) {
+                return false;
+            }
+            let is_hidden = is_empty(value)
+                || value
+                    .as_str()
+                    .zip(known.as_str())
+                    .is_some_and(|(shown, secret)| mask::abbreviates(shown, secret));
+            let is_secret = match attribute.presence {
+                Presence::Computed => beside.secret || has_secret(attribute, known),
+                Presence::OptionalComputed => beside.secret,
+                _ => false,
+            };
+            if is_hidden && is_secret && known.is_wholly_known() {
+                *value = known.clone();
+            }
+            !is_hidden
+        },
+    );
+}
+
+/// Documents often fail to mark a secret, and a lost one costs more than an outdated value.
+fn has_secret(attribute: &Attribute, value: &Value) -> bool {
+    const NOUNS: [&str; 6] = ["key", "token", "secret", "password", "credentials", "codes"];
+    let noun = attribute.name.rsplit('_').next().unwrap_or_default();
+    let is_token = |text: &str| {
+        text.len() >= 32
+            && text
+                .chars()
+                .all(|one| one.is_ascii_alphanumeric() || "_+=".contains(one))
+    };
+    !is_empty(value)
+        && match attribute.kind {
+            _ if attribute.sensitive || NOUNS.contains(&noun) => true,
+            Kind::Object(members) => members
+                .iter()
+                .any(|one| has_secret(one, member(value, one.name))),
+            _ => noun != "id" && value.as_str().is_some_and(is_token),
+        }
+}

@@ -1,0 +1,163 @@
+//! Distinguishes a value that the server normalised or completed from a write that it refused.
+
+use super::visit::{elements, member};
+use crate::declaration::{Attribute, Kind, Presence};
+use crate::equality::enum_members;
+use crate::response::decode_value;
+use std::collections::BTreeSet;
+use tfsdk::value::json::Json;
+use tfsdk::{AttributePath, Value};
+
+/// A value that many servers omit from responses: null, empty, `false` or 0.
+pub(crate) fn is_zero(value: &Value) -> bool {
+    match value.undynamic() {
+        Value::Bool(flag) => !flag,
+        Value::Number(number) => number.is_zero(),
+        Value::Object(members) => members.values().all(is_zero),
+        value => crate::equality::is_empty(value),
+    }
+}
+
+/// Whether two strings differ only in letter case, spaces, or a final dot or slash.
+pub(crate) fn is_respelled(left: &Value, right: &Value) -> bool {
+    folded(left) == folded(right)
+}
+
+fn folded(value: &Value) -> Value {
+    let Some(text) = value.as_str() else {
+        return value.clone();
+    };
+    let words: Vec<_> = text.split_whitespace().collect();
+    Value::String(words.join(" ").trim_end_matches(['.', '/']).to_lowercase())
+}
+
+/// One value before and after a write.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Write<'a> {
+    pub sent: &'a Value,
+    pub stored: &'a Value,
+    /// The prior state.
+    pub sent_before: &'a Value,
+    pub stored_before: &'a Value,
+}
+
+impl Write<'_> {
+    fn member(self, name: &str) -> Self {
+        Self {
+            sent: member(self.sent, name),
+            stored: member(self.stored, name),
+            sent_before: member(self.sent_before, name),
+            stored_before: member(self.stored_before, name),
+        }
+    }
+
+    /// Whether the server carried out the write, in its own spelling.
+    pub(super) fn was_accepted(self, attribute: &Attribute, kind: &Kind) -> bool {
+        match kind {
+            Kind::Object(members) if self.sent.is_null() => members
+                .iter()
+                .filter(|one| {
+                    matches!(one.presence, Presence::Required | Presence::Optional)
+                        || one.is_enforced()
+                })
+                .all(|one| {
+                    let own = self.member(one.name);
+                    one.server_default().as_ref() == Some(own.stored)
+                        || own.was_accepted(one, &one.kind)
+                }),
+            Kind::Json => {
+                let all =
+                    [self.sent, self.stored, self.sent_before, self.stored_before].map(parsed);
+                let [sent, stored, sent_before, stored_before] = all.each_ref();
+                Write {
+                    sent,
+                    stored,
+                    sent_before,
+                    stored_before,
+                }
+                .is_tolerable(false)
+            }
+            // Members such as `m` and `M` differ.
+            _ if !self.sent.is_null()
+                && self
+                    .stored
+                    .as_str()
+                    .is_some_and(|text| enum_members(attribute).contains(&text)) =>
+            {
+                false
+            }
+            _ => self.is_tolerable(!enum_members(attribute).is_empty()),
+        }
+    }
+
+    fn is_tolerable(self, is_enum: bool) -> bool {
+        match (self.sent.undynamic(), self.stored.undynamic()) {
+            (sent, stored) if is_respelled(sent, stored) || is_zero(sent) && is_zero(stored) => {
+                true
+            }
+            (Value::Null, _) => self.sent_before.is_null() || self.stored != self.stored_before,
+            (Value::String(sent), Value::String(stored)) => {
+                let is_scalar =
+                    |text: &str| text.parse::<i64>().is_ok() || text.parse::<bool>().is_ok();
+                let is_other = is_enum || stored.is_empty() || is_scalar(sent) && is_scalar(stored);
+                !is_other && self.follows_request()
+            }
+            (
+                Value::Map(sent) | Value::Object(sent),
+                Value::Map(stored) | Value::Object(stored),
+            ) => {
+                let mut names = sent.keys().chain(stored.keys());
+                names.all(|name| self.member(name).is_tolerable(is_enum))
+            }
+            (Value::List(_) | Value::Set(_), Value::List(_) | Value::Set(_)) => {
+                self.has_all_elements(is_enum)
+            }
+            _ => false,
+        }
+    }
+
+    /// A new value must change the stored one, and a value that was stored as sent must stay so.
+    fn follows_request(self) -> bool {
+        match self.sent == self.sent_before {
+            true => self.sent_before != self.stored_before,
+            false => self.stored != self.stored_before,
+        }
+    }
+
+    /// The server may add, reorder and respell elements. It must neither drop one nor keep a removed one.
+    fn has_all_elements(self, is_enum: bool) -> bool {
+        let [sent, stored, before] = [self.sent, self.stored, self.sent_before]
+            .map(|list| elements(list).iter().map(folded).collect::<BTreeSet<_>>());
+        let mut added: Vec<_> = stored.difference(&sent).collect();
+        if added.iter().any(|one| before.contains(one)) {
+            return false;
+        }
+        let is_only_reordered = sent == before && self.sent != self.sent_before;
+        if is_only_reordered && self.stored == self.sent_before {
+            return false;
+        }
+        sent.difference(&stored).all(|missing| {
+            let respelled = added.iter().position(|stored| {
+                let write = Write {
+                    sent: missing,
+                    stored,
+                    sent_before: &Value::Null,
+                    stored_before: &Value::Null,
+                };
+                write.is_tolerable(is_enum)
+            });
+            respelled.map(|at| added.remove(at)).is_some() && self.follows_request()
+        })
+    }
+}
+
+fn parsed(text: &Value) -> Value {
+    let json = text.as_str().and_then(|text| Json::parse(text).ok());
+    decode_value(
+        &Kind::Dynamic,
+        &json.unwrap_or_default(),
+        &AttributePath::root(),
+        "",
+        &mut Vec::new(),
+    )
+}

@@ -1,0 +1,148 @@
+//! Walks the attributes of a value at every depth, beside the prior state and the configuration.
+
+use super::pairing::pair;
+use crate::declaration::{Attribute, Kind};
+use crate::pointer;
+use tfsdk::Value;
+
+/// The key of an element that the prior state does not have. No fact is stored below it.
+pub(super) const NEW: &str = "new";
+
+/// The member of an object or a map; null if there is none.
+pub(crate) fn member<'a>(value: &'a Value, name: &str) -> &'a Value {
+    match value.undynamic() {
+        Value::Object(members) | Value::Map(members) => members.get(name).unwrap_or(&Value::Null),
+        _ => &Value::Null,
+    }
+}
+
+pub(super) fn elements(value: &Value) -> &[Value] {
+    value.as_elements().unwrap_or_default()
+}
+
+pub(super) fn collection(kind: &Kind, elements: Vec<Value>) -> Value {
+    match kind {
+        Kind::Set(_) => Value::set(elements),
+        _ => Value::List(elements),
+    }
+}
+
+pub(super) fn attribute_key(parent: &str, attribute: &Attribute) -> String {
+    match attribute.inline {
+        true => entry_key(parent, attribute.name),
+        false => format!("{parent}{}", pointer::of_attribute(attribute)),
+    }
+}
+
+pub(super) fn entry_key(parent: &str, name: &str) -> String {
+    format!("{parent}/{}", pointer::escape(name))
+}
+
+/// The counterparts of a visited value.
+#[derive(Clone, Debug)]
+pub(super) struct Beside<'a> {
+    /// The key of the prior value in the memory.
+    pub key: String,
+    pub prior: &'a Value,
+    /// A second value of the same shape: the configuration or a response.
+    pub other: &'a Value,
+    pub secret: bool,
+    /// Inside a set, or a list whose `other` has another order, `other` is only the best guess.
+    pub guessed: bool,
+}
+
+impl<'a> Beside<'a> {
+    pub(super) fn root(prior: &'a Value, other: &'a Value) -> Self {
+        Self {
+            key: String::new(),
+            prior,
+            other,
+            secret: false,
+            guessed: false,
+        }
+    }
+
+    pub(super) fn attribute(&self, attribute: &Attribute) -> Self {
+        Self {
+            key: attribute_key(&self.key, attribute),
+            secret: self.secret || attribute.sensitive,
+            ..self.entry(attribute.name)
+        }
+    }
+
+    fn entry(&self, name: &str) -> Self {
+        Self {
+            key: entry_key(&self.key, name),
+            prior: member(self.prior, name),
+            other: member(self.other, name),
+            ..*self
+        }
+    }
+}
+
+/// Returns whether to go on into the value.
+pub(super) type Visitor<'v> = dyn FnMut(&'static Attribute, &mut Value, &Beside<'_>) -> bool + 'v;
+
+pub(super) fn visit(
+    attributes: &'static [Attribute],
+    object: &mut Value,
+    beside: &Beside<'_>,
+    visitor: &mut Visitor<'_>,
+) {
+    let Some(members) = object.as_object_mut() else {
+        return;
+    };
+    for attribute in attributes {
+        if let Some(value) = members.get_mut(attribute.name) {
+            let beside = beside.attribute(attribute);
+            if visitor(attribute, value, &beside) {
+                inside(&attribute.kind, value, &beside, visitor);
+            }
+        }
+    }
+}
+
+fn inside(kind: &Kind, value: &mut Value, beside: &Beside<'_>, visitor: &mut Visitor<'_>) {
+    match (kind, &mut *value) {
+        (Kind::Object(attributes), value) => visit(attributes, value, beside, visitor),
+        (Kind::Map(Kind::Object(attributes)), Value::Map(entries)) => {
+            for (name, entry) in entries {
+                visit(attributes, entry, &beside.entry(name), visitor);
+            }
+        }
+        (
+            Kind::List(Kind::Object(attributes)) | Kind::Set(Kind::Object(attributes)),
+            Value::List(all) | Value::Set(all),
+        ) => {
+            let (priors, others) = (elements(beside.prior), elements(beside.other));
+            let partners = pair(all, priors).into_iter().zip(pair(all, others));
+            for (position, (element, (prior, other))) in all.iter_mut().zip(partners).enumerate() {
+                let beside = Beside {
+                    key: prior.map_or_else(|| NEW.to_owned(), |at| format!("{}/{at}", beside.key)),
+                    prior: prior.map_or(&Value::Null, |at| &priors[at]),
+                    other: other.map_or(&Value::Null, |at| &others[at]),
+                    guessed: beside.guessed
+                        || other != Some(position)
+                        || matches!(kind, Kind::Set(_)),
+                    ..*beside
+                };
+                visit(attributes, element, &beside, visitor);
+            }
+            *value = collection(kind, std::mem::take(all));
+        }
+        _ => {}
+    }
+}
+
+/// Whether `test` holds for an attribute at any depth. It spares most objects a walk.
+pub(super) fn any_attribute(kind: &Kind, test: fn(&Attribute) -> bool) -> bool {
+    match kind {
+        Kind::List(element) | Kind::Set(element) | Kind::Map(element) => {
+            any_attribute(element, test)
+        }
+        Kind::Object(attributes) => attributes
+            .iter()
+            .any(|one| test(one) || any_attribute(&one.kind, test)),
+        _ => false,
+    }
+}

@@ -1,0 +1,181 @@
+//! The last step of a create, an update and a read: from the object on the server to the state.
+
+use super::RestResource;
+use super::identity::fill;
+use crate::convergence::{Memory, keep_secrets, learn, recall};
+use crate::exchange::Exchange;
+use crate::findings::Finding;
+use crate::reconcile::{Against, Difference, reconcile};
+use crate::request::{Content, Sending};
+use std::sync::{Arc, PoisonError};
+use tfsdk::{Diagnostics, PrivateState, Value};
+
+/// An accepted create or update.
+#[derive(Clone, Copy)]
+pub(super) struct Written<'a> {
+    pub exchange: &'a Exchange<'a>,
+    /// As Terraform planned it.
+    pub content: Content<'a>,
+    /// The state so far. It has the identity, and the secrets that were returned once.
+    pub known: &'a Value,
+    pub requests: &'a [Sending<'a>],
+}
+
+/// The object after a write.
+pub(super) struct Observed {
+    /// As the server has it.
+    pub stored: Value,
+    /// The same without the harmless differences.
+    pub recalled: Value,
+    pub memory: Memory,
+}
+
+impl RestResource {
+    /// The memory at the start of this RPC.
+    pub(super) fn memory(&self) -> Arc<Memory> {
+        self.memory
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
+            .clone()
+    }
+
+    pub(super) fn use_memory(&self, memory: Memory) {
+        *self.memory.lock().unwrap_or_else(PoisonError::into_inner) = Arc::new(memory);
+    }
+
+    /// The state after a read.
+    pub(super) fn refreshed(&self, prior: &Value, mut stored: Value) -> Value {
+        let attributes = self.declaration.attributes;
+        keep_secrets(attributes, prior, &mut stored);
+        self.take_foreign(prior, &mut stored);
+        recall(attributes, &self.memory(), prior, &mut stored);
+        reconcile(attributes, prior, &stored, Against::State).value
+    }
+
+    /// The state after a write. Repairs the object once if it is not as planned, and warns of what remains.
+    pub(super) async fn settle(
+        &self,
+        written: Written<'_>,
+        stored: Value,
+        private: &mut PrivateState,
+        diagnostics: &mut Diagnostics,
+    ) -> Value {
+        let mut observed = self.observe(written, stored);
+        if let Some(repair) = self.plan_repair(written, &observed) {
+            match Box::pin(self.repair(written, &repair)).await {
+                Ok(mut stored) => {
+                    keep_secrets(self.declaration.attributes, &observed.stored, &mut stored);
+                    observed = self.observe(written, stored);
+                    if repair.was_blanked {
+                        observed.memory.mark_blanks_omitted();
+                    }
+                }
+                Err(failure) => repair.report(&failure, diagnostics),
+            }
+        }
+        let attributes = self.declaration.attributes;
+        let mut reconciled = reconcile(
+            attributes,
+            written.content.plan,
+            &observed.recalled,
+            Against::Plan,
+        );
+        reconciled
+            .differences
+            .extend(self.not_reset(written.content, &observed));
+        let findings: Vec<_> = reconciled
+            .differences
+            .iter()
+            .map(|one| self.warn(written, one, diagnostics))
+            .collect();
+        Finding::save(&findings, private);
+        observed.memory.save(private);
+        reconciled.value
+    }
+
+    fn observe(&self, written: Written<'_>, mut stored: Value) -> Observed {
+        let attributes = self.declaration.attributes;
+        let Content {
+            config,
+            plan,
+            prior,
+            ..
+        } = written.content;
+        fill(&mut stored, &self.identity(), written.known);
+        keep_secrets(attributes, written.known, &mut stored);
+        keep_secrets(attributes, prior, &mut stored);
+        self.take_foreign(plan, &mut stored);
+        let memory = learn(attributes, &self.memory(), [config, prior, &stored]);
+        let mut recalled = stored.clone();
+        recall(attributes, &memory, plan, &mut recalled);
+        Observed {
+            stored,
+            recalled,
+            memory,
+        }
+    }
+
+    /// Removed arguments that were left to the server and still have their value. The plan had them as unknown.
+    fn not_reset(&self, content: Content<'_>, observed: &Observed) -> Vec<Difference> {
+        let plan = self.with_removals(content);
+        if plan == *content.plan {
+            return Vec::new();
+        }
+        let mut kept = reconcile(
+            self.declaration.attributes,
+            &plan,
+            &observed.recalled,
+            Against::Plan,
+        )
+        .differences;
+        kept.retain(|one| {
+            let stored = observed.recalled.get(&one.path);
+            content.plan.get(&one.path).is_some_and(Value::is_unknown)
+                && stored == content.prior.get(&one.path)
+                && !stored.is_some_and(crate::convergence::is_zero)
+        });
+        kept
+    }
+
+    fn warn(
+        &self,
+        written: Written<'_>,
+        difference: &Difference,
+        diagnostics: &mut Diagnostics,
+    ) -> Finding {
+        let (exchange, path) = (written.exchange, &difference.path);
+        let [planned, returned] = match &difference.values {
+            Some((planned, returned)) => {
+                [planned, returned].map(|value| exchange.shown(value).to_string())
+            }
+            None => ["(sensitive value)"; 2].map(str::to_owned),
+        };
+        let [config, prior, plan] = [
+            written.content.config,
+            written.content.prior,
+            written.content.plan,
+        ]
+        .map(|object| {
+            object
+                .get(path)
+                .filter(|value| !value.is_null() && !value.is_unknown())
+        });
+        let is_removed = prior.is_some() && plan.is_none();
+        let (summary, cause) =
+            match is_removed || written.requests.iter().any(|request| request.has(path)) {
+                true => ("The API has not taken a value as planned", ""),
+                false => (
+                    "The API has a value that was not planned",
+                    " The request did not have the value, so the API has set it by itself.",
+                ),
+            };
+        let finding = Finding::of(self.declaration, difference, config.is_some());
+        let detail = format!(
+            "`{}` was planned as {planned}, but the API returns {returned}.{cause} The next refresh shows what the API has.\n\n{}",
+            exchange.shown_text(&path.to_string()),
+            finding.advice(self.declaration)
+        );
+        diagnostics.attribute_warning(path.clone(), summary, detail);
+        finding
+    }
+}

@@ -1,0 +1,218 @@
+//! One more update, when the response to a write shows that the server blanked or kept values against the plan.
+
+use crate::convergence::{is_zero, member, plan::follow_server, restore_blanked, restore_filled};
+use crate::declaration::{Attribute, Body, Operation, Step};
+use crate::exchange::fitting;
+use crate::failure::Failure;
+use crate::findings::Mismatch;
+use crate::reconcile::{Against, Difference, reconcile};
+use crate::request::{Content, Phase, carries, changed, is_merge_patch, kind, with_nulls};
+use crate::resource::RestResource;
+use crate::resource::identity::put;
+use crate::resource::settle::{Observed, Written};
+use tfsdk::{Diagnostics, Value};
+
+/// An update from `prior` to `plan`.
+pub(in crate::resource) struct Repair {
+    update: &'static Operation,
+    plan: Value,
+    prior: Value,
+    /// Attributes with removed values that the server kept.
+    kept: Vec<&'static str>,
+    /// Attributes with planned values that the server does not have.
+    lost: Vec<&'static str>,
+    /// Whether the server blanked values because the update left them out.
+    pub was_blanked: bool,
+}
+
+impl RestResource {
+    /// `None` if the object is as planned, or if the request would only repeat the first.
+    pub(in crate::resource) fn plan_repair(
+        &self,
+        written: Written<'_>,
+        observed: &Observed,
+    ) -> Option<Repair> {
+        let (binding, attributes) = (self.declaration.binding, self.declaration.attributes);
+        let update = binding
+            .update
+            .as_ref()
+            .filter(|update| update.told.is_none())?;
+        if binding.element.is_some() || binding.read.is_none() {
+            return None;
+        }
+        let content = written.content;
+        let planned = reconcile(
+            attributes,
+            &self.with_removals(content),
+            &observed.recalled,
+            Against::Plan,
+        );
+        let (memory, mut target) = (self.memory(), planned.value);
+        follow_server(
+            attributes,
+            [content.config, &observed.recalled],
+            &mut target,
+        );
+        let mut restored = target.clone();
+        restore_blanked(
+            attributes,
+            &memory,
+            [content.prior, &observed.stored],
+            &mut restored,
+        );
+        if planned.differences.is_empty() && restored == target {
+            return None;
+        }
+        let differences =
+            reconcile(attributes, &target, &observed.recalled, Against::Plan).differences;
+        let removal = self.removal(update, &memory, content.prior);
+        let first = removal.first(&restored);
+        let plan = removal.second(&restored, &observed.recalled);
+        let mut repair = Repair {
+            update,
+            prior: plan.clone(),
+            plan,
+            kept: Vec::new(),
+            lost: Vec::new(),
+            was_blanked: false,
+        };
+        for attribute in attributes
+            .iter()
+            .filter(|one| !one.replaces && carries(update, one, Phase::Update))
+        {
+            let name = attribute.name;
+            repair.clear_again(
+                attribute,
+                [&first, content.prior, &observed.recalled].map(|one| member(one, name)),
+            );
+            let has = |mismatch| {
+                differences
+                    .iter()
+                    .any(|one| is_in(one, name) && one.mismatch == mismatch)
+            };
+            let is_blank =
+                has(Mismatch::Missing) || member(&restored, name) != member(&target, name);
+            if (is_blank || has(Mismatch::Changed)) && self.can_send_more(update, content.phase) {
+                repair.lost.push(name);
+                repair.was_blanked |= is_blank
+                    && !changed(
+                        attribute,
+                        member(content.plan, name),
+                        member(content.prior, name),
+                    );
+            }
+        }
+        if !repair.lost.is_empty() || memory.blanks_omitted() {
+            let resent = self.resent(
+                content.config,
+                &repair.plan,
+                repair.was_blanked || memory.blanks_omitted(),
+            );
+            for name in resent
+                .iter()
+                .chain(&repair.lost)
+                .filter(|name| !repair.kept.contains(name))
+            {
+                put(&mut repair.prior, name, Value::Null);
+            }
+        }
+        for object in [&mut repair.plan, &mut repair.prior] {
+            restore_filled(attributes, &observed.memory, &target, object);
+        }
+        (!repair.kept.is_empty() || !repair.lost.is_empty()).then_some(repair)
+    }
+
+    /// Whether an update with all values differs from the request that was sent.
+    fn can_send_more(&self, update: &Operation, phase: Phase) -> bool {
+        match (phase, &self.declaration.binding.create) {
+            (Phase::Create, Some(create)) => {
+                (create.method, create.path) != (update.method, update.path)
+            }
+            _ => kind(update) == Body::Changed,
+        }
+    }
+
+    /// The attributes that a partial update repeats for a server that needs the whole object.
+    pub(super) fn resent(
+        &self,
+        config: &Value,
+        plan: &Value,
+        blanks_omitted: bool,
+    ) -> Vec<&'static str> {
+        let identity = self.identity();
+        let resent = self.declaration.attributes.iter().filter(|one| {
+            let has_value = !member(config, one.name).is_null() || !is_zero(member(plan, one.name));
+            one.is_argument()
+                && has_value
+                && !one.replaces
+                && (one.returned || blanks_omitted)
+                && !identity.contains(&one.name)
+        });
+        resent.map(|one| one.name).collect()
+    }
+
+    /// Sends the repair, and returns the object after it.
+    pub(in crate::resource) async fn repair(
+        &self,
+        written: Written<'_>,
+        repair: &Repair,
+    ) -> Result<Value, Failure> {
+        let Written {
+            exchange, known, ..
+        } = written;
+        let content = Content {
+            phase: Phase::Update,
+            config: written.content.config,
+            plan: &repair.plan,
+            prior: &repair.prior,
+        };
+        let accepted = self
+            .send_update(exchange, repair.update, known, content)
+            .await?
+            .carried_out()?;
+        let underway = self.underway(Step::Update, exchange, &accepted, known);
+        let waited = self.wait(exchange, &underway, known, known).await;
+        waited.map_err(|trouble| trouble.failure())?;
+        let found = self.fetch(exchange, known).await?;
+        let found = found.ok_or_else(|| Failure::new("The object was not found afterwards."))?;
+        let found = self.agreed(exchange, known, found).await?;
+        fitting(exchange, &found).map(|()| found.value)
+    }
+}
+
+impl Repair {
+    /// Includes `attribute` if there is another way to clear what the server kept of it.
+    fn clear_again(&mut self, attribute: &Attribute, [first, prior, stored]: [&Value; 3]) {
+        let mut value = member(&self.plan, attribute.name).clone();
+        if !is_merge_patch(self.update) {
+            value = with_nulls(attribute, [&value, prior, stored]);
+        }
+        if value != *first {
+            put(&mut self.plan, attribute.name, value);
+            put(&mut self.prior, attribute.name, prior.clone());
+            self.kept.push(attribute.name);
+        }
+    }
+
+    /// The first write has succeeded, so a failed repair is a warning.
+    pub(in crate::resource) fn report(&self, failure: &Failure, diagnostics: &mut Diagnostics) {
+        match self.kept.as_slice() {
+            [] => diagnostics.warning(
+                "The API did not store all values",
+                format!("`{}` differed from the plan, and another update failed: {failure}", self.lost.join("`, `")),
+            ),
+            kept => diagnostics.warning(
+                "The API kept removed keys",
+                format!(
+                    "The API kept values that were removed from `{}`, and clearing them failed: {failure}\n\n\
+                     Add them to the configuration, or remove them outside Terraform.",
+                    kept.join("`, `")
+                ),
+            ),
+        };
+    }
+}
+
+fn is_in(difference: &Difference, attribute: &str) -> bool {
+    matches!(difference.path.steps(), [tfsdk::Step::Attribute(name), ..] if name == attribute)
+}

@@ -1,0 +1,90 @@
+//! The main request of an update: the plan, with values for removed arguments and with what the server filled in.
+
+use crate::convergence::removal::{self, Removal};
+use crate::convergence::{Memory, member, plan::echo_versions, restore_filled};
+use crate::declaration::Operation;
+use crate::exchange::{Accepted, Exchange, Refusal, Reply};
+use crate::failure::Failure;
+use crate::request::Content;
+use crate::resource::RestResource;
+use crate::resource::identity::put;
+use tfsdk::Value;
+
+impl RestResource {
+    /// The plan with null for every removed argument.
+    pub(in crate::resource) fn with_removals(&self, content: Content<'_>) -> Value {
+        let mut plan = content.plan.clone();
+        removal::mark(
+            self.declaration.attributes,
+            &self.memory(),
+            content.prior,
+            &mut plan,
+        );
+        plan
+    }
+
+    pub(super) fn removal<'a>(
+        &self,
+        update: &'a Operation,
+        memory: &'a Memory,
+        prior: &'a Value,
+    ) -> Removal<'a> {
+        Removal {
+            attributes: self.declaration.attributes,
+            update,
+            memory,
+            prior,
+        }
+    }
+
+    /// Sends the update. If the server rejects the way in which it clears values, tries the other way.
+    pub(super) async fn request_update(
+        &self,
+        exchange: &Exchange<'_>,
+        update: &'static Operation,
+        arguments: &Value,
+        content: Content<'_>,
+    ) -> Result<Accepted, Failure> {
+        let (attributes, memory) = (self.declaration.attributes, self.memory());
+        let [mut plan, mut prior] = [content.plan, content.prior].map(|object| {
+            let mut object = object.clone();
+            restore_filled(attributes, &memory, content.prior, &mut object);
+            object
+        });
+        echo_versions(attributes, content.prior, &mut plan);
+        if memory.blanks_omitted() {
+            for name in self.resent(content.config, &plan, true) {
+                if member(&plan, name) == member(&prior, name) {
+                    put(&mut prior, name, Value::Null);
+                }
+            }
+        }
+        let removal = self.removal(update, &memory, content.prior);
+        let (first, second) = (removal.first(&plan), removal.second(&plan, content.prior));
+        let send = |plan| {
+            self.send_update(
+                exchange,
+                update,
+                arguments,
+                Content {
+                    plan,
+                    prior: &prior,
+                    ..content
+                },
+            )
+        };
+        match send(&first).await? {
+            Reply::Gone(failure) => {
+                Err(failure
+                    .and("The object does not exist any more. Plan again to have it made anew."))
+            }
+            Reply::Refused(failure, Refusal::Other) if second != first => {
+                match send(&second).await? {
+                    Reply::Refused(_, Refusal::Other) => Err(failure),
+                    reply => reply.carried_out(),
+                }
+            }
+            reply => reply.carried_out(),
+        }
+    }
+}
