@@ -42,6 +42,7 @@ pub(crate) fn model(case: &Path) -> Provider {
         more_documents: read("second.yaml").into_iter().collect(),
         mapping: read("mapping.yaml"),
         fallback_name: "sample".to_owned(),
+        lock: generator::evolve::Lock::of_version(generator::mapping::version::Version::One),
         ..Inputs::default()
     };
     let mut sink = Sink::default();

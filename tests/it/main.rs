@@ -4,6 +4,7 @@ mod acceptance;
 mod awkward;
 mod commands;
 mod compatibility;
+mod convergence;
 mod diagnostics;
 mod evolve;
 mod examples;

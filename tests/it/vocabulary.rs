@@ -7,6 +7,14 @@ use std::collections::BTreeMap;
 
 /// Words that the kiosk does not use, and why.
 const UNUSED: &[(&str, &str)] = &[
+    (
+        "Attribute::resets",
+        "of mapping version 2, which Prefect's crate has",
+    ),
+    (
+        "Attribute::resets_to",
+        "of mapping version 2, which Prefect's crate has",
+    ),
     ("Body::ByMethod", "the default, which is left out"),
     ("Equality::Exact", "the default, which is left out"),
     (

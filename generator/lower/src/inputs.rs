@@ -59,6 +59,9 @@ pub fn load(
             .name
             .get_or_insert_with(|| previous.name.clone());
     }
+    mapping.version = mapping
+        .version
+        .or_else(|| inputs.lock.mapping_version(&name));
     match sink.has_errors() {
         true => Err(Box::new(api.into_sources())),
         false => Ok((api, mapping)),

@@ -27,6 +27,7 @@ mod path_parameter;
 mod precondition;
 mod reasons;
 mod refused;
+mod reset;
 mod search;
 mod server;
 mod setting;
@@ -62,6 +63,7 @@ pub use parameter::{Argument, BYTES, Part, Style, Whole};
 pub use path_parameter::PathParameter;
 pub use precondition::IfMatch;
 pub use reasons::{NEEDED, Reasons};
+pub use reset::Reset;
 pub use search::Search;
 pub use server::{Endpoint, Server, Variable};
 pub use setting::Setting;
@@ -78,6 +80,9 @@ use std::collections::BTreeMap;
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, remote = "Self")] // `format` wraps the derived code.
 pub struct Provider {
+    /// The `version` of the mapping whose rules were followed; absent for 1.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub mapping_version: Option<u8>,
     /// The prefix of all type names.
     pub name: String,
     /// The source address without a host: `namespace/name`.
@@ -263,6 +268,8 @@ pub struct Attribute {
     /// What is sent when it is removed from the configuration.
     #[serde(default, skip_serializing_if = "Clear::is_usual")]
     pub clear: Clear,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub reset: Option<Reset>,
     #[serde(default)]
     pub equality: Equality,
     #[serde(default, skip_serializing_if = "Option::is_none")]

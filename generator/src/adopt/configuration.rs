@@ -2,7 +2,7 @@
 
 use super::expression::{Expression, Members, encodable};
 use super::{Names, secret};
-use crate::model::{Attribute, AttributeMap, Kind, Presence, Resource};
+use crate::model::{Attribute, AttributeMap, Kind, Literal, Presence, Reset, Resource};
 use crate::view::hcl::quoted;
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_testing::Value;
@@ -107,6 +107,7 @@ impl<'a> Builder<'a> {
             Presence::Computed | Presence::Constant => false,
             Presence::Required => true,
             _ if value.is_null() => false,
+            _ if is_reset_if_omitted(attribute, value) => true,
             Presence::OptionalComputed if attribute.default.is_none() && parent.is_none() => {
                 self.detail == Detail::Full && !secret && attribute.deprecated.is_empty()
             }
@@ -212,5 +213,18 @@ impl<'a> Builder<'a> {
             }
             _ => Expression::of(value),
         }
+    }
+}
+
+/// Whether the provider plans the default for this value unless the configuration has it.
+fn is_reset_if_omitted(attribute: &Attribute, value: &Value) -> bool {
+    match (attribute.effective_reset(), value) {
+        (Some(Reset::To(default)), value) => match (&**default, value) {
+            (Literal::Boolean(default), Value::Bool(value)) => default != value,
+            (Literal::String(default), Value::String(value)) => default != value,
+            _ => true,
+        },
+        (Some(_), Value::Bool(value)) => *value,
+        _ => false,
     }
 }

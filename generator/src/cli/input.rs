@@ -141,11 +141,10 @@ pub fn mapping_path(input: &InputArguments) -> Option<PathBuf> {
 
 /// The lock that `--lock` names.
 pub fn lock(input: &InputArguments) -> Lock {
-    input
-        .lock
-        .as_deref()
-        .map(Lock::in_crate)
-        .unwrap_or_default()
+    input.lock.as_deref().map_or_else(
+        || Lock::below(Path::new(super::regenerate::GENERATED)).ignored(),
+        Lock::in_crate,
+    )
 }
 
 /// Parses the files that the arguments name, or prints why it cannot.

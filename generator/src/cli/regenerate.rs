@@ -25,11 +25,15 @@ pub const GENERATED: &str = "generated";
 
 /// The lock in the output folder.
 pub fn lock(arguments: &ProviderArguments) -> Lock {
-    match &arguments.out {
-        _ if arguments.no_lock => Lock::default(),
+    let lock = match &arguments.out {
         _ if arguments.input.lock.is_some() => super::input::lock(&arguments.input),
         Some(folder) => Lock::in_crate(folder),
         None => Lock::below(Path::new(GENERATED)),
+    };
+    if arguments.no_lock {
+        lock.ignored()
+    } else {
+        lock
     }
 }
 

@@ -84,6 +84,11 @@ fn attribute(
             _ => made.default(leak(literal(value))),
         };
     }
+    made = match attribute.effective_reset() {
+        Some(model::Reset::To(value)) => made.resets_to(leak(literal(value))),
+        Some(_) => made.resets(),
+        None => made,
+    };
     made.replaces = attribute.replaces;
     made.returned = attribute.returned == model::Returned::Always;
     made.sensitive = attribute.sensitive;
@@ -97,7 +102,7 @@ fn attribute(
     } else if attribute.inline {
         made = made.inline();
     }
-    made.clear = same_variant!(attribute.clear, Clear => Clear:
+    made.clear = same_variant!(attribute.effective_clear(), Clear => Clear:
         ByBody Null AlwaysNull Empty Omit);
     let named = attribute.inline || attribute.wire == name || attribute.wire.is_empty();
     made = match attribute.sent_at.as_str() {

@@ -36,7 +36,7 @@ impl Draft {
     /// The least mapping under which the document is read as the other tool reads it.
     pub fn start(origin: Origin<'_>) -> Self {
         let mut root = Node::default();
-        root.entry("version").raw("1");
+        root.entry("version").raw("2");
         root.entry("provider");
         match origin {
             Origin::Speakeasy => root.entry("extensions").list([speakeasy::FAMILY]),

@@ -1,7 +1,7 @@
 //! Deletes what tests left behind in a real account, through the provider's list resources.
 
+use crate::Cases;
 use crate::driver::json;
-use crate::{Cases, Values};
 use serde_json::Value as Json;
 use std::collections::BTreeMap;
 pub use tfsdk_cases::Listing;

@@ -107,6 +107,8 @@ pub fn attributes(text: &str) -> Attributes {
                 ))
             },
         ),
+        ("reset", plain::resetting(None)),
+        ("reset_to", plain::resetting(Some(true))),
         (
             "json",
             Attribute {
@@ -446,6 +448,7 @@ pub fn provider(text: &str) -> Provider {
         tests: true,
         objects: BTreeMap::new(),
         candidates: BTreeMap::new(),
+        mapping_version: None,
         skipped: vec![Skipped {
             subject: text.to_owned(),
             reason: text.to_owned(),

@@ -10,6 +10,7 @@ mod provider;
 mod read;
 mod resource;
 mod schema;
+pub mod version;
 
 pub use attribute::rule::{Rule, combine};
 pub use attribute::validate::{Related, RelationMapping};
@@ -42,6 +43,8 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The whole file.
 #[derive(Clone, Debug, Default)]
 pub struct Mapping {
+    /// Where the file states none, loading takes that of the existing crate.
+    pub version: Option<version::Version>,
     pub provider: ProviderMapping,
     /// By type name without the provider's prefix.
     pub resources: BTreeMap<String, ResourceMapping>,

@@ -8,6 +8,7 @@ mod syntax;
 use super::attribute::equality::{EQUALITIES, equality};
 use super::keys::{Block, FAMILIES};
 use super::resource::destroy::literal;
+use super::version::Version;
 use super::{
     AttributeMapping, Mapping, OperationMapping, Order, Placed, ResourceMapping, Step, Typed, keys,
 };
@@ -19,7 +20,7 @@ use std::collections::BTreeMap;
 
 /// What helps when a mapping says nothing.
 pub const NOTHING: &str =
-    "begin with `version: 1`, or remove the file: everything is generated without one";
+    "begin with `version: 2`, or remove the file: everything is generated without one";
 
 const TYPE: &str = "`json`, `dynamic`, `string`, `number`, `integer`, `bool`, or a collection such as \
                     `set` or `map(string)`";
@@ -43,8 +44,13 @@ impl Reader<'_> {
         for (key, value, place) in self.members(tree, at, &keys::MAPPING) {
             match key {
                 "version" => match value {
-                    Tree::Number(digits) if digits.as_ref() == "1" => {}
-                    _ => self.wrong(&place, value, "`1`, the only version there is"),
+                    Tree::Number(digits) if digits.as_ref() == "1" => {
+                        mapping.version = Some(Version::One)
+                    }
+                    Tree::Number(digits) if digits.as_ref() == "2" => {
+                        mapping.version = Some(Version::Two)
+                    }
+                    _ => self.wrong(&place, value, "`1` or `2`"),
                 },
                 "$schema" => drop(self.text(value, &place)),
                 "include" => {}

@@ -26,6 +26,6 @@ fn attribute(old: &Attribute, new: &Attribute) -> bool {
     }
     equal! {
         wire sent_at presence plan replaces replaces_when sent returned sensitive write_only
-        inline whole clear equality default validators deprecated
+        inline whole clear reset equality default validators deprecated
     }
 }

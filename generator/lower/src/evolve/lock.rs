@@ -3,6 +3,7 @@
 //! It is the only record of names, schemas and upgrades, so no second file can disagree with it.
 
 use crate::diagnostic::{Sink, Stopped};
+use crate::mapping::version::Version;
 use crate::model::Provider;
 use crate::source::Sources;
 use crate::{naming, replay};
@@ -16,6 +17,9 @@ pub const AFRESH: &str = "if the provider is not released yet, `--no-lock` start
 #[derive(Clone, Debug, Default)]
 pub struct Lock {
     place: Option<Place>,
+    /// Only the mapping version of the crate counts.
+    is_ignored: bool,
+    version: Option<Version>,
     model: Arc<OnceLock<Option<Provider>>>,
     /// Nothing will be generated, so a state that cannot be upgraded is no error.
     pub(super) is_preview: bool,
@@ -64,12 +68,44 @@ impl Lock {
     /// Reads the model of the provider `name`, unless that was done.
     pub fn open(&self, name: &str, sources: &Sources, sink: &mut Sink) -> Option<&Provider> {
         if self.model.get().is_none() {
-            let model = self.file(name).map(|path| read(&path, sources, sink));
+            let model = self
+                .file(name)
+                .filter(|_| !self.is_ignored)
+                .map(|path| read(&path, sources, sink));
             // With `--watch` the next run must not take a broken lock for none.
             let model = model.transpose().ok()?;
             self.model.get_or_init(|| model);
         }
         self.previous()
+    }
+
+    /// Starts afresh, but by the rules that the crate was generated with.
+    #[must_use]
+    pub fn ignored(self) -> Self {
+        Self {
+            is_ignored: true,
+            ..self
+        }
+    }
+
+    /// No model, but the version for a mapping that states none.
+    pub fn of_version(version: Version) -> Self {
+        Self {
+            version: Some(version),
+            ..Self::default()
+        }
+    }
+
+    /// The mapping version of the existing crate.
+    pub fn mapping_version(&self, name: &str) -> Option<Version> {
+        let recorded = match self.previous() {
+            Some(model) => model.mapping_version,
+            None if self.version.is_some() => return self.version,
+            // An ignored lock may be damaged, so it is not parsed.
+            None => crate::source::top_level_value(&self.file(name)?, "mapping_version")
+                .and_then(|text| text.parse().ok()),
+        };
+        Some(Version::of_recorded(recorded))
     }
 
     fn file(&self, name: &str) -> Option<PathBuf> {

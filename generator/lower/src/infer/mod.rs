@@ -17,6 +17,7 @@ mod operations;
 mod pagination;
 mod path_template;
 mod paths;
+pub(crate) mod prose;
 mod request_fields;
 pub(crate) mod responses;
 pub(crate) mod roles;

@@ -61,3 +61,51 @@ pub fn is_touched(name: &str, schema: &Schema, kind: &Kind) -> bool {
     let is_time = schema.format == "date-time";
     single && (CERTAIN.contains(&name) || is_time && OF_TIMES.contains(&name))
 }
+
+/// Names of a version that an update sends back for optimistic locking.
+pub fn is_lock_version(name: &str) -> bool {
+    matches!(name, "resource_version" | "lock_version" | "row_version")
+}
+
+/// Names of values that a server derives or manages when the request has none.
+pub fn is_chosen(name: &str) -> bool {
+    const CHOSEN: [&str; 13] = [
+        "name",
+        "slug",
+        "key",
+        "code",
+        "identifier",
+        "namespace",
+        "kind",
+        "api_version",
+        "version",
+        "revision",
+        "status",
+        "state",
+        "href",
+    ];
+    CHOSEN.contains(&name)
+        || is_lock_version(name)
+        || is_stable(name) && !matches!(name, "url" | "metadata")
+}
+
+/// Names of text for people.
+pub fn is_free_text(name: &str) -> bool {
+    const NOUNS: [&str; 12] = [
+        "description",
+        "comment",
+        "comments",
+        "note",
+        "notes",
+        "summary",
+        "message",
+        "text",
+        "bio",
+        "website",
+        "homepage",
+        "reason",
+    ];
+    name.rsplit('_')
+        .next()
+        .is_some_and(|noun| NOUNS.contains(&noun))
+}

@@ -38,6 +38,7 @@ fn printed(case: &Path) -> Result<(String, Vec<String>), String> {
         mapping: read("mapping.yaml")?,
         fallback_name: "sample".to_owned(),
         name: None,
+        lock: gen_lower::evolve::Lock::of_version(gen_input::mapping::version::Version::One),
         ..Inputs::default()
     };
     let mut sink = Sink::default();

@@ -6,6 +6,7 @@ pub mod glob;
 mod limits;
 mod locate;
 mod parse;
+mod peek;
 mod pointer;
 pub mod quote;
 mod read;
@@ -19,6 +20,7 @@ mod tests;
 
 pub use file_type::FileType;
 pub use locate::Place;
+pub use peek::top_level_value;
 pub use pointer::{Pointer, percent_decoded};
 pub use read::bytes::{STDIN, stream_name};
 pub use read::within::normal;

@@ -60,15 +60,29 @@ pub(crate) fn make_configurable(resource: &Resource, memory: &mut Memory, state:
 }
 
 /// The same for the values of an adopted object that `plan` lacks: a plan to create it did not show their removal.
-pub(crate) fn hide_unconfigured(attributes: &'static [Attribute], plan: &Value, state: &mut Value) -> Memory {
+pub(crate) fn hide_unconfigured(
+    attributes: &'static [Attribute],
+    plan: &Value,
+    state: &mut Value,
+) -> Memory {
     let (mut memory, stored) = (Memory::default(), state.clone());
-    visit(attributes, state, &Beside::root(&stored, plan), &mut |attribute, value, beside| {
-        if attribute.is_reset() && beside.other.is_null() && !value.is_null() {
-            let secret = beside.secret || holds_secrets(&attribute.kind);
-            memory.record(&beside.key, &attribute.kind, [&Value::Null, &std::mem::take(value)], secret);
-        }
-        beside.other.as_object().is_some()
-    });
+    visit(
+        attributes,
+        state,
+        &Beside::root(&stored, plan),
+        &mut |attribute, value, beside| {
+            if attribute.is_reset() && beside.other.is_null() && !value.is_null() {
+                let secret = beside.secret || holds_secrets(&attribute.kind);
+                memory.record(
+                    &beside.key,
+                    &attribute.kind,
+                    [&Value::Null, &std::mem::take(value)],
+                    secret,
+                );
+            }
+            beside.other.as_object().is_some()
+        },
+    );
     memory
 }
 

@@ -212,10 +212,12 @@ impl RestResource {
         let mut current = current.clone();
         self.take_foreign(expected, &mut current);
         let current = reconcile(attributes, expected, &current, Against::State).value;
-        let differs =
-            |one: &&Attribute| {
-// `expected` may have a value as configured, or as the server filled it in.
-[&current, &recalled].iter().all(|found| changed(one, at(expected, one.name), at(found, one.name))) };
+        let differs = |one: &&Attribute| {
+            // `expected` may have a value as configured, or as the server filled it in.
+            [&current, &recalled]
+                .iter()
+                .all(|found| changed(one, at(expected, one.name), at(found, one.name)))
+        };
         attributes
             .iter()
             .filter(differs)

@@ -159,6 +159,7 @@ fn found(source: &model::DataSource) -> model::Attribute {
         returned: model::Returned::Always,
         sensitive: false,
         write_only: false,
+        reset: None,
         inline: false,
         whole: false,
         sent_at: String::new(),

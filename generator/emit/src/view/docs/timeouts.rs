@@ -68,6 +68,7 @@ fn optional(kind: model::Kind, description: String) -> Attribute {
         returned: model::Returned::Never,
         sensitive: false,
         write_only: false,
+        reset: None,
         inline: false,
         clear: model::Clear::ByBody,
         whole: false,

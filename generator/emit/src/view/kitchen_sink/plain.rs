@@ -14,6 +14,7 @@ pub fn attribute(kind: Kind, presence: Presence) -> Attribute {
         returned: Returned::Always,
         sensitive: false,
         write_only: false,
+        reset: None,
         inline: false,
         whole: false,
         sent_at: String::new(),
@@ -84,5 +85,16 @@ pub fn state(text: &str) -> State {
             derived: Vec::new(),
         }],
         moved_from: vec![text.to_owned()],
+    }
+}
+
+pub fn resetting(default: Option<bool>) -> Attribute {
+    use crate::model::{Literal, Reset};
+    let reset = default.map_or(Reset::Server, |value| {
+        Reset::To(Box::new(Literal::Boolean(value)))
+    });
+    Attribute {
+        reset: Some(reset),
+        ..attribute(Kind::Boolean, Presence::Optional)
     }
 }

@@ -150,7 +150,7 @@ fn element(name: &str, attribute: &model::Attribute, object: String) -> Expressi
     if attribute.write_only {
         words = words.method("write_only", []);
     }
-    words = match attribute.clear {
+    words = match attribute.effective_clear() {
         model::Clear::ByBody => words,
         clear => words.method("clear", [atom(format!("Clear::{clear:?}"))]),
     };
@@ -168,6 +168,11 @@ fn element(name: &str, attribute: &model::Attribute, object: String) -> Expressi
         };
         words = words.method(word, [reference(literal(default))]);
     }
+    words = match attribute.effective_reset() {
+        Some(model::Reset::To(value)) => words.method("resets_to", [reference(literal(value))]),
+        Some(_) => words.method("resets", []),
+        None => words,
+    };
     if !attribute.deprecated.is_empty() {
         words = words.method("deprecated", [string(&attribute.deprecated)]);
     }

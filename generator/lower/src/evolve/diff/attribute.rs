@@ -66,7 +66,11 @@ fn added(attribute: &Attribute, path: &str, usage: Usage, log: &mut Log) {
         Presence::Computed => return log.added(path),
         // Existing objects are of another variant.
         _ if usage != Usage::Managed || attribute.is_form() => return log.added(path),
-        _ if attribute.default.is_some() => "was added with a default: objects with another value",
+        _ if attribute.default.is_some()
+            || attribute.is_enforced() && !attribute.replaces && attribute.is_readable() =>
+        {
+            "was added with a default: objects with another value"
+        }
         Presence::Optional if attribute.is_readable() => {
             "was added and is null unless it is set: objects that have a value"
         }

@@ -19,7 +19,7 @@ pub(super) fn provider(old: &Provider, new: &Provider, log: &mut Log) {
         headers authentication signing connection
     } except {
         name registry version title description endpoint variables parameters servers resources
-        data_sources actions ephemeral pages docs tests custom objects candidates skipped
+        data_sources actions ephemeral pages docs tests custom objects candidates skipped mapping_version
     });
     report("", found, log, |path, _| path[0] != "headers");
 }
@@ -75,7 +75,7 @@ pub(super) fn attribute(old: &Attribute, new: &Attribute, at: &str, usage: Usage
     // These fields name properties of the API, which renames of attributes do not affect.
     let renames = std::mem::take(&mut log.renames);
     let mut found = differences!(old, new, log, Attribute {
-        wire sent_at plan sent returned inline whole clear equality
+        wire sent_at plan sent returned inline whole clear reset equality
     } except {
         kind presence replaces replaces_when sensitive write_only default validators example description deprecated reasons
     });
@@ -95,6 +95,7 @@ pub(super) fn attribute(old: &Attribute, new: &Attribute, at: &str, usage: Usage
         "wire" | "sent_at" | "plan" | "sent" | "kind" | "inline" | "whole" => true,
         "returned" => one.new == "never",
         "equality" => one.old == "exact",
+        "reset" => !new.is_enforced() || new.replaces,
         "clear" => one.new != "always_null",
         _ => false,
     });

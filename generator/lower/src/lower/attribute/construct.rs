@@ -18,6 +18,7 @@ pub fn plain() -> Attribute {
         returned: Returned::Always,
         sensitive: false,
         write_only: false,
+        reset: None,
         inline: false,
         whole: false,
         sent_at: String::new(),

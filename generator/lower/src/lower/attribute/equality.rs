@@ -103,7 +103,9 @@ fn is_set_by_api(attribute: &crate::model::Attribute) -> bool {
         Presence::Computed | Presence::OptionalComputed
     );
     let mut inside = attribute.kind.object().into_iter();
-    computed || inside.any(|members| members.values().any(is_set_by_api))
+    computed
+        || attribute.reset == Some(crate::model::Reset::Empty)
+        || inside.any(|members| members.values().any(is_set_by_api))
 }
 
 /// When two spellings of a value mean the same.

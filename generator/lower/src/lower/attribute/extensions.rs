@@ -195,6 +195,9 @@ fn apply_presence(said: &[Rc<Schema>], attribute: &mut Attribute) -> Vec<&'stati
     let returned = attribute.returned == Returned::Always;
     let mut names: Vec<&str> = Vec::new();
     let mut presence = |attribute: &mut Attribute, name, presence| {
+        if presence == Presence::OptionalComputed {
+            attribute.reset = None;
+        }
         attribute.presence = presence;
         attribute.plan = match presence {
             Presence::OptionalComputed => PlanRule::KeepsPriorValue,

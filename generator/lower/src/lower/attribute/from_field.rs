@@ -8,6 +8,7 @@ use crate::lower::field::per_body::Shapes;
 use crate::lower::field::usage::Usage;
 use crate::lower::field::{Field, compatibility};
 use crate::lower::schema::{description, formats, minimal_example, validators, values};
+use crate::mapping::version::Rule;
 use crate::model::{Attribute, Kind, Literal, Presence};
 use crate::openapi::{Api, Schema};
 use std::rc::Rc;
@@ -24,6 +25,12 @@ pub fn lower(
         return None;
     }
     let mut usage = Usage::of(api, field);
+    if scope
+        .version
+        .is_some_and(|version| version.follows(Rule::DescribedReadOnly))
+    {
+        usage.drop_described_read_only(name);
+    }
     usage.shapes = examples::inherit(usage.shapes, parent, &field.wire);
     let Some(schema) = compatibility::widened(&usage.shapes) else {
         if parent.request().is_some() {
@@ -87,6 +94,7 @@ impl TypedField<'_> {
         Facts {
             name: self.name,
             required: self.usage.required,
+            required_in_update: self.usage.required_in_update,
             read_back: self.usage.read_back,
             masked: self.usage.is_masked(),
             default: default.and_then(|default| values::literal(default, &self.kind)),

@@ -5,6 +5,7 @@ use super::cache::Objects;
 use super::collision::Collision;
 use crate::diagnostic::Diagnostic;
 use crate::lower::union::layout::{self, Layout};
+use crate::mapping::version::Version;
 use crate::mapping::{Collections, ServerDefaults, Variants};
 use crate::openapi::{Contradiction, Schema};
 use crate::source::Position;
@@ -23,6 +24,8 @@ pub struct Scope {
     pub updatable: Updatable,
     /// What the mapping says of values that the server chooses.
     pub server_defaults: ServerDefaults,
+    /// The mapping version. Parameters have none, because no rule about them depends on it.
+    pub version: Option<Version>,
     /// What the mapping says of all arrays.
     pub collections: Collections,
     /// Properties without an attribute, at any depth, and why.

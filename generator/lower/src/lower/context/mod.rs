@@ -44,6 +44,7 @@ impl<'a> Context<'a> {
             collections: self.mapping.defaults.collections,
             wishes: entry::wishes(own),
             objects: self.objects.clone(),
+            version: Some(self.mapping.version.unwrap_or_default()),
             ..Scope::default()
         }
     }

@@ -2,6 +2,7 @@
 
 use super::per_body::Shapes;
 use super::{Field, Occurrence, compatibility, secrets};
+use crate::infer::{prose, server_fields};
 use crate::openapi::{Api, Schema};
 use crate::source::Tree;
 use std::rc::Rc;
@@ -43,6 +44,7 @@ pub struct Usage {
     pub shapes: Shapes,
     /// Whether the create request requires it.
     pub required: bool,
+    pub required_in_update: bool,
     pub read_back: ReadBack,
     /// The update's schema if both requests have the field, even where it does not count.
     pub declared_update: Option<Rc<Schema>>,
@@ -85,8 +87,24 @@ impl Usage {
                 created: None,
             },
             required: required == Some(true),
+            required_in_update: field.bodies.update.as_ref().is_some_and(|one| one.required),
             read_back,
             declared_update,
+        }
+    }
+
+    /// Takes the field out of the requests if only its description says that it is read-only.
+    pub fn drop_described_read_only(&mut self, name: &str) {
+        let is_needed =
+            self.required || self.required_in_update || server_fields::is_lock_version(name);
+        let is_described = || {
+            self.shapes
+                .request()
+                .is_some_and(|one| prose::is_read_only(&one.description))
+        };
+        if !is_needed && self.read_back.detects_drift() && !name.contains("only") && is_described()
+        {
+            (self.shapes.create, self.shapes.update) = (None, None);
         }
     }
 

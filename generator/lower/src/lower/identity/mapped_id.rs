@@ -111,6 +111,7 @@ fn identify(attribute: &mut Attribute) {
         Presence::Required => attribute.replaces = true,
         Presence::Computed => attribute.plan = PlanRule::KeepsPriorValue,
         Presence::Optional | Presence::OptionalComputed => {
+            attribute.reset = None;
             attribute.presence = Presence::OptionalComputed;
             attribute.plan = PlanRule::KeepsPriorValue;
             attribute.replaces = true;

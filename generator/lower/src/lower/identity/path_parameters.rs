@@ -128,6 +128,7 @@ impl Paths<'_> {
     /// A value in the path is either configured or kept from the state, and cannot be updated.
     fn constrain(&self, slot: &Slot<'_>, attribute: &mut Attribute) {
         let parameter = slot.parameter;
+        attribute.keep_when_removed();
         if !slot.is_id || slot.in_create || attribute.presence == Presence::Required {
             require(attribute);
         } else {

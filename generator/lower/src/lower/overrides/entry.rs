@@ -336,6 +336,16 @@ fn fix(attribute: &mut Attribute, value: &Literal, hide: bool) {
 }
 
 fn set(attribute: &mut Attribute, entry: &AttributeMapping) {
+    let is_servers = entry.server_default
+        || entry.stable.is_some()
+        || entry.presence == Some(Presence::OptionalComputed);
+    if is_servers
+        || entry.clear.is_some()
+        || entry.sensitive == Some(true)
+        || entry.replace == Some(true)
+    {
+        attribute.keep_when_removed();
+    }
     if entry.presence == Some(Presence::Computed) {
         make_computed(attribute);
     }

@@ -49,6 +49,7 @@ pub fn empty(
         custom: Default::default(),
         objects: BTreeMap::new(),
         candidates: BTreeMap::new(),
+        mapping_version: mapping.version.unwrap_or_default().recorded(),
         skipped: Vec::new(),
         name,
     }

@@ -43,7 +43,7 @@ pub fn explain(
         )
     }];
     let of_lifecycle = |reason: &&Reason| {
-        ["presence", "plan", "replace", "sent", "clear"].contains(&family(&reason.rule))
+        ["presence", "plan", "replace", "sent", "clear", "removal"].contains(&family(&reason.rule))
     };
     let reasons = attribute
         .reasons
@@ -194,6 +194,7 @@ fn settings(
         "replace" | "sent" if attribute.replaces => &["replace: false"],
         "replace" | "sent" => &["replace: true"],
         "returned" => &["read: always"],
+        "removal" => &["default: server", "clear: send_null", "clear: send_empty"],
         "clear" => &["clear: send_empty", "clear: omit"],
         "equality" | "format" if attribute.equality != Equality::Exact => &["equal: exact"],
         "collection"

@@ -94,7 +94,7 @@ impl RestResource {
         creation: &Creation<'_>,
         object: &mut NewObject,
         followed: bool,
-diagnostics: &mut tfsdk::Diagnostics,
+        diagnostics: &mut tfsdk::Diagnostics,
     ) -> Result<Option<Value>, Failure> {
         let (exchange, state) = (creation.exchange, &object.state);
         let returned = object.returned.take();
@@ -118,7 +118,9 @@ diagnostics: &mut tfsdk::Diagnostics,
             fitting(exchange, &found)?;
             Some(found)
         };
-if let Some(last) = &last { other_forms(exchange, last, diagnostics); }
+        if let Some(last) = &last {
+            other_forms(exchange, last, diagnostics);
+        }
         Ok(last.map(|last| self.with_identity(last.value, state, creation.request.plan)))
     }
 

@@ -152,7 +152,11 @@ impl RestResource {
         fitting(exchange, &decoded)?;
         self.take_foreign(request.plan, &mut decoded.value);
         let mut prior = self.known(request.plan, &decoded);
-self.use_memory(hide_unconfigured(self.declaration.attributes, request.plan, &mut prior));
+        self.use_memory(hide_unconfigured(
+            self.declaration.attributes,
+            request.plan,
+            &mut prior,
+        ));
         let which = self.told(exchange, &prior);
         self.changeable(request.plan, &prior, &which)?;
         let mut plan = request.plan.clone();

@@ -100,8 +100,12 @@ impl RestResource {
             | self
                 .then_after_create(&exchange, content, &object.state)
                 .await?;
-        if let Some(last) = self.read_back(&creation, &mut object, followed, &mut response.diagnostics).await? {
-            self.store_created(&creation, &object.state, last, followed, response).await;
+        if let Some(last) = self
+            .read_back(&creation, &mut object, followed, &mut response.diagnostics)
+            .await?
+        {
+            self.store_created(&creation, &object.state, last, followed, response)
+                .await;
         }
         Ok(())
     }

@@ -2,8 +2,8 @@
 
 use super::Creation;
 use crate::request::{Content, Phase, Sending};
-use crate::resource::identity::put;
 use crate::resource::RestResource;
+use crate::resource::identity::put;
 use crate::resource::settle::Written;
 use tfsdk::Value;
 use tfsdk::resource::CreateResponse;
@@ -34,9 +34,24 @@ impl RestResource {
             sending(update, Phase::Update),
         ];
         sent.extend(then.map(|operation| sending(operation, Phase::Update)));
-        let written = Written { exchange: creation.exchange, content: Content { plan: &plan, ..content }, known: first, requests: &sent };
-let state = self.settle(written, last, &mut response.private, &mut response.diagnostics).await;
-response.created(state);
+        let written = Written {
+            exchange: creation.exchange,
+            content: Content {
+                plan: &plan,
+                ..content
+            },
+            known: first,
+            requests: &sent,
+        };
+        let state = self
+            .settle(
+                written,
+                last,
+                &mut response.private,
+                &mut response.diagnostics,
+            )
+            .await;
+        response.created(state);
     }
 
     /// The plan with what the answer to the create alone has shown, so that reading does not lose it.

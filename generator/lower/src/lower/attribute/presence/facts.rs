@@ -6,7 +6,10 @@ use crate::lower::field::nested_secrets;
 use crate::lower::field::per_body::Shapes;
 use crate::lower::field::usage::ReadBack;
 use crate::mapping::ServerDefaults;
-use crate::model::{Attribute, Clear, Kind, Literal, PlanRule, Presence, Reason, Returned, Sent};
+use crate::mapping::version::{Rule, Version};
+use crate::model::{
+    Attribute, Clear, Kind, Literal, PlanRule, Presence, Reason, Reset, Returned, Sent,
+};
 use crate::openapi::{Api, Schema};
 
 /// What the operations say of one property.
@@ -18,10 +21,12 @@ pub struct Facts<'a> {
     pub kind: &'a Kind,
     pub updatable: Updatable,
     pub server_defaults: ServerDefaults,
+    pub version: Option<Version>,
     pub in_create: bool,
     pub in_update: bool,
     pub read_back: ReadBack,
     pub required: bool,
+    pub required_in_update: bool,
     /// Answers show something else in its place.
     pub masked: bool,
     /// It is one of several forms of the object that has it.
@@ -33,6 +38,10 @@ pub struct Facts<'a> {
 }
 
 impl<'a> Facts<'a> {
+    pub fn follows(&self, rule: Rule) -> bool {
+        self.version.is_some_and(|version| version.follows(rule))
+    }
+
     /// Of a value that the operations of `shapes` have, when nothing else is known of it.
     pub fn of(
         api: &Api,
@@ -51,6 +60,8 @@ impl<'a> Facts<'a> {
             in_update: shapes.update.is_some(),
             read_back: ReadBack::if_read(shapes.read.is_some()),
             required: false,
+            required_in_update: false,
+            version: scope.version,
             masked: false,
             is_form: false,
             holds_secret: nested_secrets::is_inside(api, shapes, kind),
@@ -67,6 +78,7 @@ pub struct Decided {
     pub replaces: bool,
     pub sent: Sent,
     pub clear: Clear,
+    pub reset: Option<Reset>,
     pub returned: Returned,
     pub sensitive: bool,
     pub default: Option<Literal>,
@@ -84,6 +96,7 @@ impl Decided {
             replaces: self.replaces,
             sent: self.sent,
             clear: self.clear,
+            reset: self.reset,
             returned: self.returned,
             sensitive: self.sensitive,
             default: self.default,

@@ -3,12 +3,14 @@
 //! holds answers its question, and its name goes to the model as the reason.
 
 mod facts;
+mod removal;
 
 use super::scope::Updatable;
-use crate::infer::{self, server_fields};
+use crate::infer::{self, prose, server_fields};
 use crate::lower::field::secrets;
 use crate::lower::field::usage::ReadBack;
 use crate::mapping::ServerDefaults;
+use crate::mapping::version::Rule::{RemovalResets, VolatileNames};
 use crate::model::{Attribute, Clear, Kind, PlanRule, Presence, Reason, Returned, Sent};
 use crate::openapi::Schema;
 
@@ -129,7 +131,8 @@ const PLAN: &[Rule<PlanRule>] = &[
         |facts, presence| {
             let chosen = presence == Presence::OptionalComputed;
             let touched = facts.updatable == Updatable::Yes
-                && server_fields::is_touched(facts.name, facts.schema, facts.kind);
+                && (server_fields::is_touched(facts.name, facts.schema, facts.kind)
+                    || facts.follows(VolatileNames) && server_fields::is_lock_version(facts.name));
             (chosen && touched).then_some(PlanRule::ChangesOnUpdate)
         },
     ),
@@ -151,7 +154,20 @@ const PLAN: &[Rule<PlanRule>] = &[
     rule(
         "plan.stable_name",
         "a server sets what is called so once",
-        |facts, _| server_fields::is_stable(facts.name).then_some(PlanRule::KeepsPriorValue),
+        |facts, _| {
+            // The runtime keeps a link to the object itself, whatever its name.
+            let is_link = facts.name == "url" && facts.follows(VolatileNames);
+            (server_fields::is_stable(facts.name) && !is_link).then_some(PlanRule::KeepsPriorValue)
+        },
+    ),
+    rule(
+        "plan.immutable",
+        "its description says that it never changes",
+        |facts, _| {
+            let is_scalar = matches!(facts.kind, Kind::String | Kind::Integer);
+            (is_scalar && prose::is_immutable(&facts.schema.description))
+                .then_some(PlanRule::KeepsPriorValue)
+        },
     ),
     rule(
         "plan.volatile",
@@ -296,7 +312,8 @@ pub fn decide(facts: &Facts) -> Decided {
             plain.contains(&reason.rule.as_str()) || sent_twice && reason.rule == "sent.on_create";
         !told
     });
-    Decided {
+    let mut decided = Decided {
+        reset: None,
         presence,
         plan,
         replaces,
@@ -310,7 +327,11 @@ pub fn decide(facts: &Facts) -> Decided {
             .clone()
             .filter(|_| facts.required && presence == Presence::OptionalComputed),
         reasons,
+    };
+    if facts.follows(RemovalResets) {
+        removal::decide(facts, &mut decided);
     }
+    decided
 }
 
 /// What everybody can read in a document protects nothing: somebody has to choose another value.

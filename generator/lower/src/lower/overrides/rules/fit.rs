@@ -50,6 +50,7 @@ fn fits_in_plans(key: &str, rule: &AttributeMapping, attribute: &Attribute) -> b
     match key {
         "stable" | "volatile" => {
             matches!(presence, Presence::Computed | Presence::OptionalComputed)
+                || attribute.reset == Some(crate::model::Reset::Empty)
         }
         "replace" if rule.replace == Some(true) => *presence != Presence::Computed,
         "replace" => {

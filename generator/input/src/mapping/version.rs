@@ -1,0 +1,58 @@
+//! The mapping's `version`, and the one table of the rules that differ between versions.
+//!
+//! A fix of a wrong result applies to every version. A rule that changes a schema or documented behaviour gets a
+//! row here.
+
+use super::Mapping;
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[non_exhaustive]
+pub enum Version {
+    One = 1,
+    /// The default for a new provider.
+    #[default]
+    Two = 2,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Rule {
+    /// Removing an optional argument restores the server's default.
+    RemovalResets,
+    /// A property whose description calls it read-only is not an argument.
+    DescribedReadOnly,
+    /// A computed `url`, and a version for optimistic locking, may change with an update.
+    VolatileNames,
+}
+
+impl Rule {
+    fn since(self) -> Version {
+        match self {
+            Self::RemovalResets | Self::DescribedReadOnly | Self::VolatileNames => Version::Two,
+        }
+    }
+}
+
+impl Version {
+    pub fn follows(self, rule: Rule) -> bool {
+        self >= rule.since()
+    }
+
+    /// As the model records it.
+    pub fn recorded(self) -> Option<u8> {
+        (self != Self::One).then_some(self as u8)
+    }
+
+    pub fn of_recorded(number: Option<u8>) -> Self {
+        match number {
+            None | Some(1) => Self::One,
+            Some(_) => Self::Two,
+        }
+    }
+}
+
+impl Mapping {
+    pub fn follows(&self, rule: Rule) -> bool {
+        self.version.unwrap_or_default().follows(rule)
+    }
+}

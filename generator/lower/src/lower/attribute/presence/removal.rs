@@ -1,0 +1,150 @@
+//! What happens when an optional argument is removed from the configuration.
+
+use super::{Decided, Facts, Rule, first, rule};
+use crate::infer::{prose, server_fields};
+use crate::lower::field::usage::ReadBack;
+use crate::mapping::ServerDefaults;
+use crate::model::{Kind, Literal, PlanRule, Presence, Reset, Returned};
+use crate::source::Tree;
+
+#[derive(Clone, Copy, PartialEq)]
+enum Removal {
+    /// The server keeps the value.
+    Keeps,
+    /// The documented default applies again.
+    Default,
+    /// The server chooses again. The attribute stays computed, so that the state shows its choice.
+    Resets,
+    /// The value is cleared, and the attribute is not computed.
+    Clears,
+}
+
+const REMOVAL: &[Rule<Removal>] = &[
+    rule(
+        "removal.default",
+        "removing it restores the documented default",
+        |facts, _| default(facts).map(|_| Removal::Default),
+    ),
+    rule(
+        "removal.flag",
+        "removing it restores the server's default, or else false",
+        |facts, _| (*facts.kind == Kind::Boolean).then_some(Removal::Resets),
+    ),
+    rule("removal.nullable", "", |facts, presence| {
+        (presence == Presence::Optional && facts.schema.nullable).then_some(Removal::Resets)
+    }),
+    rule("removal.server_chooses", "", |facts, _| {
+        let is_generated = !server_fields::is_free_text(facts.name)
+            && prose::is_generated(&facts.schema.description);
+        let is_fixed = !facts.in_update && !has_empty_value(facts);
+        (server_fields::is_chosen(facts.name) || is_generated || is_fixed).then_some(Removal::Keeps)
+    }),
+    rule(
+        "removal.clears",
+        "it is empty unless it is configured, so removing it clears it",
+        |facts, _| {
+            let is_plain = has_empty_value(facts) || is_plain_value(facts);
+            // After an import, a value that the server filled in must not replace the object.
+            (is_plain && facts.in_update && !facts.required_in_update).then_some(Removal::Clears)
+        },
+    ),
+    rule(
+        "removal.resets",
+        "removing it leaves the choice to the server again",
+        |_, _| Some(Removal::Resets),
+    ),
+];
+
+/// Adjusts the decisions for an optional argument.
+pub fn decide(facts: &Facts, decided: &mut Decided) {
+    let is_optional = matches!(
+        decided.presence,
+        Presence::Optional | Presence::OptionalComputed
+    );
+    // A generated secret must reach the state, and an empty password is not the absence of one.
+    let is_servers = decided.sensitive
+        || decided.plan == PlanRule::ChangesOnUpdate
+        || facts.server_defaults == ServerDefaults::AllOptional;
+    let is_unverifiable = decided.returned == Returned::Never
+        && !has_empty_value(facts)
+        && *facts.kind != Kind::Boolean
+        && default(facts).is_none();
+    let replaces_already = decided.replaces && decided.presence == Presence::Optional;
+    if !is_optional
+        || facts.required
+        || facts.is_form
+        || facts.name.is_empty()
+        || is_servers
+        || is_unverifiable
+        || replaces_already
+    {
+        return;
+    }
+    let removal = first(
+        (REMOVAL, Removal::Keeps),
+        facts,
+        decided.presence,
+        &mut decided.reasons,
+    );
+    decided.reset = match removal {
+        Removal::Keeps => return,
+        Removal::Default => default(facts).map(|value| Reset::To(Box::new(value))),
+        _ if facts.schema.nullable => Some(Reset::Null),
+        Removal::Clears if decided.presence == Presence::OptionalComputed && !decided.replaces => {
+            (decided.presence, decided.plan) = (Presence::Optional, PlanRule::AsConfigured);
+            decided
+                .reasons
+                .retain(|reason| !reason.rule.starts_with("presence."));
+            Some(Reset::Empty)
+        }
+        Removal::Clears | Removal::Resets => Some(Reset::Server),
+    };
+}
+
+/// The default, unless it is empty.
+fn default(facts: &Facts) -> Option<Literal> {
+    let is_empty = |tree: &Tree| matches!(tree.to_json().as_str(), "null" | "\"\"" | "[]" | "{}");
+    match &facts.schema.default {
+        Some(tree) => facts
+            .default
+            .clone()
+            .filter(|_| !is_empty(tree) && facts.kind.object().is_none()),
+        None => (*facts.kind == Kind::Boolean
+            && prose::defaults_to_true(&facts.schema.description))
+        .then_some(Literal::Boolean(true)),
+    }
+}
+
+/// Free text and collections.
+fn has_empty_value(facts: &Facts) -> bool {
+    match facts.kind {
+        Kind::List(_) | Kind::Set(_) | Kind::Map(_) => true,
+        Kind::String => facts.schema.values.is_empty() && server_fields::is_free_text(facts.name),
+        _ => false,
+    }
+}
+
+/// Other strings and objects, where nothing suggests that the server fills them in.
+fn is_plain_value(facts: &Facts) -> bool {
+    let schema = facts.schema;
+    let is_plain = match facts.kind {
+        Kind::String => {
+            schema.values.is_empty()
+                && !facts.name.ends_with("_id")
+                && !["uuid", "date-time"].contains(&&*schema.format)
+        }
+        Kind::Json | Kind::Dynamic => true,
+        Kind::Object(members) => members.values().all(|one| match one.presence {
+            Presence::Computed => false,
+            Presence::OptionalComputed => {
+                one.kind == Kind::Boolean && one.reset == Some(Reset::Server)
+            }
+            _ => true,
+        }),
+        _ => false,
+    };
+    let has_empty_default = schema.default.is_some() && facts.kind.object().is_none();
+    is_plain
+        && (has_empty_default
+            || facts.read_back != ReadBack::Always && !prose::has_default(&schema.description))
+}

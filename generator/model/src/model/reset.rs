@@ -1,0 +1,52 @@
+//! What the removal of an argument from the configuration restores.
+
+use super::{Attribute, Clear, Literal, PlanRule, Presence, Sent};
+use serde::{Deserialize, Serialize};
+
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Reset {
+    /// No value. The attribute is optional and not computed for this reason alone.
+    Empty,
+    /// Whatever the server has when the argument is not sent.
+    Server,
+    /// The same for a nullable property, which is sent as null.
+    Null,
+    /// The default that the document states.
+    To(Box<Literal>),
+}
+
+impl Attribute {
+    /// Its `reset`, unless it has since become an attribute that cannot be removed.
+    pub fn effective_reset(&self) -> Option<&Reset> {
+        let is_optional = matches!(
+            self.presence,
+            Presence::Optional | Presence::OptionalComputed
+        );
+        let applies =
+            is_optional && self.default.is_none() && !self.write_only && self.sent != Sent::Never;
+        self.reset.as_ref().filter(|_| applies)
+    }
+
+    /// Its `clear`, or the one that its reset implies.
+    pub fn effective_clear(&self) -> Clear {
+        match (self.clear, self.effective_reset()) {
+            (Clear::ByBody, Some(Reset::Null)) => Clear::Null,
+            (clear, _) => clear,
+        }
+    }
+
+    /// Whether the provider plans the default while it is not configured.
+    pub fn is_enforced(&self) -> bool {
+        self.effective_reset()
+            .is_some_and(|reset| matches!(reset, Reset::To(_)) || self.kind == super::Kind::Boolean)
+    }
+
+    /// Undoes the reset, for a value that the server turns out to choose.
+    pub fn keep_when_removed(&mut self) {
+        if self.reset.take() == Some(Reset::Empty) && self.presence == Presence::Optional {
+            self.presence = Presence::OptionalComputed;
+            self.plan = PlanRule::KeepsPriorValue;
+        }
+    }
+}

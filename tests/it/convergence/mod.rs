@@ -1,0 +1,30 @@
+//! Providers without a mapping, against servers that do more or less than their documents say.
+
+mod mismatches;
+mod sequences;
+mod server;
+
+use generator::source::Sources;
+use generator::{Inputs, declared};
+use serde_json::{Value as Json, json};
+use std::path::Path;
+use tfsdk_rest::RestProvider;
+use tfsdk_testing::Core;
+
+const WIDGET: &str = "acme_widget.w";
+
+async fn attach(document: &Json, mapping: &str, url: &str) -> Core {
+    let (sources, mut sink) = (Sources::default(), generator::diagnostic::Sink::default());
+    let add = |name, text| sources.add(Path::new(name), text).unwrap();
+    let inputs = Inputs {
+        document: add("openapi.json", document.to_string()),
+        mapping: (!mapping.is_empty()).then(|| add("mapping.yaml", mapping.to_owned())),
+        ..Inputs::default()
+    };
+    let model = generator::understand(sources, &inputs, &mut sink).1;
+    let model = model.unwrap_or_else(|_| panic!("{:?}", sink.diagnostics()));
+    let service = tfsdk::serve::service(RestProvider::new(declared::provider(&model)));
+    let mut core = Core::direct(service).await.unwrap();
+    core.configure(json!({"endpoint": url})).await.unwrap();
+    core
+}
