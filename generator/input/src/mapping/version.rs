@@ -23,12 +23,17 @@ pub enum Rule {
     DescribedReadOnly,
     /// A computed `url`, and a version for optimistic locking, may change with an update.
     VolatileNames,
+    /// Pairs of list parameters such as `first` and `max` paginate, and are not arguments.
+    PaginationPairs,
 }
 
 impl Rule {
     fn since(self) -> Version {
         match self {
-            Self::RemovalResets | Self::DescribedReadOnly | Self::VolatileNames => Version::Two,
+            Self::RemovalResets
+            | Self::DescribedReadOnly
+            | Self::VolatileNames
+            | Self::PaginationPairs => Version::Two,
         }
     }
 }

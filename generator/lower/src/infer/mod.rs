@@ -36,7 +36,7 @@ pub use envelope::{
 pub use json_patch::commands;
 pub use names::noun;
 pub use operations::{is_single, takes_object};
-pub use pagination::{is_page_parameter, paging};
+pub use pagination::{is_page_parameter, paging, paging_by_pair};
 pub use path_template::{fixed_segments, key, parameters, shared_parameters};
 pub use unions::flat;
 pub use version::{pin_versions, with_version_of};

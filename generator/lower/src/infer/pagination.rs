@@ -59,6 +59,18 @@ const OTHERS: &[&str] = &["before", "pagebefore", "endingbefore", "previous"];
 /// Too common to mean pages unless something else says that there are some.
 const COMMON: &[&str] = &["size", "top", "count", "start", "next", "skip", "marker"];
 
+/// A position and its page sizes, whose names or types are too vague to count alone.
+const PAIRS: &[(&str, &[&str])] = &[
+    ("first", &["max"]),
+    ("firstresult", &["maxresults"]),
+    ("skip", &["take", "top", "count"]),
+    ("start", &["count", "rows", "size"]),
+    ("from", &["size"]),
+    ("offset", SIZES),
+    ("page", SIZES),
+    ("p", &["ps"]),
+];
+
 /// Cursors in answers.
 const NEXT_CURSORS: &[&str] = &[
     "nextcursor",
@@ -168,6 +180,48 @@ pub fn paging(api: &Api, operation: &Operation) -> Option<(Paging, Reason)> {
     Some((paging, Reason { rule, because }))
 }
 
+/// Pagination by one of the `PAIRS`, for a list in which [`paging`] finds none.
+pub fn paging_by_pair(api: &Api, operation: &Operation) -> Option<(Paging, Reason)> {
+    let answer = operation
+        .success()
+        .filter(|_| operation.method == Method::Get)?;
+    let known = Known {
+        api,
+        operation,
+        answer,
+    };
+    let (parameter, size) = PAIRS
+        .iter()
+        .find_map(|(position, sizes)| known.pair(position, sizes))?;
+    let because = format!("`{parameter}` and `{size}` select a page");
+    let (rule, pages) = if matches!(fold(&parameter).as_str(), "page" | "p") {
+        let first = known.first(&parameter)?;
+        ("page_number", Pages::PageNumber { parameter, first })
+    } else if known.start(&parameter).unwrap_or(0) == 0 {
+        (
+            "offset",
+            Pages::Offset {
+                parameter,
+                first: 0,
+            },
+        )
+    } else {
+        return None;
+    };
+    let usual = Size {
+        parameter: size.clone(),
+        length: USUAL,
+    };
+    let paging = Paging {
+        size: Some(known.size_by(size, true).unwrap_or(usual)),
+        more: known.more().unwrap_or_default(),
+        total: known.property(TOTALS, is_number).unwrap_or_default(),
+        ..Paging::of(pages)
+    };
+    let rule = format!("pagination.{rule}");
+    Some((paging, Reason { rule, because }))
+}
+
 struct Known<'a> {
     api: &'a Api,
     operation: &'a Operation,
@@ -251,6 +305,23 @@ impl Known<'_> {
         Some((pages, "offset", because))
     }
 
+    /// The query parameters with these folded names, if both are counts.
+    fn pair(&self, position: &str, sizes: &[&str]) -> Option<(String, String)> {
+        let named = |name: &str| {
+            let mut parameters = self.operation.parameters.iter();
+            let found = parameters
+                .find(|one| one.location == Location::Query && fold(&one.name) == name)?;
+            Some((found.name.clone(), self.schema(&found.name)?))
+        };
+        let (parameter, schema) = named(position)?;
+        let (size, size_schema) = sizes.iter().find_map(|name| named(name))?;
+        // Some documents type every parameter as a string. Beside an integer, a string is a cursor.
+        let are_untyped = matches!(position, "page" | "offset")
+            && schema.shape == Shape::String
+            && size_schema.shape == Shape::String;
+        (are_untyped || is_number(&schema) && is_number(&size_schema)).then_some((parameter, size))
+    }
+
     /// The first query parameter with one of these names.
     fn parameter(&self, names: &[&str], fits: impl Fn(Option<&Schema>) -> bool) -> Option<String> {
         let found = names.iter().find_map(|name| {
@@ -291,6 +362,10 @@ impl Known<'_> {
 
     fn size(&self, counts: bool) -> Option<Size> {
         let parameter = self.parameter(SIZES, |schema| schema.is_none_or(is_number))?;
+        self.size_by(parameter, counts)
+    }
+
+    fn size_by(&self, parameter: String, counts: bool) -> Option<Size> {
         let schema = self.schema(&parameter);
         let most: Option<u64> = schema
             .as_ref()

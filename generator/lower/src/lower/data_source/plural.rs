@@ -203,7 +203,10 @@ fn list_request(
     call.unwraps = pointer;
     list_resource::searches(list, own_list, &mut call);
     let mut reasons = vec![reason("data_source.list", "the collection can be listed")];
-    reasons.extend(pagination::decide(api, list, own_list, &mut call, sink));
+    let version = context.mapping.version.unwrap_or_default();
+    reasons.extend(pagination::decide(
+        api, version, list, own_list, &mut call, sink,
+    ));
     filters::add(
         context,
         list,

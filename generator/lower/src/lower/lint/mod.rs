@@ -15,7 +15,8 @@ use std::collections::BTreeMap;
 pub fn review(subject: Subject<'_>, resource: &mut Resource) {
     let (context, proposal, own) = (subject.context, subject.proposal, subject.own);
     resource.doubts = confidence::doubts(context, proposal, own, resource);
-    reasons::record(context.api, proposal, own, resource);
+    let version = context.mapping.version.unwrap_or_default();
+    reasons::record(context.api, version, proposal, own, resource);
 }
 
 /// Reports the findings that the mapping's `lint` asks for.

@@ -4,11 +4,13 @@ use crate::diagnostic::Sink;
 use crate::infer::{self, Form, Proposal, reason};
 use crate::lower::operation::pagination;
 use crate::mapping::ResourceMapping;
+use crate::mapping::version::Version;
 use crate::model::{Reason, Resource};
 use crate::openapi::Api;
 
 pub fn record(
     api: &Api,
+    version: Version,
     proposal: &Proposal,
     own: Option<&ResourceMapping>,
     resource: &mut Resource,
@@ -37,7 +39,14 @@ pub fn record(
     if let (Some(list), Some(read)) = (proposal.list, &resource.operations.read) {
         let (list, own) = (&api.operations[list], own.and_then(|own| own.list.as_ref()));
         // Only the reason is wanted: the calls have their pages, and faults are reported.
-        let paged = pagination::decide(api, list, own, &mut read.clone(), &mut Sink::default());
+        let paged = pagination::decide(
+            api,
+            version,
+            list,
+            own,
+            &mut read.clone(),
+            &mut Sink::default(),
+        );
         let none = || {
             reason(
                 "pagination.none",

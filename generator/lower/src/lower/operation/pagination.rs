@@ -5,6 +5,7 @@ use crate::infer::{self, json_pointer};
 use crate::lower::body::{envelope, list_response};
 use crate::lower::reference::lookup::unmatched;
 use crate::lower::reference::response_property::{self, Wanted};
+use crate::mapping::version::{Rule, Version};
 use crate::mapping::{OperationMapping, PagingMapping, Place, ResourceMapping};
 use crate::model::{self, Pages, Paging, Reason, Size};
 use crate::openapi::{Api, Location, Operation, Shape};
@@ -13,13 +14,21 @@ use crate::source::Position;
 /// Decides it for `call`, which is `operation` lowered. Says why.
 pub fn decide(
     api: &Api,
+    version: Version,
     operation: &Operation,
     own: Option<&OperationMapping>,
     call: &mut model::Operation,
     sink: &mut Sink,
 ) -> Option<Reason> {
     let outer = envelope::undocumented(api, operation, own);
-    let inferred = infer::paging(api, operation).map(|(paging, why)| (below(&outer, paging), why));
+    let by_pair = || {
+        let found = infer::paging_by_pair(api, operation)?;
+        let is_mapped = own.is_some_and(|own| own.query.keys().any(|name| found.0.uses(name)));
+        (version.follows(Rule::PaginationPairs) && !is_mapped).then_some(found)
+    };
+    let inferred = infer::paging(api, operation)
+        .or_else(by_pair)
+        .map(|(paging, why)| (below(&outer, paging), why));
     let stated = own.and_then(|own| Some((own, own.pagination.as_ref()?)));
     let Some((list, own)) = stated else {
         let (paging, reason) = inferred?;
@@ -238,5 +247,13 @@ pub fn of_lookup(
     call: &mut model::Operation,
 ) {
     let own = own.and_then(|own| own.list.as_ref());
-    decide(api, list, own, call, &mut Sink::default());
+    // A lookup has no arguments to keep, and would take an object on a later page for deleted.
+    decide(
+        api,
+        Version::default(),
+        list,
+        own,
+        call,
+        &mut Sink::default(),
+    );
 }

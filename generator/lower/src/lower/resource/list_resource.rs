@@ -38,7 +38,8 @@ pub fn find(
     searches(list, own_list, &mut call);
     // The data source of all objects has told what is wrong.
     let mut told = Sink::default();
-    pagination::decide(api, list, own_list, &mut call, &mut told);
+    let version = context.mapping.version.unwrap_or_default();
+    pagination::decide(api, version, list, own_list, &mut call, &mut told);
     for wanted in &list.parameters {
         let pages = call
             .paging
