@@ -6,6 +6,7 @@ mod discriminators;
 mod documents;
 mod hostile;
 mod inputs;
+mod installed;
 mod interrupted;
 mod loading;
 mod middle;

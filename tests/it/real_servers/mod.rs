@@ -5,6 +5,7 @@ mod alertmanager;
 mod lxd;
 mod powerdns;
 mod powerdns_import;
+mod powerdns_installed;
 mod powerdns_own_document;
 mod powerdns_sweep;
 mod prefect;
