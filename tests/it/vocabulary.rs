@@ -37,6 +37,10 @@ const EMPTY: &[(&str, &str)] = &[
         "the golden crates are members of this workspace",
     ),
     (
+        "provider.manifest.excluded[]",
+        "the golden crates vendor no SDK",
+    ),
+    (
         "data_sources[].page.imports[]",
         "data sources are not imported",
     ),

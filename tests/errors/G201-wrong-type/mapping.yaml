@@ -1,4 +1,4 @@
-version: 2
+version: 3
 provider: {name: Lamp Shop}
 resources:
   lamp:

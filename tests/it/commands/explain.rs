@@ -61,7 +61,7 @@ fn every_offered_line_is_valid_and_changes_the_provider() {
             if !line.contains(char::is_uppercase) && tried.insert(line.clone()) {
                 changed.write(
                     "mapping.yaml",
-                    &format!("version: 1\nresources:\n  bed:\n    {line}\n"),
+                    &format!("version: 2\nresources:\n  bed:\n    {line}\n"),
                 );
                 assert!(changed.decided() != before, "`{line}` changes nothing");
             }

@@ -13,6 +13,7 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .optional()
         .computed()
         .keeps_prior_value()
+        .resets_to(&boolean_value(true))
         .doc("Whether it is enforced. The API's default is `true`."),
     integer("active_slots")
         .computed()
@@ -35,6 +36,7 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .optional()
         .computed()
         .keeps_prior_value()
+        .resets_to(&number_value("0"))
         .doc(
             "How fast taken slots become free again by themselves. The API's \
              default is `0`.",

@@ -11,7 +11,9 @@ pub static RESOURCE: Resource =
 pub static ATTRIBUTES: &[Attribute] = &[
     integer("concurrency_limit")
         .optional()
+        .clear(Clear::Null)
         .validate(&[at_least("0")])
+        .resets()
         .doc("At most so many runs at a time."),
     string("created")
         .computed()
@@ -19,6 +21,8 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .doc("When it was made."),
     string("description")
         .optional()
+        .clear(Clear::Null)
+        .resets()
         .doc("What the queue is for."),
     string("id")
         .computed()
@@ -28,6 +32,7 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .optional()
         .computed()
         .keeps_prior_value()
+        .resets_to(&boolean_value(false))
         .doc("Whether no new work is handed out. The API's default is `false`."),
     string("name")
         .required()
@@ -39,6 +44,7 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .computed()
         .keeps_prior_value()
         .validate(&[at_least("1")])
+        .resets()
         .doc("Queues with smaller numbers are served first."),
     string("updated")
         .computed()

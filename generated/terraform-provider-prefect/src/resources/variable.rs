@@ -23,8 +23,7 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .doc("Lower-case letters, digits and underscores."),
     list("tags", &STRING)
         .optional()
-        .computed()
-        .keeps_prior_value()
+        .resets()
         .doc("Labels for filtering."),
     string("updated")
         .computed()

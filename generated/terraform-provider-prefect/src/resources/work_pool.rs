@@ -11,7 +11,9 @@ pub static RESOURCE: Resource =
 pub static ATTRIBUTES: &[Attribute] = &[
     integer("concurrency_limit")
         .optional()
+        .clear(Clear::Null)
         .validate(&[at_least("0")])
+        .resets()
         .doc("At most so many runs at a time."),
     string("created")
         .computed()
@@ -23,6 +25,8 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .doc("The queue that takes work without a queue of its own."),
     string("description")
         .optional()
+        .clear(Clear::Null)
+        .resets()
         .doc("What the pool is for."),
     string("id")
         .computed()
@@ -32,6 +36,7 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .optional()
         .computed()
         .keeps_prior_value()
+        .resets_to(&boolean_value(false))
         .doc("Whether no new work is handed out. The API's default is `false`."),
     string("name")
         .required()

@@ -25,6 +25,16 @@ pub enum Rule {
     VolatileNames,
     /// Pairs of list parameters such as `first` and `max` paginate, and are not arguments.
     PaginationPairs,
+    /// Operations are grouped and chosen by convention: path suffixes, creates under a parent, single before bulk.
+    ConventionalOperations,
+    /// Provider and resource names also come from hosts, schema names, tags and operation ids.
+    ConventionalNames,
+    /// Events and jobs are candidates, not resources.
+    EventsAreCandidates,
+    /// A documented `deleted_at` or the like means that the object is gone.
+    InferredSoftDelete,
+    /// A property is sensitive because of its resource, such as the `value` of a secret.
+    SecretsInContext,
 }
 
 impl Rule {
@@ -33,7 +43,12 @@ impl Rule {
             Self::RemovalResets
             | Self::DescribedReadOnly
             | Self::VolatileNames
-            | Self::PaginationPairs => Version::Two,
+            | Self::PaginationPairs
+            | Self::ConventionalOperations
+            | Self::ConventionalNames
+            | Self::EventsAreCandidates
+            | Self::InferredSoftDelete
+            | Self::SecretsInContext => Version::Two,
         }
     }
 }

@@ -8,7 +8,7 @@ use gen_model::source::{Sources, to_yaml};
 use std::path::{Path, PathBuf};
 
 const CASES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/cases");
-const FIX: &str = "if the change is wanted: UPDATE=1 cargo test -p gen-lower --test it";
+const FIX: &str = "if the change is wanted: UPDATE=1 cargo test --workspace --test lowering";
 
 fn cases() -> Vec<PathBuf> {
     let folder = Path::new(CASES);

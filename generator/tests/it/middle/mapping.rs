@@ -172,8 +172,8 @@ fn a_mistake_is_shown_with_a_caret() {
 
 #[test]
 fn the_version_must_be_known() {
-    let messages = run(DOCUMENT, "version: 2\n").expect_err("an unknown version");
-    assert!(messages.contains("only version"), "{messages}");
+    let messages = run(DOCUMENT, "version: 3\n").expect_err("an unknown version");
+    assert!(messages.contains("`1` or `2`"), "{messages}");
 }
 
 #[test]

@@ -353,8 +353,9 @@ impl Attribute {
 
     /// Like [`resets`](Self::resets), with the default that the document states. A create does not send it, and a
     /// default that the provider observes takes precedence.
-    pub const fn resets_to(self, value: &'static Literal) -> Self {
-        self.resets().default(value)
+    pub const fn resets_to(mut self, value: &'static Literal) -> Self {
+        self.default = Some(value);
+        self.resets()
     }
 
     pub(crate) fn is_reset(&self) -> bool {

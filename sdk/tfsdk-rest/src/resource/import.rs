@@ -78,7 +78,7 @@ impl RestResource {
         let found = location::parameters(template, id);
         // `branches/a` may be a name, and `north/drinks/7` a parent and a name.
         let is_whole = id.matches('/').count() + 1 >= 2 * found.len();
-        if !path::is_link(id) && !(is_whole && evidence.attribute.presence == Presence::Computed) {
+        if !(path::is_link(id) || is_whole && evidence.attribute.presence == Presence::Computed) {
             return None;
         }
         let part = |name: &str| {

@@ -22,7 +22,7 @@ fn blocks(language: &str) -> Vec<String> {
     of_language.collect()
 }
 
-/// The provider program. `cargo test --test it` alone does not build examples.
+/// The provider program. `cargo test --test framework` alone does not build examples.
 fn notes() -> &'static Path {
     static NOTES: OnceLock<PathBuf> = OnceLock::new();
     NOTES.get_or_init(|| tfsdk_testing::cargo::example("notes"))

@@ -194,7 +194,15 @@ fn settings(
         "replace" | "sent" if attribute.replaces => &["replace: false"],
         "replace" | "sent" => &["replace: true"],
         "returned" => &["read: always"],
-        "removal" => &["default: server", "clear: send_null", "clear: send_empty"],
+        "removal"
+            if matches!(
+                attribute.kind,
+                Kind::String | Kind::List(_) | Kind::Set(_) | Kind::Map(_)
+            ) =>
+        {
+            &["default: server", "clear: send_null", "clear: send_empty"]
+        }
+        "removal" => &["default: server", "clear: send_null"],
         "clear" => &["clear: send_empty", "clear: omit"],
         "equality" | "format" if attribute.equality != Equality::Exact => &["equal: exact"],
         "collection"

@@ -6,7 +6,7 @@ use std::process::Command;
 use std::sync::OnceLock;
 use tfsdk_testing::terraform::require_terraform;
 
-/// The provider program. `cargo test --test it` alone does not build examples.
+/// The provider program. `cargo test --test framework` alone does not build examples.
 pub fn program() -> &'static Path {
     static PROGRAM: OnceLock<PathBuf> = OnceLock::new();
     PROGRAM.get_or_init(|| tfsdk_testing::cargo::example("library"))

@@ -324,7 +324,7 @@ impl Settings<'_> {
         let first = entry::preview(attribute, combined.as_ref().or(own));
         combined = combine(own, &layers(Some(&first)));
         let second = entry::preview(attribute, combined.as_ref().or(own));
-        if second.presence != first.presence {
+        if second.presence != first.presence || second.reset != first.reset {
             combined = combine(own, &layers(Some(&second)));
         }
         let states_ignore = |rule: &&Rule| {
