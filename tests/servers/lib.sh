@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Sourced by each NAME/start.sh CACHE PORT DATA, which installs a server into CACHE and starts it on 127.0.0.1:PORT.
-# Some use PORT+1 too. The empty folder DATA receives the state, *.log, *.pid and env.sh (URLs and credentials).
+# Some use PORT+1 and PORT+2. The empty folder DATA receives the state, *.log, *.pid and env.sh (URLs and credentials).
 set -euo pipefail
 
 fail() { printf '%s\n' "$*" >&2; exit 1; }
@@ -31,6 +31,12 @@ debian_packages() {
     -o Dir::Cache::archives="$DATA/packages" -o APT::Sandbox::User=root -o DPkg::Lock::Timeout=300 "$@")
   "${download[@]}" || { apt-get update -qq; "${download[@]}"; }
   for package in "$DATA"/packages/*.deb; do dpkg -x "$package" "$ROOT"; done
+}
+
+conda_packages() {
+  command -v micromamba >/dev/null || fail "micromamba is needed to install $*"
+  rmdir "$ROOT"
+  micromamba create --quiet --yes --prefix "$ROOT" --override-channels -c conda-forge "$@"
 }
 
 python_packages() {

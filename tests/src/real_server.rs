@@ -13,7 +13,6 @@ static TURN: Mutex<()> = Mutex::new(());
 #[derive(Debug)]
 pub struct RealServer {
     data: tempfile::TempDir,
-    port: u16,
     _turn: Option<MutexGuard<'static, ()>>,
 }
 
@@ -45,7 +44,7 @@ impl RealServer {
             .map_or_else(|| build::target().join("servers"), PathBuf::from);
         std::fs::create_dir_all(&cache).expect("a folder for servers");
         let data = tempfile::tempdir().expect("a temporary folder");
-        let port = free_pair();
+        let port = free_ports();
         let output = Command::new("bash")
             .arg(scripts().join(name).join("start.sh"))
             .arg(&cache)
@@ -54,11 +53,7 @@ impl RealServer {
             .envs(environment.iter().copied())
             .output()
             .expect("bash runs");
-        let server = Self {
-            data,
-            port,
-            _turn: turn,
-        };
+        let server = Self { data, _turn: turn };
         assert!(
             output.status.success(),
             "{name} does not start:\n{}",
@@ -77,11 +72,19 @@ impl RealServer {
     /// # Panics
     /// When it says nothing of that.
     pub fn setting(&self, name: &str) -> String {
+        self.optional_setting(name).expect(name)
+    }
+
+    /// A setting that only some servers have.
+    ///
+    /// # Panics
+    /// When the server has no settings.
+    pub fn optional_setting(&self, name: &str) -> Option<String> {
         let all = std::fs::read_to_string(self.folder().join("env.sh")).expect("env.sh");
         let found = all
             .lines()
             .find_map(|line| line.strip_prefix(name)?.strip_prefix('='));
-        found.expect(name).trim_matches('\'').to_owned()
+        found.map(|value| value.trim_matches('\'').to_owned())
     }
 
     /// Makes a call that must succeed, and waits for the `operation` that LXD may answer.
@@ -101,9 +104,9 @@ impl RealServer {
         }
     }
 
-    /// `http://127.0.0.1:PORT`
+    /// `http://127.0.0.1:PORT`, or `https://…` for a server that has no plain port.
     pub fn url(&self) -> String {
-        format!("http://127.0.0.1:{}", self.port)
+        self.setting("BASE_URL")
     }
 
     /// Calls the server behind Terraform's back: status and body.
@@ -123,6 +126,10 @@ impl RealServer {
                 method,
             ])
             .args(["-H", "Content-Type: application/json"]);
+        let url = self.url();
+        if url.starts_with("https:") {
+            command.args(["--cacert", &self.setting("CA_FILE")]);
+        }
         for header in headers {
             command.args(["-H", header]);
         }
@@ -130,7 +137,7 @@ impl RealServer {
             command.args(["--data-binary", body]);
         }
         let output = command
-            .arg(format!("{}{path}", self.url()))
+            .arg(format!("{url}{path}"))
             .output()
             .expect("curl runs");
         let text = String::from_utf8_lossy(&output.stdout).into_owned();
@@ -153,16 +160,15 @@ fn scripts() -> PathBuf {
     build::root().join("tests/servers")
 }
 
-/// A port that is free together with the next one, which some servers need as well.
-fn free_pair() -> u16 {
+/// A port that is free together with the next two, which some servers need as well.
+fn free_ports() -> u16 {
     for _ in 0..100 {
         let first = TcpListener::bind("127.0.0.1:0").expect("a port");
         let port = first.local_addr().expect("an address").port();
-        if let Some(next) = port.checked_add(1)
-            && TcpListener::bind(("127.0.0.1", next)).is_ok()
-        {
+        let is_free = |next: u16| TcpListener::bind(("127.0.0.1", next)).is_ok();
+        if (1..=2).all(|step| port.checked_add(step).is_some_and(is_free)) {
             return port;
         }
     }
-    panic!("no two free ports in a row");
+    panic!("no three free ports in a row");
 }
