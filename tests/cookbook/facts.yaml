@@ -28,11 +28,11 @@ Some changes are refused:
 An update erases fields that Terraform does not manage:
   /resources/hosting_site/operations/update/body: "echo"
 Removing an argument does not clear it:
-  /resources/hosting_site/attributes/note/clear: "empty"
-  /resources/hosting_site/attributes/note/presence: "optional"
+  /resources/hosting_site/attributes/api_key/clear: "empty"
+  /resources/hosting_site/attributes/api_key/presence: "optional"
 A field has an endpoint of its own:
   /resources/hosting_site/operations/then/0/call/path: "/sites/{id}/tier"
-  /resources/hosting_site/attributes/tier/presence: "optional_computed"
+  /resources/hosting_site/attributes/tier/presence: "optional"
 Requests take an id and responses return an object:
   /resources/hosting_site/attributes/owner_id/wire: "/owner/id"
   /resources/hosting_site/attributes/owner_id/sent_at: "/ownerId"

@@ -77,6 +77,7 @@ components:
         region: {type: string}
         disk_gb: {type: integer}
         note: {type: string}
+        api_key: {type: string}
         aliases: {type: array, items: {type: string}}
         labels: {type: object, additionalProperties: {type: string}}
         licence: {type: string}

@@ -16,7 +16,7 @@ async fn core(case: &str, api: &Scripted) -> Result<Core, Failure> {
 
 /// One shed, which has its new name only when the operation was asked twice.
 async fn sheds() -> Scripted {
-    let (mut name, mut next, mut asked) = ("a".to_owned(), String::new(), 0);
+    let (mut name, mut next, mut asked) = (String::new(), String::new(), 0);
     Scripted::start(move |line, body| match line {
         "GET /jobs/1" => {
             asked += 1;
@@ -30,7 +30,10 @@ async fn sheds() -> Scripted {
                 }
             }
         }
-        "POST /sheds?plot=p" => (200, json!({"type": "sync", "metadata": null})),
+        "POST /sheds?plot=p" => {
+            name = "a".to_owned();
+            (200, json!({"type": "sync", "metadata": null}))
+        }
         _ if line == format!("GET /sheds/{name}?plot=p") => {
             (200, json!({"metadata": {"name": name, "type": "wood"}}))
         }
@@ -78,16 +81,20 @@ async fn the_operation_of_a_following_call_is_waited_for() -> Result<(), Failure
 #[tokio::test]
 async fn an_object_travels_as_a_list_of_one_and_goes_by_its_keys() -> Result<(), Failure> {
     let row = |side| json!({"crop": "kale", "side": side, "plants": 3});
+    let mut rows = vec![row("north")];
     let api = Scripted::start(move |line, _| match line {
-        "GET /beds/7" => (200, json!({"rows": [row("north"), row("south")]})),
-        _ => (204, json!(null)),
+        "GET /beds/7" => (200, json!({"rows": rows})),
+        _ => {
+            rows.push(row("south"));
+            (204, json!(null))
+        }
     })
     .await;
     let mut core = core("written-in-a-list-of-one", &api).await?;
     let address = "garden_row.a";
     let config = |side| json!({"bed": "7", "crop": "kale", "side": side, "plants": 3});
     core.apply(address, config("south")).await?;
-    assert_eq!(api.take()[0].1, json!({"rows": [row("south")]}));
+    assert_eq!(api.take()[1].1, json!({"rows": [row("south")]}));
     core.set_state(address, None);
     core.import(address, "7/kale/south").await?;
     core.plan(address, config("south")).await?.expect_empty();

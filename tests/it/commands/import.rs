@@ -293,7 +293,7 @@ proptest! {
 async fn a_bad_element_does_not_cost_the_others() {
     for bad in [
         json!({"name": "Nameless"}),
-        json!({"id": "0", "name": "Odd", "size": []}),
+        json!({"id": "0", "name": ["Odd"]}),
     ] {
         let mut objects = otters();
         objects["/teams/0"] = bad;

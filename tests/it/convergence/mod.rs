@@ -1,5 +1,6 @@
 //! Providers without a mapping, against servers that do more or less than their documents say.
 
+mod identity;
 mod mismatches;
 mod sequences;
 mod server;

@@ -117,6 +117,8 @@ struct Run<'a> {
     server: &'a Mutex<Server>,
     config: Json,
     is_imported: bool,
+    /// Since the import.
+    is_unwritten: bool,
 }
 
 impl Run<'_> {
@@ -153,7 +155,10 @@ impl Run<'_> {
             .apply_plan(&plan, self.config.clone())
             .await
             .unwrap();
-        assert!(warnings.is_empty(), "{warnings:?}");
+        // An import cannot know what the server filled in, so the first update tries to remove that.
+        let may_warn = self.is_unwritten && self.server().behaviour.fills;
+        assert!(warnings.is_empty() || may_warn, "{warnings:?}");
+        self.is_unwritten &= plan.action == Action::NoOp;
         self.is_imported &= matches!(plan.action, Action::NoOp | Action::Update);
         self.plan().await.expect_empty();
         self.check_server();
@@ -235,7 +240,7 @@ impl Run<'_> {
         for name in ["zone", "comment"] {
             self.config[name] = generated[name].clone();
         }
-        self.is_imported = true;
+        (self.is_imported, self.is_unwritten) = (true, true);
     }
 
     async fn refused_create(&mut self, name: &str) {
@@ -299,6 +304,7 @@ fn the_server_ends_up_as_configured() {
             server: &server,
             config,
             is_imported: false,
+            is_unwritten: false,
         };
         *run.server() = Server {
             behaviour,
@@ -317,6 +323,6 @@ fn the_server_ends_up_as_configured() {
         Ok(())
     });
     if let Err(failure) = result {
-        panic!("{failure:?}");
+        panic!("{failure}");
     }
 }

@@ -112,6 +112,13 @@ async fn calls_go_through_the_proxy_of_the_environment() -> Result<(), Failure> 
     ];
     let mut core = Core::start_with(program(), &environment).await?;
     core.apply("kiosk_stand.a", stand("Graz")).await?;
-    assert_eq!(proxy.calls()[0].line, "POST http://kiosk.invalid/stands");
+    let lines: Vec<_> = proxy.calls().into_iter().map(|call| call.line).collect();
+    assert_eq!(
+        lines[..2],
+        [
+            "GET http://kiosk.invalid/stands/east",
+            "POST http://kiosk.invalid/stands"
+        ]
+    );
     core.shut_down().await
 }

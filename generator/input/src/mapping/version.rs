@@ -21,6 +21,10 @@ pub enum Rule {
     RemovalResets,
     /// A property whose description calls it read-only is not an argument.
     DescribedReadOnly,
+    /// The id must fit its parameter, is no argument if the server assigns it, and may be renamed in place.
+    ProvedIdentity,
+    /// A resource that waits for the task in a receipt has `timeouts`.
+    ReceiptTimeouts,
     /// A computed `url`, and a version for optimistic locking, may change with an update.
     VolatileNames,
     /// Pairs of list parameters such as `first` and `max` paginate, and are not arguments.
@@ -42,6 +46,8 @@ impl Rule {
         match self {
             Self::RemovalResets
             | Self::DescribedReadOnly
+            | Self::ProvedIdentity
+            | Self::ReceiptTimeouts
             | Self::VolatileNames
             | Self::PaginationPairs
             | Self::ConventionalOperations

@@ -4,9 +4,9 @@
 use super::keywords;
 use crate::model::{Sign, Wait};
 use crate::naming;
-use crate::openapi::{Api, Method, Operation};
+use crate::openapi::{Api, Method, Operation, Schema};
 
-const NOUNS: [&str; 4] = ["action", "operation", "task", "job"];
+pub(super) const NOUNS: [&str; 4] = ["action", "operation", "task", "job"];
 const DONE: [&str; 7] = [
     "success",
     "succeeded",
@@ -51,6 +51,20 @@ pub fn wait(api: &Api, call: &Operation, blank: Wait) -> Option<(Wait, String)> 
         Some(inner) => (api.schema(&inner.schema), format!("{noun}.")),
         None => (polled, String::new()),
     };
+    let blank = Wait {
+        sign: Sign::Path(format!("{collection}/{{{noun}.id}}")),
+        ..blank
+    };
+    let because = format!(
+        "`{}` returns `{noun}`, whose state `{}` reads",
+        call.call(),
+        poll.call()
+    );
+    Some((with_states(api, &polled, &envelope, blank)?, because))
+}
+
+/// `blank` with the states that `polled` documents, if one of them means success.
+pub(super) fn with_states(api: &Api, polled: &Schema, envelope: &str, blank: Wait) -> Option<Wait> {
     let status = polled.property("status").or(polled.property("state"))?;
     let states = keywords::enum_values(api, &status.schema);
     let among = |words: &[&str]| -> Vec<String> {
@@ -64,7 +78,6 @@ pub fn wait(api: &Api, call: &Operation, blank: Wait) -> Option<(Wait, String)> 
         .property("error")
         .filter(|error| api.schema(&error.schema).property("message").is_some());
     let wait = Wait {
-        sign: Sign::Path(format!("{collection}/{{{noun}.id}}")),
         field: format!("{envelope}{}", status.name),
         done: among(&DONE),
         fail: among(&FAILED),
@@ -73,10 +86,5 @@ pub fn wait(api: &Api, call: &Operation, blank: Wait) -> Option<(Wait, String)> 
             .unwrap_or_default(),
         ..blank
     };
-    let because = format!(
-        "`{}` returns `{noun}`, whose state `{}` reads",
-        call.call(),
-        poll.call()
-    );
-    (!wait.done.is_empty()).then_some((wait, because))
+    (!wait.done.is_empty()).then_some(wait)
 }

@@ -18,6 +18,7 @@ mod pagination;
 mod path_template;
 mod paths;
 pub(crate) mod prose;
+pub(crate) mod receipt;
 mod request_fields;
 pub(crate) mod responses;
 pub(crate) mod roles;

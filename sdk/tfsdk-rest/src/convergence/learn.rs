@@ -11,14 +11,24 @@ use crate::request::configured;
 use std::collections::BTreeSet;
 use tfsdk::Value;
 
+/// How to judge a string in a map or a list element that the server keeps although the plan removed it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Survivors {
+    Refused,
+    /// It came with an import, which cannot distinguish what the server filled in.
+    Filled,
+}
+
 /// The memory after a write. `prior` is the state that `old` belongs to; null after a create.
 pub(crate) fn learn(
     attributes: &'static [Attribute],
     old: &Memory,
     [config, prior, stored]: [&Value; 3],
+    survivors: Survivors,
 ) -> Memory {
     let mut learner = Learner {
         old,
+        survivors,
         new: Memory::default(),
     };
     if old.blanks_omitted() {
@@ -32,6 +42,7 @@ pub(crate) fn learn(
         stored,
         secret: false,
         replaces: false,
+        in_collection: false,
     };
     learner.object(attributes, &root);
     learner.new
@@ -40,6 +51,7 @@ pub(crate) fn learn(
 struct Learner<'a> {
     old: &'a Memory,
     new: Memory,
+    survivors: Survivors,
 }
 
 struct Node<'a> {
@@ -51,6 +63,7 @@ struct Node<'a> {
     stored: &'a Value,
     secret: bool,
     replaces: bool,
+    in_collection: bool,
 }
 
 impl Node<'_> {
@@ -136,11 +149,11 @@ impl Learner<'_> {
                 let configured = node.config.as_map().into_iter().flatten();
                 let names: BTreeSet<_> = configured.chain(stored).map(|(name, _)| name).collect();
                 for name in names {
-                    self.value(
-                        attribute,
-                        element,
-                        &node.member(name, |key| entry_key(key, name)),
-                    );
+                    let entry = Node {
+                        in_collection: true,
+                        ..node.member(name, |key| entry_key(key, name))
+                    };
+                    self.value(attribute, element, &entry);
                 }
             }
             (
@@ -174,6 +187,7 @@ impl Learner<'_> {
                 config,
                 prior: before[position].map_or(&Value::Null, |at| &priors[at]),
                 stored: &stored[partner],
+                in_collection: true,
                 ..*node
             };
             self.object(members, &element);
@@ -234,6 +248,13 @@ impl Learner<'_> {
         let (sent, stored) = (node.config, node.stored);
         let recalled = |state| self.old.sent(&node.old_key, kind, [state, stored]);
         if self.is_default(attribute, kind, node) || recalled(sent).as_ref() == Some(sent) {
+            return true;
+        }
+        if self.survivors == Survivors::Filled
+            && node.in_collection
+            && sent.is_null()
+            && stored.as_str().is_some()
+        {
             return true;
         }
         // A secret is often not returned. Nor would a replacement make a create-only value appear.

@@ -15,7 +15,7 @@ mod tolerance;
 mod visit;
 
 pub(crate) use import::{hide_unconfigured, make_configurable};
-pub(crate) use learn::learn;
+pub(crate) use learn::{Survivors, learn};
 pub(crate) use memory::Memory;
 pub(crate) use pairing::pair;
 pub(crate) use recall::{recall, restore_blanked, restore_filled};

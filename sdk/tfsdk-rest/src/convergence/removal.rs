@@ -51,38 +51,54 @@ impl Removal<'_> {
     /// `plan` with another value for each removed argument that `stored` still has.
     pub(crate) fn second(self, plan: &Value, stored: &Value) -> Value {
         self.each(plan, stored, |attribute, beside, is_top| {
-            let first = self.likeliest(attribute, beside, is_top);
-            let is_new_default =
-                attribute.presence == Presence::OptionalComputed && beside.other != beside.prior;
-            if is_zero(beside.other) || is_new_default || !attribute.returned {
-                return first;
-            }
-            let was_null = attribute.clear == Clear::Null || is_top && self.is_partial();
-            let is_nullable = attribute.clear == Clear::Null && attribute.is_reset();
-            match (first, attribute.kind) {
-                // The empty list of a nullable property is a value of its own.
-                (None, Kind::String | Kind::Boolean) if is_nullable => {
-                    zero(attribute, beside.other)
-                }
-                (first, _) if attribute.clear != Clear::ByBody => first,
-                // An empty map merges to nothing; its keys are then sent as null.
-                (Some(first), Kind::Map(_)) => Some(first),
-                (Some(_), _) => Some(explicit_null()),
-                (None, Kind::List(_) | Kind::Set(_)) if is_top && may_be_merged(self.update) => {
-                    Some(explicit_null())
-                }
-                // A number that stays may be the server's default, and 0 can do harm.
-                (None, Kind::Integer | Kind::Number)
-                    if !attribute.is_reset() || !may_be_merged(self.update) && !self.is_post() =>
-                {
-                    (!was_null).then(explicit_null)
-                }
-                (None, _) if !attribute.is_reset() && !was_null => Some(explicit_null()),
-                (None, _) => {
-                    zero(attribute, beside.other).or_else(|| (!was_null).then(explicit_null))
-                }
-            }
+            self.other(attribute, beside, is_top)
         })
+    }
+
+    /// The plans to try after the server has rejected the first. A rejection does not name the value, and is
+    /// usually of a null, so the other values are kept at first.
+    pub(crate) fn after_rejection(self, plan: &Value) -> Vec<Value> {
+        let without_nulls = self.each(plan, self.prior, |attribute, beside, is_top| {
+            let first = self.likeliest(attribute, beside, is_top);
+            first.or_else(|| self.other(attribute, beside, is_top))
+        });
+        let mut plans = vec![
+            self.first(plan),
+            without_nulls,
+            self.second(plan, self.prior),
+        ];
+        plans.dedup();
+        plans.split_off(1)
+    }
+
+    fn other(self, attribute: &Attribute, beside: &Beside<'_>, is_top: bool) -> Option<Value> {
+        let first = self.likeliest(attribute, beside, is_top);
+        let is_new_default =
+            attribute.presence == Presence::OptionalComputed && beside.other != beside.prior;
+        if is_zero(beside.other) || is_new_default || !attribute.returned {
+            return first;
+        }
+        let was_null = attribute.clear == Clear::Null || is_top && self.is_partial();
+        let is_nullable = attribute.clear == Clear::Null && attribute.is_reset();
+        match (first, attribute.kind) {
+            // The empty list of a nullable property is a value of its own.
+            (None, Kind::String | Kind::Boolean) if is_nullable => zero(attribute, beside.other),
+            (first, _) if attribute.clear != Clear::ByBody => first,
+            // An empty map merges to nothing; its keys are then sent as null.
+            (Some(first), Kind::Map(_)) => Some(first),
+            (Some(_), _) => Some(explicit_null()),
+            (None, Kind::List(_) | Kind::Set(_)) if is_top && may_be_merged(self.update) => {
+                Some(explicit_null())
+            }
+            // A number that stays may be the server's default, and 0 can do harm.
+            (None, Kind::Integer | Kind::Number)
+                if !attribute.is_reset() || !may_be_merged(self.update) && !self.is_post() =>
+            {
+                (!was_null).then(explicit_null)
+            }
+            (None, _) if !attribute.is_reset() && !was_null => Some(explicit_null()),
+            (None, _) => zero(attribute, beside.other).or_else(|| (!was_null).then(explicit_null)),
+        }
     }
 
     fn likeliest(self, attribute: &Attribute, beside: &Beside<'_>, is_top: bool) -> Option<Value> {

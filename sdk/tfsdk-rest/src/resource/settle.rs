@@ -2,7 +2,7 @@
 
 use super::RestResource;
 use super::identity::fill;
-use crate::convergence::{Memory, keep_secrets, learn, recall};
+use crate::convergence::{Memory, Survivors, keep_secrets, learn, member, recall};
 use crate::exchange::Exchange;
 use crate::findings::Finding;
 use crate::reconcile::{Against, Difference, reconcile};
@@ -60,18 +60,21 @@ impl RestResource {
         private: &mut PrivateState,
         diagnostics: &mut Diagnostics,
     ) -> Value {
-        let mut observed = self.observe(written, stored);
+        let mut observed = self.observe(written, stored, Survivors::Refused);
         if let Some(repair) = self.plan_repair(written, &observed) {
             match Box::pin(self.repair(written, &repair)).await {
                 Ok(mut stored) => {
                     keep_secrets(self.declaration.attributes, &observed.stored, &mut stored);
-                    observed = self.observe(written, stored);
+                    observed = self.observe(written, stored, Survivors::Refused);
                     if repair.was_blanked {
                         observed.memory.mark_blanks_omitted();
                     }
                 }
                 Err(failure) => repair.report(&failure, diagnostics),
             }
+        }
+        if self.memory().is_imported() {
+            observed = self.accept_survivors(written, observed, diagnostics);
         }
         let attributes = self.declaration.attributes;
         let mut reconciled = reconcile(
@@ -93,7 +96,34 @@ impl RestResource {
         reconciled.value
     }
 
-    fn observe(&self, written: Written<'_>, mut stored: Value) -> Observed {
+    /// Leaves imported keys and members that cannot be removed to the server, with one warning.
+    fn accept_survivors(
+        &self,
+        written: Written<'_>,
+        strict: Observed,
+        diagnostics: &mut Diagnostics,
+    ) -> Observed {
+        let mut lenient = self.observe(written, strict.stored.clone(), Survivors::Filled);
+        if strict.memory.blanks_omitted() {
+            lenient.memory.mark_blanks_omitted();
+        }
+        let attributes = self.declaration.attributes.iter();
+        for attribute in attributes
+            .filter(|one| member(&strict.recalled, one.name) != member(&lenient.recalled, one.name))
+        {
+            diagnostics.warning(
+                "The API keeps values that are not configured",
+                format!(
+                    "`{}` has values from before the import that the API does not remove. From now on they count \
+                     as set by the server, and plans do not show them.",
+                    attribute.name
+                ),
+            );
+        }
+        lenient
+    }
+
+    fn observe(&self, written: Written<'_>, mut stored: Value, survivors: Survivors) -> Observed {
         let attributes = self.declaration.attributes;
         let Content {
             config,
@@ -105,7 +135,12 @@ impl RestResource {
         keep_secrets(attributes, written.known, &mut stored);
         keep_secrets(attributes, prior, &mut stored);
         self.take_foreign(plan, &mut stored);
-        let memory = learn(attributes, &self.memory(), [config, prior, &stored]);
+        let memory = learn(
+            attributes,
+            &self.memory(),
+            [config, prior, &stored],
+            survivors,
+        );
         let mut recalled = stored.clone();
         recall(attributes, &memory, plan, &mut recalled);
         Observed {

@@ -137,7 +137,15 @@ async fn what_an_operation_has_made_is_found_in_the_list() {
     let calls = server.calls();
     let made = calls.iter().take_while(|call| *call != "GET /orders/1");
     let made: Vec<_> = made.collect();
-    assert_eq!(made, ["POST /orders", "GET /operations/1", "GET /orders"]);
+    assert_eq!(
+        made,
+        [
+            "GET /orders",
+            "POST /orders",
+            "GET /operations/1",
+            "GET /orders"
+        ]
+    );
     core.apply(address, json!({"name": "Mate"})).await.unwrap();
     core.destroy(address).await.unwrap();
     assert!(!server.store().objects.contains_key("/orders/1"));

@@ -238,7 +238,7 @@ async fn a_wait_that_was_stopped_goes_on_in_the_next_run() {
     assert!(server.count("GET /drinks/7") > looks + 3, "it has waited");
     let state = next.state(address).unwrap();
     assert_eq!(state.get("/state"), json!("READY"));
-    assert_eq!(state.private, r#"{"underway":null}"#);
+    assert!(String::from_utf8_lossy(&state.private).ends_with(r#""underway":null}"#));
     next.plan(address, tea()).await.unwrap().expect_empty();
     assert_eq!(server.count("POST /drinks"), 1);
 }

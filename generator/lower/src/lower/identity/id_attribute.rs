@@ -1,8 +1,9 @@
 //! The rule that picks the id: the attribute that fills the last path parameter.
 
+use super::id_evidence;
 use super::path_parameters::{self, Paths};
 use crate::infer::id_names;
-use crate::model::{Attribute, AttributeMap, Kind, Presence, Returned};
+use crate::model::{Attribute, AttributeMap, Kind, Presence, Returned, Told};
 use crate::openapi::{Api, Operation, Shape};
 use std::collections::BTreeMap;
 
@@ -13,7 +14,16 @@ pub fn pick(
     parents: &BTreeMap<String, String>,
     attributes: &AttributeMap,
 ) -> Option<String> {
-    if is_by_name(paths, parameter, attributes) {
+    let is_strict = paths.is_strict();
+    let preferred = is_strict.then(|| preferred(paths, parameter, attributes));
+    let preferred = preferred
+        .flatten()
+        .filter(|name| parents.values().all(|parent| parent != name));
+    if preferred.is_some() {
+        return preferred;
+    }
+    let is_mapped = is_strict && id_evidence::told(paths).is_some();
+    if !is_mapped && is_by_name(paths, parameter, attributes) {
         return Some("name".to_owned());
     }
     let api = paths.subject.context.api;
@@ -21,7 +31,38 @@ pub fn pick(
         .into_iter()
         .filter(|name| parents.values().all(|parent| parent != name))
         .filter(|name| path_parameters::scalar(attributes, name) && !is_reference(attributes, name))
+        .filter(|name| {
+            !is_strict || id_evidence::fits(paths, parameter, name, &attributes[name.as_str()])
+        })
         .find(|name| !is_upload(api, paths.create, &attributes[name.as_str()]))
+}
+
+/// The attribute at the mapping's pointer, or a stable id where the parameter takes that or a name.
+fn preferred(paths: &Paths<'_>, parameter: &str, attributes: &AttributeMap) -> Option<String> {
+    let is_assigned = |name: &&str| {
+        path_parameters::scalar(attributes, name)
+            && attributes[*name].presence == Presence::Computed
+    };
+    match id_evidence::told(paths) {
+        Some(Told::Answer(pointer)) => attributes
+            .iter()
+            .filter(|(_, one)| pointer.strip_prefix('/') == Some(&one.wire))
+            .map(|(name, _)| name.as_str())
+            .find(is_assigned),
+        None if id_evidence::accepts_id(paths, parameter) => {
+            let is_created = |name: &&str| {
+                let field = paths.fields.get(&attributes[*name].wire);
+                field.is_some_and(|field| field.bodies.created.is_some())
+            };
+            let mut ids = ["id", "uuid", "uid"]
+                .into_iter()
+                .filter(is_assigned)
+                .filter(is_created);
+            ids.find(|name| id_evidence::fits(paths, parameter, name, &attributes[*name]))
+        }
+        _ => None,
+    }
+    .map(str::to_owned)
 }
 
 /// Whether `/repos/{repo}` takes the name: the parameter is a string, and the `id` is a number.

@@ -5,6 +5,7 @@
 
 mod find;
 mod id_attribute;
+pub mod id_evidence;
 pub mod id_source;
 pub mod list_match;
 mod mapped_id;

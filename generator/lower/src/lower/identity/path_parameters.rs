@@ -1,12 +1,13 @@
 //! How the parameters of a resource's path become attributes, or are filled from those it has.
 
-use super::{Identity, id_attribute, path_example};
+use super::{Identity, id_attribute, id_evidence, path_example};
 use crate::diagnostic::Sink;
 use crate::infer::{self, Form};
 use crate::lower::attribute::{address, construct, extensions};
 use crate::lower::context::Subject;
 use crate::lower::field::Fields;
-use crate::model::{Attribute, AttributeMap, Operations, PlanRule, Presence, Sent};
+use crate::mapping::version::Rule;
+use crate::model::{Attribute, AttributeMap, Clear, Operations, PlanRule, Presence, Sent};
 use crate::naming;
 use crate::openapi::{Api, Operation};
 use std::collections::BTreeMap;
@@ -54,7 +55,7 @@ impl Paths<'_> {
             };
             let (name, extension) = self.choose(&slot, &bound, attributes, sink);
             if let Some(attribute) = attributes.get_mut(&name) {
-                self.constrain(&slot, attribute);
+                self.constrain(&slot, &name, attribute);
                 attribute.reasons.extend(extension.map(extensions::reason));
             }
             bound.insert(parameter.clone(), name);
@@ -73,6 +74,10 @@ impl Paths<'_> {
             bind_aliases(api, other, &parameters, attributes, &mut bound);
         }
         Identity { parameters, bound }
+    }
+
+    pub(super) fn is_strict(&self) -> bool {
+        self.subject.context.mapping.follows(Rule::ProvedIdentity)
     }
 
     fn beside_item(&self) -> impl Iterator<Item = &Operation> {
@@ -125,11 +130,19 @@ impl Paths<'_> {
         (name, extension)
     }
 
-    /// A value in the path is either configured or kept from the state, and cannot be updated.
-    fn constrain(&self, slot: &Slot<'_>, attribute: &mut Attribute) {
+    /// A value in the path is either configured or kept from the state. Only a rename updates it.
+    fn constrain(&self, slot: &Slot<'_>, name: &str, attribute: &mut Attribute) {
         let parameter = slot.parameter;
         attribute.keep_when_removed();
-        if !slot.is_id || slot.in_create || attribute.presence == Presence::Required {
+        let is_in_body = self.is_strict() && slot.is_id && !slot.in_create;
+        if is_in_body && id_evidence::is_server_assigned(self, name, attribute) {
+            leave_to_server(attribute);
+        } else if is_in_body && id_evidence::is_renamable(self, name, attribute) {
+            let because = "the update takes it as an option, so a rename keeps the object";
+            attribute
+                .reasons
+                .push(infer::reason("replace.renamed", because));
+        } else if !slot.is_id || slot.in_create || attribute.presence == Presence::Required {
             require(attribute);
         } else {
             if attribute.presence == Presence::Optional {
@@ -207,6 +220,22 @@ fn parent_of_create(
         .reasons
         .push(infer::reason("parent.path_parameter", because));
     Some(name)
+}
+
+fn leave_to_server(attribute: &mut Attribute) {
+    (attribute.presence, attribute.plan) = (Presence::Computed, PlanRule::KeepsPriorValue);
+    (attribute.sent, attribute.replaces, attribute.example) = (Sent::Never, false, None);
+    attribute.clear = Clear::ByBody;
+    attribute.validators.clear();
+    attribute.reasons.retain(|one| {
+        !["presence", "sent", "removal", "replace"]
+            .iter()
+            .any(|family| one.rule.starts_with(family))
+    });
+    let because = "the server assigns it, and requests only repeat it";
+    attribute
+        .reasons
+        .push(infer::reason(id_evidence::SERVER_ASSIGNED, because));
 }
 
 /// What stands in the path must be configured, and no request to that path can change it.

@@ -4,6 +4,7 @@ use crate::diagnostic::Sink;
 use crate::infer::{self, keywords};
 use crate::lower::attribute::undescribed;
 use crate::lower::field::per_body::Shapes;
+use crate::lower::identity::id_evidence;
 use crate::lower::operation::arguments::Parameters;
 use crate::lower::operation::parameter_names::Names;
 use crate::lower::reference::lookup::unmatched;
@@ -53,11 +54,28 @@ pub fn send_required(shapes: &Shapes, operations: &mut Operations, attributes: &
         call.always = demanded(call, shapes.update.as_deref(), attributes);
         let repeated = repeated_from_path(call, shapes.update.as_deref(), attributes);
         call.always.extend(repeated);
+        call.always
+            .extend(repeated_id(call, shapes.update.as_deref(), attributes));
     }
     // A constant is never a change, so a create by PATCH would lack it.
     let mut constants = demanded(&operations.create, shapes.create.as_deref(), attributes);
     constants.retain(|name| attributes[name.as_str()].presence == Presence::Constant);
     operations.create.always = constants;
+}
+
+/// A server-assigned id that the body of the update has: servers compare it with the path.
+fn repeated_id(
+    call: &model::Operation,
+    schema: Option<&Schema>,
+    attributes: &AttributeMap,
+) -> Option<String> {
+    let (name, id) = attributes.iter().find(|(_, one)| {
+        one.reasons
+            .iter()
+            .any(|reason| reason.rule == id_evidence::SERVER_ASSIGNED)
+    })?;
+    let property = schema?.property(&id.request_property())?;
+    (property.required || call.method != model::Method::Patch).then(|| name.clone())
 }
 
 /// The attributes that a partial body must have, because the document requires their properties.

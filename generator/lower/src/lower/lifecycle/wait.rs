@@ -4,9 +4,10 @@ use super::polling::Begun;
 use super::{lock, then};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::status::{self, State};
-use crate::infer::{self, keywords, long_running};
+use crate::infer::{self, keywords, long_running, receipt};
 use crate::lower::attribute::{address, collision};
 use crate::lower::reference::lookup::unmatched;
+use crate::mapping::version::Rule;
 use crate::mapping::{Mapping, Placed, ResourceMapping};
 use crate::model::{
     AttributeMap, Kind, LifeStep, Operations, Presence, Reason, Sign, Wait, Waiting,
@@ -31,6 +32,8 @@ pub struct Facts<'a> {
 /// Twenty minutes, as providers by hand have it.
 const LIMIT: u64 = 20 * 60;
 
+const RECEIPT: &str = "wait.receipt";
+
 /// What is waited for, and how long.
 pub fn decide(
     facts: Facts<'_>,
@@ -51,7 +54,13 @@ pub fn decide(
         }
         None => inferred(facts, reasons),
     };
-    let default = (!waits.is_empty()).then_some(LIMIT);
+    let receipts = reasons.iter().filter(|one| one.rule == RECEIPT).count();
+    let untimed = if mapping.follows(Rule::ReceiptTimeouts) {
+        0
+    } else {
+        receipts
+    };
+    let default = (waits.len() > untimed).then_some(LIMIT);
     let timeouts = timeouts(facts, mapping, whole, default, reasons, sink);
     let named = (facts.name, facts.attributes);
     Waiting {
@@ -302,15 +311,16 @@ fn of_operations(facts: Facts<'_>, reasons: &mut Vec<Reason>) -> Vec<Wait> {
         ),
     ];
     let waits = steps.into_iter().filter_map(|(step, call)| {
-        let (wait, because) = long_running::wait(
-            facts.api,
-            call?,
-            Wait {
-                after: vec![step],
-                ..gone()
-            },
-        )?;
-        reasons.push(infer::reason("wait.operation", because));
+        let (api, call) = (facts.api, call?);
+        let blank = || Wait {
+            after: vec![step],
+            ..gone()
+        };
+        let (rule, (wait, because)) = match long_running::wait(api, call, blank()) {
+            Some(found) => ("wait.operation", found),
+            None => (RECEIPT, receipt::wait(api, call, facts.answer, blank())?),
+        };
+        reasons.push(infer::reason(rule, because));
         Some(wait)
     });
     waits.collect()

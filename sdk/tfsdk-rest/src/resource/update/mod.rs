@@ -1,5 +1,6 @@
 //! Updating an object: the main request, the wait, follow-up requests, and the state.
 
+mod rename;
 mod repair;
 mod request;
 
@@ -82,6 +83,7 @@ impl RestResource {
 
         self.finish_earlier(&exchange, request.prior, &mut response.private)
             .await?;
+        self.check_new_name(&exchange, &request).await?;
         if let Some(update) = sending.operation {
             let accepted = self
                 .request_update(&exchange, update, &progress.arguments, content)
@@ -111,6 +113,8 @@ impl RestResource {
         {
             progress.returned = None;
         }
+        self.confirm_rename(&exchange, &request, &mut response.state)
+            .await?;
         let known = self.known_after(&request, &progress, &response.state);
         let Some(stored) = self
             .read_updated(&exchange, &known, progress.returned, main)
@@ -161,6 +165,14 @@ impl RestResource {
             && let Ok(Some(returned)) = exchange.object(update, accepted)
         {
             fill_unknown_of(&mut progress.arguments, plan, &returned.value, &identity);
+            // A response with the old name is judged after the wait, by `confirm_rename`.
+            if self
+                .other_identity(&progress.arguments, &returned.value)
+                .is_empty()
+                && !self.other_identity(plan, &returned.value).is_empty()
+            {
+                return Ok(());
+            }
             self.settle_moved(exchange, plan, &returned.value, state)
                 .await?;
             progress.returned = Some(returned);

@@ -102,6 +102,9 @@ impl RestResource {
                     );
             }
         }
+        for object in [&mut repair.plan, &mut repair.prior] {
+            restore_filled(attributes, &observed.memory, &target, object);
+        }
         if !repair.lost.is_empty() || memory.blanks_omitted() {
             let resent = self.resent(
                 content.config,
@@ -115,9 +118,6 @@ impl RestResource {
             {
                 put(&mut repair.prior, name, Value::Null);
             }
-        }
-        for object in [&mut repair.plan, &mut repair.prior] {
-            restore_filled(attributes, &observed.memory, &target, object);
         }
         (!repair.kept.is_empty() || !repair.lost.is_empty()).then_some(repair)
     }

@@ -37,7 +37,7 @@ impl RestResource {
         }
     }
 
-    /// Sends the update. If the server rejects the way in which it clears values, tries the other way.
+    /// Sends the update. If the server rejects the way in which it clears values, tries the others.
     pub(super) async fn request_update(
         &self,
         exchange: &Exchange<'_>,
@@ -60,7 +60,7 @@ impl RestResource {
             }
         }
         let removal = self.removal(update, &memory, content.prior);
-        let (first, second) = (removal.first(&plan), removal.second(&plan, content.prior));
+        let (first, others) = (removal.first(&plan), removal.after_rejection(&plan));
         let send = |plan| {
             self.send_update(
                 exchange,
@@ -78,11 +78,14 @@ impl RestResource {
                 Err(failure
                     .and("The object does not exist any more. Plan again to have it made anew."))
             }
-            Reply::Refused(failure, Refusal::Other) if second != first => {
-                match send(&second).await? {
-                    Reply::Refused(_, Refusal::Other) => Err(failure),
-                    reply => reply.carried_out(),
+            Reply::Refused(failure, Refusal::Other) if !others.is_empty() => {
+                for other in &others {
+                    match send(other).await? {
+                        Reply::Refused(_, Refusal::Other) => {}
+                        reply => return reply.carried_out(),
+                    }
                 }
+                Err(failure)
             }
             reply => reply.carried_out(),
         }

@@ -2,7 +2,7 @@
 
 use super::judge::{self, Verdict};
 use super::{STANDARD, Trouble, outcome, pending, pending_or, undeclared};
-use crate::declaration::{Operation, Wait};
+use crate::declaration::{Operation, Sign, Wait};
 use crate::exchange::{Exchange, Reply};
 use crate::failure::Failure;
 use crate::response;
@@ -30,6 +30,8 @@ pub(crate) async fn track(
     let unknown = AtomicU32::new(0);
     let told_last = Mutex::new(String::new());
     let is_undeclared = std::ptr::eq(wait, &undeclared::TASK);
+    let has_usual_states = is_undeclared
+        || matches!(wait.sign, Sign::Path(_)) && wait.field.is_empty() && wait.error.is_empty();
     let ask = || async {
         let accepted = match exchange.follow(call, address).await {
             // Nobody has promised that these credentials can read it.
@@ -49,7 +51,7 @@ pub(crate) async fn track(
         };
         unknown.store(0, Ordering::Relaxed);
         let json = response::parse_quietly(&accepted.answer.body);
-        let verdict = match is_undeclared {
+        let verdict = match has_usual_states {
             // A finished task may redirect to the object, whose status can be `running` for good.
             true if json
                 .as_ref()

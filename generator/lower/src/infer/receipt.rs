@@ -1,0 +1,93 @@
+//! Responses that are only the receipt of a task, such as `{"taskId": 7}` beside `GET /tasks/{taskId}`.
+
+use super::long_running::{self, NOUNS};
+use super::{key, parameters};
+use crate::model::{Sign, Wait};
+use crate::naming;
+use crate::openapi::{Api, Method, Operation, Schema, Shape};
+
+/// `blank` with what polls the task of `call`, and the reason. `object` is what a read returns.
+pub fn wait(api: &Api, call: &Operation, object: &Schema, blank: Wait) -> Option<(Wait, String)> {
+    let response = api.schema(call.success()?);
+    let (id, poll) = NOUNS.into_iter().find_map(|noun| {
+        let id = task_id(api, call, &response, object, noun)?;
+        Some((id, poll_of(api, call, noun)?))
+    })?;
+    let (collection, last) = poll.path.rsplit_once('{')?;
+    let sign = Sign::Path(format!("{collection}{{{id}}}{}", last.split_once('}')?.1));
+    let polled = api.schema(poll.success()?);
+    polled.property("status").or(polled.property("state"))?;
+    let blank = Wait { sign, ..blank };
+    // Without documented states, the runtime recognises the usual ones.
+    let wait = long_running::with_states(api, &polled, "", blank.clone()).unwrap_or(blank);
+    let because = format!(
+        "`{}` returns `{id}`, whose state `{}` reads",
+        call.call(),
+        poll.call()
+    );
+    Some((wait, because))
+}
+
+/// The property with the task's id. One that the object has too refers to a parent, or to earlier work.
+fn task_id(
+    api: &Api,
+    call: &Operation,
+    response: &Schema,
+    object: &Schema,
+    noun: &str,
+) -> Option<String> {
+    let is_accepted = call.responses.iter().any(|one| one.status == "202");
+    let has_own_id = response.property("id").is_some();
+    let named = response.properties().iter().find(|property| {
+        let name = naming::fold(&property.name);
+        name.strip_prefix(noun)
+            .is_some_and(|rest| ["id", "uid", "uuid"].contains(&rest))
+            && matches!(
+                api.schema(&property.schema).shape,
+                Shape::String | Shape::Integer
+            )
+    });
+    if let Some(named) = named {
+        let is_receipt = object.property(&named.name).is_none() && (is_accepted || !has_own_id);
+        return is_receipt.then(|| named.name.clone());
+    }
+    // The response may also be the task itself.
+    let names = |schema: &Schema| -> Vec<String> {
+        schema
+            .properties()
+            .iter()
+            .map(|one| one.name.clone())
+            .collect()
+    };
+    if !is_accepted || !has_own_id || names(response) == names(object) {
+        return None;
+    }
+    let polled = api.schema(poll_of(api, call, noun)?.success()?);
+    (names(response) == names(&polled)).then(|| "id".to_owned())
+}
+
+/// The GET of one task whose collection is nearest to `call`.
+fn poll_of<'a>(api: &'a Api, call: &Operation, noun: &str) -> Option<&'a Operation> {
+    let own = key(&call.path);
+    let polls = api
+        .operations
+        .iter()
+        .filter(|one| one.method == Method::Get)
+        .filter_map(|one| {
+            let path = key(&one.path);
+            let collection = path
+                .strip_suffix("/status")
+                .unwrap_or(&path)
+                .strip_suffix("/{}")?;
+            let (base, last) = collection.rsplit_once('/')?;
+            let is_above = own.starts_with(&format!("{base}/"))
+                && !own.starts_with(&format!("{collection}/"))
+                && own != collection;
+            // Parents would have to be filled from attributes.
+            (is_above && last.trim_end_matches('s') == noun && parameters(&one.path).len() == 1)
+                .then_some((base.len(), one))
+        });
+    polls
+        .max_by_key(|(length, one)| (*length, &one.path))
+        .map(|(_, one)| one)
+}

@@ -1,0 +1,147 @@
+//! What the document shows about a candidate for the id: whether it fits the parameter, who assigns it, and
+//! whether an update can change it.
+
+use super::missing_id;
+use super::path_parameters::Paths;
+use crate::infer::prose;
+use crate::lower::field::Field;
+use crate::mapping::Id;
+use crate::model::{Attribute, Kind, Presence, Returned, Sent, Told};
+use crate::naming;
+use crate::openapi::Shape;
+
+/// The reason of an id that requests describe, although the server assigns it.
+pub const SERVER_ASSIGNED: &str = "identity.server_assigned";
+
+const ID_WORDS: [&str; 5] = ["id", "uuid", "uid", "guid", "pk"];
+
+pub fn is_id_name(name: &str) -> bool {
+    name.rsplit('_')
+        .next()
+        .is_some_and(|word| ID_WORDS.contains(&word))
+}
+
+/// Whether the attribute `name` can hold the values of `parameter`.
+pub fn fits(paths: &Paths<'_>, parameter: &str, name: &str, attribute: &Attribute) -> bool {
+    let api = paths.subject.context.api;
+    let declared = paths
+        .fields
+        .get(parameter)
+        .and_then(|field| field.parameter.as_ref());
+    let declared = declared.map(|schema| api.schema(schema));
+    let is_uuid = declared.as_ref().is_some_and(|one| one.format == "uuid");
+    let is_integer = declared.is_some_and(|one| one.shape == Shape::Integer);
+    let is_namesake = naming::attribute(parameter).is_ok_and(|own| own == name);
+    if is_uuid && attribute.kind == Kind::Integer && !is_namesake {
+        return false;
+    }
+    if attribute.presence == Presence::Computed {
+        return true;
+    }
+    let is_free_text = attribute.kind == Kind::String
+        && !is_namesake
+        && !is_id_name(name)
+        && !has_format(paths, attribute, "uuid");
+    if told(paths).is_some() {
+        return attribute.presence != Presence::Required && !is_free_text;
+    }
+    let is_linked = missing_id::has_location(paths.create)
+        && naming::attribute(parameter).is_ok_and(|own| is_id_name(&own));
+    !(is_free_text && (is_uuid || is_integer || is_linked))
+}
+
+/// Where the mapping says that the response has the id.
+pub fn told<'a>(paths: &Paths<'a>) -> Option<&'a Told> {
+    match &paths.subject.own?.identity.id.as_ref()?.value {
+        Id::Told(told) => Some(told),
+        Id::Attributes(_) => None,
+    }
+}
+
+/// Whether the name or the description of the parameter offers the id as an alternative.
+pub fn accepts_id(paths: &Paths<'_>, parameter: &str) -> bool {
+    let described = paths
+        .item
+        .parameters
+        .iter()
+        .find(|one| one.name == parameter);
+    let name = naming::attribute(parameter).unwrap_or_default();
+    let texts = [
+        Some(name.as_str()),
+        described.map(|one| one.description.as_str()),
+    ];
+    texts.into_iter().flatten().any(|text| {
+        let text = text.to_ascii_lowercase();
+        let words = text.split(|one: char| !one.is_alphanumeric());
+        let words: Vec<_> = words
+            .filter(|word| !["", "the", "a", "an", "its"].contains(word))
+            .collect();
+        let is_name = |word| ["name", "slug", "key", "username", "label"].contains(&word);
+        let is_id = |word| ID_WORDS.contains(&word);
+        words.windows(3).any(|three| {
+            three[1] == "or"
+                && (is_id(three[0]) && is_name(three[2]) || is_name(three[0]) && is_id(three[2]))
+        })
+    })
+}
+
+/// Whether requests have the id only because they repeat the object.
+pub fn is_server_assigned(paths: &Paths<'_>, name: &str, attribute: &Attribute) -> bool {
+    let is_optional = matches!(
+        attribute.presence,
+        Presence::Optional | Presence::OptionalComputed
+    );
+    let Some(Field { bodies, .. }) = paths.fields.get(&attribute.wire) else {
+        return false;
+    };
+    let (Some(created), true) = (&bodies.created, is_optional) else {
+        return false;
+    };
+    if attribute.returned != Returned::Always || attribute.default.is_some() {
+        return false;
+    }
+    let Some(sent) = &bodies.create else {
+        return is_id_name(name);
+    };
+    // A client may choose a string, unless the description says otherwise.
+    let description = &paths.subject.context.api.schema(&sent.schema).description;
+    let is_described = prose::is_generated(description)
+        && !prose::has_default(description)
+        && !description.to_ascii_lowercase().contains("if ");
+    ID_WORDS.contains(&name)
+        && sent.schema == created.schema
+        && (attribute.kind == Kind::Integer || is_described)
+}
+
+/// Whether the update can rename the object. A body that repeats the create's says nothing about that.
+pub fn is_renamable(paths: &Paths<'_>, name: &str, attribute: &Attribute) -> bool {
+    let Some(Field { bodies, .. }) = paths.fields.get(&attribute.wire) else {
+        return false;
+    };
+    let (Some(create), Some(update)) = (&bodies.create, &bodies.update) else {
+        return false;
+    };
+    let description = &paths.subject.context.api.schema(&update.schema).description;
+    let is_fixed = prose::is_immutable(description)
+        || ["cannot", "can't", "can not", "must match", "ignored"]
+            .iter()
+            .any(|phrase| description.to_ascii_lowercase().contains(phrase));
+    create.required
+        && !update.required
+        && attribute.sent == Sent::Always
+        && attribute.returned == Returned::Always
+        && !attribute.replaces
+        && !is_fixed
+        && ["name", "slug"].iter().any(|word| name.ends_with(word))
+}
+
+fn has_format(paths: &Paths<'_>, attribute: &Attribute, format: &str) -> bool {
+    let schemas = paths
+        .fields
+        .get(&attribute.wire)
+        .map(|field| field.schemas(paths.subject.context.api));
+    schemas
+        .into_iter()
+        .flatten()
+        .any(|one| one.format == format)
+}

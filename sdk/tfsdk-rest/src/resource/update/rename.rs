@@ -1,0 +1,71 @@
+//! Updates that change the name by which the object is addressed.
+
+use crate::exchange::Exchange;
+use crate::failure::Failure;
+use crate::request::look_up;
+use crate::resource::RestResource;
+use crate::resource::identity::put;
+use tfsdk::Value;
+use tfsdk::resource::UpdateRequest;
+
+impl RestResource {
+    /// The part of the identity that the plan changes.
+    fn renamed(&self, request: &UpdateRequest<'_>) -> Option<&'static str> {
+        self.declaration.binding.read.as_ref()?;
+        self.identity().into_iter().find(|name| {
+            let [new, old] = [request.plan, request.prior].map(|object| {
+                look_up(object, name).filter(|one| one.is_wholly_known() && !one.is_null())
+            });
+            new.zip(old).is_some_and(|(new, old)| new != old)
+        })
+    }
+
+    /// Fails if another object has the new name: the state would point to that one afterwards.
+    pub(super) async fn check_new_name(
+        &self,
+        exchange: &Exchange<'_>,
+        request: &UpdateRequest<'_>,
+    ) -> Result<(), Failure> {
+        let Some(name) = self.renamed(request) else {
+            return Ok(());
+        };
+        let Ok(Some(occupant)) = self.occupant(exchange, request.plan).await else {
+            return Ok(());
+        };
+        // A server that ignores case, or redirects a former name, returns the object itself.
+        let own = self.fetch(exchange, request.prior).await?;
+        if own.is_none_or(|own| own.value == occupant.value) {
+            return Ok(());
+        }
+        Err(Failure::new(format!(
+            "Another object has this `{name}` already, so nothing was changed. Choose another value, or \
+             delete that object first."
+        )))
+    }
+
+    /// Keeps the old name in the state if the server accepted the update and did not rename the object.
+    pub(super) async fn confirm_rename(
+        &self,
+        exchange: &Exchange<'_>,
+        request: &UpdateRequest<'_>,
+        state: &mut Value,
+    ) -> Result<(), Failure> {
+        let Some(name) = self.renamed(request) else {
+            return Ok(());
+        };
+        if matches!(self.fetch(exchange, request.plan).await, Ok(Some(_))) {
+            return Ok(());
+        }
+        let old = look_up(request.prior, name).cloned().unwrap_or_default();
+        let found = self.fetch(exchange, request.prior).await;
+        let is_unchanged = matches!(&found, Ok(Some(found)) if look_up(&found.value, name).is_none_or(|now| *now == old || now.is_null()));
+        if !is_unchanged {
+            return Ok(());
+        }
+        put(state, name, old);
+        Err(Failure::new(format!(
+            "The API accepted the update, but the object still has its old `{name}`. Replace it with \
+             `terraform apply -replace`. The provider's mapping needs `attributes: {{{name}: {{replace: true}}}}`."
+        )))
+    }
+}
