@@ -255,8 +255,19 @@ impl Run<'_> {
     }
 }
 
+/// A sequence mostly waits between polls, so many run at once.
 #[test]
 fn the_server_ends_up_as_configured() {
+    const THREADS: u32 = 20;
+    let count: u32 = std::env::var("SEQUENCES").map_or(200, |count| count.parse().unwrap());
+    std::thread::scope(|scope| {
+        for seed in 0..THREADS {
+            scope.spawn(move || run_sequences(seed.into(), count.div_ceil(THREADS)));
+        }
+    });
+}
+
+fn run_sequences(seed: u64, cases: u32) {
     let runtime = tokio::runtime::Builder::new_current_thread()
         .enable_all()
         .build()
@@ -279,10 +290,10 @@ fn the_server_ends_up_as_configured() {
             RefCell::new(runtime.block_on(attach(&document, "", &api.url)))
         })
     });
-    let cases = std::env::var("SEQUENCES").map_or(100, |count| count.parse().unwrap());
     let config = Config {
         cases,
-        rng_seed: RngSeed::Fixed(17),
+        rng_seed: RngSeed::Fixed(seed),
+        max_shrink_iters: 200,
         failure_persistence: None,
         ..Config::default()
     };

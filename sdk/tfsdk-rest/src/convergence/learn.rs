@@ -2,7 +2,7 @@
 
 use super::memory::{Fact, Memory};
 use super::pairing::{pair, unpaired};
-use super::tolerance::{Write, is_zero};
+use super::tolerance::{Write, includes, is_zero};
 use super::visit::{NEW, attribute_key, elements, entry_key, member};
 use crate::declaration::{Attribute, Equality, Kind, Presence};
 use crate::equality::{View, equal, is_empty, of_elements};
@@ -305,14 +305,4 @@ fn is_reordered(sent: &Value, stored: &Value) -> bool {
         .iter()
         .filter_map(|one| positions.get(one))
         .is_sorted()
-}
-
-/// Whether `whole` has every value that is set in `part`.
-fn includes(whole: &Value, part: &Value) -> bool {
-    match part {
-        Value::Object(members) | Value::Map(members) => members
-            .iter()
-            .all(|(name, one)| includes(member(whole, name), one)),
-        part => is_zero(part) || whole.is_null() || super::is_respelled(whole, part),
-    }
 }

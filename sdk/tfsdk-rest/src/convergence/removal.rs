@@ -106,7 +106,9 @@ impl Removal<'_> {
             return None;
         }
         // A plain PATCH has no defined meaning for null, and a value that is not returned cannot be checked.
-        let needs_value = is_top && may_be_merged(self.update) || !attribute.returned;
+        // An omitted map that survives would need two more requests: the empty map, and its keys as null.
+        let is_map = matches!(attribute.kind, Kind::Map(_)) && kind(self.update) == Body::Full;
+        let needs_value = is_top && (may_be_merged(self.update) || is_map) || !attribute.returned;
         let has_empty = matches!(
             attribute.kind,
             Kind::String | Kind::Boolean | Kind::List(_) | Kind::Set(_) | Kind::Map(_)

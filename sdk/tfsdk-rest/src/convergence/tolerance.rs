@@ -23,6 +23,16 @@ pub(crate) fn is_respelled(left: &Value, right: &Value) -> bool {
     folded(left) == folded(right)
 }
 
+/// Whether `whole` has every value that is set in `part`.
+pub(super) fn includes(whole: &Value, part: &Value) -> bool {
+    match part {
+        Value::Object(members) | Value::Map(members) => members
+            .iter()
+            .all(|(name, one)| includes(member(whole, name), one)),
+        part => is_zero(part) || whole.is_null() || is_respelled(whole, part),
+    }
+}
+
 fn folded(value: &Value) -> Value {
     let Some(text) = value.as_str() else {
         return value.clone();
@@ -95,7 +105,10 @@ impl Write<'_> {
             (sent, stored) if is_respelled(sent, stored) || is_zero(sent) && is_zero(stored) => {
                 true
             }
-            (Value::Null, _) => self.sent_before.is_null() || self.stored != self.stored_before,
+            (Value::Null, _) => {
+                self.sent_before.is_null()
+                    || self.stored != self.stored_before && !self.keeps_all_elements()
+            }
             (Value::String(sent), Value::String(stored)) => {
                 let is_scalar =
                     |text: &str| text.parse::<i64>().is_ok() || text.parse::<bool>().is_ok();
@@ -114,6 +127,15 @@ impl Write<'_> {
             }
             _ => false,
         }
+    }
+
+    /// A removed list is still there if the server has each element, in any order and completed.
+    fn keeps_all_elements(self) -> bool {
+        let (before, stored) = (elements(self.sent_before), elements(self.stored));
+        !before.is_empty()
+            && before
+                .iter()
+                .all(|one| stored.iter().any(|stored| includes(stored, one)))
     }
 
     /// A new value must change the stored one, and a value that was stored as sent must stay so.

@@ -61,7 +61,7 @@ pub(crate) fn is_deleted(sign: &SoftDelete, object: &Json) -> bool {
         return false;
     };
     if sign.values.is_empty() {
-        return !matches!(found, Json::Null | Json::Bool(false)) && found.as_str() != Some("");
+        return !is_unset(found);
     }
     let text = match found {
         Json::String(text) => text.clone(),
@@ -71,10 +71,35 @@ pub(crate) fn is_deleted(sign: &SoftDelete, object: &Json) -> bool {
     sign.values.contains(&text.as_str())
 }
 
+/// Go, .NET and MySQL write a zero time where others write null.
+fn is_unset(value: &Json) -> bool {
+    const ZERO_TIMES: [&str; 4] = [
+        "0001-01-01",
+        "0000-00-00",
+        "1970-01-01T00:00:00",
+        "1970-01-01 00:00:00",
+    ];
+    let text = value.scalar_text();
+    matches!(value, Json::Null | Json::Bool(false))
+        || text.is_some_and(|text| {
+            matches!(&*text, "" | "0") || ZERO_TIMES.iter().any(|zero| text.starts_with(zero))
+        })
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::declaration::{deleted_at, deleted_once_set, gone, gone_with};
+
+    #[test]
+    fn a_zero_time_is_no_deletion() {
+        let is_deleted = |value: &str| {
+            let object = Json::parse(&format!(r#"{{"deleted_at": {value}}}"#)).unwrap();
+            is_deleted(&deleted_once_set("deleted_at"), &object)
+        };
+        assert!(!is_deleted("0") && !is_deleted(r#""0001-01-01T00:00:00Z""#));
+        assert!(is_deleted("1700000000") && is_deleted(r#""2001-01-01T00:00:00Z""#));
+    }
 
     fn answer(status: u16, body: &str) -> Answer {
         Answer {
