@@ -1,5 +1,6 @@
 //! Scores, names, doubts and the threshold of confidence, on one document with a path family for each rule.
 
+mod conventions;
 mod truth;
 
 use generator::diagnostic::{Sink, Style, render};
@@ -84,12 +85,13 @@ fn garden(mapping: &str) -> Provider {
     let document = sources
         .add(Path::new("openapi.json"), document.to_string())
         .expect("JSON");
-    model(sources, &[document], mapping).unwrap_or_else(|messages| panic!("{messages}"))
+    model(sources, &[document], &format!("version: 1\n{mapping}"))
+        .unwrap_or_else(|messages| panic!("{messages}"))
 }
 
 /// The provider `x`, or the messages.
 fn model(sources: Sources, documents: &[usize], mapping: &str) -> Result<Provider, String> {
-    let mapping = sources.add(Path::new("mapping.yaml"), format!("version: 1\n{mapping}"));
+    let mapping = sources.add(Path::new("mapping.yaml"), mapping.to_owned());
     let inputs = Inputs {
         document: *documents.first().ok_or("no document")?,
         more_documents: documents[1..].to_vec(),

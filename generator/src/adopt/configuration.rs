@@ -186,8 +186,13 @@ impl<'a> Builder<'a> {
                 if matches!(value, Value::Set(_)) {
                     place.set.get_or_insert(place.path.clone());
                 }
-                let one =
-                    |(index, one)| self.value(element, one, place.then(&format!("[{index}]")));
+                let one = |(index, one)| {
+                    let place = place.then(&format!("[{index}]"));
+                    match secret::is_option_value(all, index) {
+                        true => self.suspect(element, one, place),
+                        false => self.value(element, one, place),
+                    }
+                };
                 Expression::List(all.iter().enumerate().map(one).collect())
             }
             (_, Value::Map(all) | Value::Object(all)) => {

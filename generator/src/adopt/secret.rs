@@ -34,7 +34,9 @@ pub fn is_inside(value: &Value) -> bool {
             Some(json) => is_inside(&json),
             None => is_in_text(text),
         },
-        Value::List(all) | Value::Set(all) => all.iter().any(is_inside),
+        Value::List(all) | Value::Set(all) => {
+            all.iter().any(is_inside) || (0..all.len()).any(|index| is_option_value(all, index))
+        }
         Value::Map(all) | Value::Object(all) => all
             .iter()
             .any(|(key, one)| is_entry(value, key) || is_inside(one)),
@@ -44,7 +46,93 @@ pub fn is_inside(value: &Value) -> bool {
 }
 
 pub fn is_in_text(text: &str) -> bool {
-    text.contains("PRIVATE KEY-----") || has_login(text) || has_setting(text)
+    text.contains("PRIVATE KEY-----")
+        || has_login(text)
+        || has_key_in_url(text)
+        || has_login_without_scheme(text)
+        || has_setting(text)
+        || has_option(text)
+}
+
+/// Whether the element at `index` of an argument list follows an option such as `--password`.
+pub fn is_option_value(arguments: &[Value], index: usize) -> bool {
+    let text = |index: usize| {
+        let mut value = arguments.get(index)?;
+        if let Value::Dynamic(inner) = value {
+            value = &inner.1;
+        }
+        match value {
+            Value::String(text) => Some(text.as_str()),
+            _ => None,
+        }
+    };
+    let pair = index.checked_sub(1).and_then(text).zip(text(index));
+    pair.is_some_and(|(option, value)| takes_secret(option, value))
+}
+
+/// The same in a command line.
+fn has_option(text: &str) -> bool {
+    let words = text.split_whitespace();
+    words
+        .clone()
+        .zip(words.skip(1))
+        .any(|(option, value)| takes_secret(option, value))
+}
+
+fn takes_secret(option: &str, value: &str) -> bool {
+    let name = option.trim_start_matches('-');
+    let is_login = matches!(name, "u" | "user" | "auth")
+        && value
+            .split_once(':')
+            .is_some_and(|(user, _)| user.parse::<u32>().is_err());
+    let is_secret = names_secret(name) || matches!(name, "requirepass" | "masterauth");
+    name != option
+        && !name.contains('=')
+        && !value.is_empty()
+        && !value.starts_with('-')
+        && (is_secret || is_login)
+}
+
+/// A token in place of the user (`https://TOKEN@host`), or a key or signature in the query.
+fn has_key_in_url(text: &str) -> bool {
+    const PARAMETERS: [&str; 6] = ["auth", "code", "key", "sig", "signature", "x-amz-signature"];
+    /// Names of users are shorter.
+    const SHORTEST_TOKEN: usize = 16;
+    let mut urls = text
+        .split("://")
+        .skip(1)
+        .filter_map(|rest| rest.split_whitespace().next());
+    urls.any(|url| {
+        let user = url
+            .split(['/', '?'])
+            .next()
+            .and_then(|authority| authority.split_once('@'));
+        let query = url.split_once('?').map_or("", |(_, query)| query);
+        let mut pairs = query.split('&').filter_map(|pair| pair.split_once('='));
+        user.is_some_and(|(user, _)| user.len() >= SHORTEST_TOKEN)
+            || pairs.any(|(name, value)| {
+                !value.is_empty() && PARAMETERS.contains(&name.to_lowercase().as_str())
+            })
+    })
+}
+
+/// `user:password@tcp(host)/db` of Go's drivers and `jdbc:oracle:thin:user/password@host`.
+fn has_login_without_scheme(text: &str) -> bool {
+    let mut logins = text
+        .split_whitespace()
+        .filter_map(|word| word.rsplit_once('@'));
+    logins.any(|(login, host)| {
+        let is_database = ["tcp(", "unix(", "(", "/"]
+            .iter()
+            .any(|start| host.starts_with(start))
+            || host.split_once(':').is_some_and(|(_, rest)| {
+                let port = rest.split(['/', '?']).next().unwrap_or_default();
+                port.parse::<u16>().is_ok()
+            });
+        let is_oracle = login.starts_with("jdbc:") && login.contains('/');
+        !login.contains("://")
+            && (is_oracle || is_database && login.contains(':') && !login.ends_with(':'))
+    })
 }
 
 /// Also with one more word, as in `DB_PASSWORD_PROD`, unless that word only describes the secret.
@@ -92,7 +180,15 @@ fn has_setting(text: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::is_in_text;
+    use super::{Value, is_in_text, is_option_value};
+
+    #[test]
+    fn only_the_value_of_a_secret_option_is_withheld() {
+        let arguments = ["serve", "--port", "80", "--api-key", "x", "token", "y"];
+        let arguments = arguments.map(|one| Value::String(one.into()));
+        let withheld = (0..arguments.len()).filter(|index| is_option_value(&arguments, *index));
+        assert_eq!(Vec::from_iter(withheld), [4]);
+    }
 
     #[test]
     fn settings_and_logins_are_found_anywhere_in_text() {
@@ -104,6 +200,13 @@ mod tests {
             "DB_PASSWORD= x",
             "{\"password\":\"x\",}",
             "postgres://u:pa/ss@h/db",
+            "https://0123456789abcdef0123@errors.example/7",
+            "https://files.example/a?sv=1&sig=x",
+            "app:x@tcp(db:3306)/shop",
+            "app:x@db:5432/shop",
+            "jdbc:oracle:thin:app/x@db",
+            "server --db-password x --verbose",
+            "curl -u ann:x https://h",
         ] {
             assert!(is_in_text(text), "{text}");
         }
@@ -112,6 +215,11 @@ mod tests {
             "arn:a:secret:name",
             "https://h:8080/@ann",
             "password=&a=b",
+            "ssh://git@h/a.git",
+            "mailto:ann@h.example",
+            "image:1@sha256:0a1b",
+            "server --password-file /run/x --token --verbose",
+            "run -u 1000:1000",
         ] {
             assert!(!is_in_text(text), "{text}");
         }

@@ -42,7 +42,7 @@ fn provider(api: &str, mapping: &str) -> Result<Provider, String> {
             .expect("a document")
     });
     let documents: Vec<usize> = documents.collect();
-    model(sources, &documents, mapping)
+    model(sources, &documents, &format!("version: 2\n{mapping}"))
 }
 
 fn manages(resource: &Resource, row: &Row) -> bool {

@@ -1,8 +1,10 @@
 //! Scores the operations that may create an item, and doubts those that may do something else.
 
 use super::operations::{Around, Group, takes_list, takes_object};
+use super::request_fields::Taken;
 use super::score::{self, Scored};
-use super::{Proposal, fixed_segments, key, names, parameters};
+use super::wording::{self, CREATING, mentions, only_updates};
+use super::{Proposal, bulk, fixed_segments, key, names, parameters};
 use crate::model::{Confidence, Doubt};
 use crate::naming;
 use crate::openapi::{Api, Method, Operation};
@@ -12,7 +14,6 @@ pub const ASSOCIATION: &str = "create.association";
 const COLLECTION: &str = "create.post_collection";
 const ELSEWHERE: &str = "create.elsewhere";
 
-const CREATING: [&str; 4] = ["create", "add", "new", "upsert"];
 /// Nouns for the record of something that happened once.
 const EVENTS: [&str; 9] = [
     "action",
@@ -26,89 +27,212 @@ const EVENTS: [&str; 9] = [
     "task",
 ];
 
+/// An item whose create is searched for.
+struct Search<'a> {
+    api: &'a Api,
+    item: &'a Group,
+    around: Around<'a>,
+    read: Option<&'a Operation>,
+    /// The properties that the read returns.
+    object: BTreeSet<String>,
+}
+
 /// The candidates, best first.
 pub fn ranked(api: &Api, item: &Group, around: Around) -> Vec<Scored> {
-    let own = |method| item.get(&method).copied();
-    let read = own(Method::Get).map(|read| &api.operations[read]);
-    let object = read
-        .map(|read| returned(api, read, &read.path))
-        .unwrap_or_default();
-    let returns_object = |index: usize| {
-        let same = |read: &Operation| returned(api, &api.operations[index], &read.path) == object;
-        !object.is_empty() && read.is_some_and(same)
+    let read = item.get(&Method::Get).map(|read| &api.operations[*read]);
+    let object = read.map(|read| returned(api, read, &read.path));
+    let mut search = Search {
+        api,
+        item,
+        around,
+        read,
+        object: object.unwrap_or_default(),
     };
-    // Objects that are created many at once get their ids from the API: no PUT creates one.
-    let in_bulk = around.post.is_some_and(|index| takes_list(api, index));
-    let put = own(Method::Put).filter(|_| !in_bulk);
-    let post = own(Method::Post).filter(|_| around.below.is_none());
-    // `POST /plugins/{name}` writes another item, and is not the collection of `/plugins/{type}/{name}`.
-    let is_collection = |index: &usize| {
-        let last = |index: usize| api.operations[index].path.rsplit('/').next();
-        post.is_none_or(|post| last(post) != last(*index))
-    };
-    let usual = [
-        (
-            around.post.filter(is_collection),
-            COLLECTION,
-            10,
-            "POST on the collection",
-        ),
-        (
-            around.create_verb,
-            "create.verb",
-            10,
-            "POST at a verb of the collection",
-        ),
-        (put, "create.put_item", 8, "PUT on the item"),
-        (post, "create.post_item", 7, "POST on the item"),
-    ];
-    let usual = usual
-        .into_iter()
-        .filter_map(|(index, rule, points, because)| {
-            let index = index.filter(|index| takes_object(api, *index))?;
-            let updates =
-                [put, post].contains(&Some(index)) && only_updates(&api.operations[index]);
-            Some(Scored::new(index, rule, points, because).with(
-                updates,
-                -4,
-                "described as an update",
-            ))
-        });
-    let mut all: Vec<Scored> = usual.collect();
+    let replaces_bulk = search.replaces_bulk();
+    if replaces_bulk {
+        search.around.post = None;
+    }
+    let mut all = search.usual();
     if let Some(index) = association(api, item).filter(|_| all.is_empty()) {
         let because = "a request without a body that a DELETE undoes";
         return vec![Scored::new(index, ASSOCIATION, 4, because)];
     }
-    if let (Some(read), Some(_)) = (read, own(Method::Delete)) {
-        let bare = |post: &usize| api.operations[*post].request.is_none() && returns_object(*post);
-        all.extend(around.post.filter(bare).map(|index| {
-            Scored::new(
-                index,
-                COLLECTION,
-                4,
-                "POST without a body on the collection",
-            )
-        }));
-        let others = around.elsewhere.iter().copied().filter(|index| {
-            let other = &api.operations[*index];
-            around.post.is_none()
-                && can_bind(other, read)
-                && takes_object(api, *index)
-                && (is_plural_of(other, read) || returns_object(*index))
-        });
-        all.extend(
-            others.map(|index| Scored::new(index, ELSEWHERE, 5, "a path with the same noun")),
-        );
+    if all.is_empty() {
+        all.extend(search.bodiless());
+    }
+    if let Some(read) = read.filter(|_| search.own(Method::Delete).is_some()) {
+        all.extend(search.bare_post());
+        all.extend(search.elsewhere(read));
     }
     score::ranked(all.into_iter().map(|one| {
         let id = api.operations[one.index].id.as_deref().unwrap_or_default();
-        let same = returns_object(one.index);
-        one.with(same, 2, "returns what the read returns").with(
-            mentions(id, &CREATING),
-            2,
-            "named as a create",
-        )
+        let same = search.returns_object(one.index);
+        one.with(same, 2, "returns what the read returns")
+            .with(mentions(id, &CREATING), 2, "named as a create")
+            .with(
+                replaces_bulk,
+                1,
+                "the POST on the collection creates several",
+            )
     }))
+}
+
+impl Search<'_> {
+    fn own(&self, method: Method) -> Option<usize> {
+        self.item.get(&method).copied()
+    }
+
+    fn returns_object(&self, index: usize) -> bool {
+        let create = &self.api.operations[index];
+        let same = |read: &Operation| returned(self.api, create, &read.path) == self.object;
+        !self.object.is_empty() && self.read.is_some_and(same)
+    }
+
+    /// The POST and the PUT on the item that are described as creates.
+    fn creating_on_item(&self) -> impl Iterator<Item = usize> {
+        let post = self
+            .own(Method::Post)
+            .filter(|_| self.around.below.is_none());
+        let both = post.into_iter().chain(self.own(Method::Put));
+        both.filter(|index| {
+            let operation = &self.api.operations[*index];
+            self.around.is_conventional && wording::creates(operation)
+        })
+    }
+
+    /// Whether the collection's POST creates several objects, and the item has a create for one.
+    fn replaces_bulk(&self) -> bool {
+        let is_bulk = |post: usize| bulk::is_bulk(self.api, &self.api.operations[post]);
+        self.creating_on_item().next().is_some() && self.around.post.is_some_and(is_bulk)
+    }
+
+    /// The requests with an object, on the collection or on the item.
+    fn usual(&self) -> Vec<Scored> {
+        let (api, around) = (self.api, self.around);
+        // Objects that are created many at once get their ids from the API: no PUT creates one.
+        let in_bulk = around.post.is_some_and(|index| takes_list(api, index));
+        let put = self.own(Method::Put).filter(|_| !in_bulk);
+        let post = self.own(Method::Post).filter(|_| around.below.is_none());
+        // `POST /plugins/{name}` writes another item, and is not the collection of `/plugins/{type}/{name}`.
+        let is_collection = |index: &usize| {
+            let last = |index: usize| api.operations[index].path.rsplit('/').next();
+            post.is_none_or(|post| last(post) != last(*index))
+        };
+        let on_collection = around.post.filter(is_collection);
+        let at_verb = "POST at a verb of the collection";
+        let rows = [
+            (on_collection, COLLECTION, 10, "POST on the collection"),
+            (around.create_verb, "create.verb", 10, at_verb),
+            (put, "create.put_item", 8, "PUT on the item"),
+            (post, "create.post_item", 7, "POST on the item"),
+        ];
+        let scored = rows
+            .into_iter()
+            .filter_map(|(index, rule, points, because)| {
+                let index = index.filter(|index| takes_object(api, *index))?;
+                let updates =
+                    [put, post].contains(&Some(index)) && only_updates(&api.operations[index]);
+                Some(Scored::new(index, rule, points, because).with(
+                    updates,
+                    -4,
+                    "described as an update",
+                ))
+            });
+        scored.collect()
+    }
+
+    /// A create that takes only the name in its path; the update sets the rest.
+    fn bodiless(&self) -> Option<Scored> {
+        let is_bodiless = |index: &usize| self.api.operations[*index].request.is_none();
+        let index = self.creating_on_item().find(is_bodiless)?;
+        let because = "a request without a body on the item, described as a create";
+        (!self.object.is_empty()).then(|| Scored::new(index, "create.bodiless", 6, because))
+    }
+
+    fn bare_post(&self) -> Option<Scored> {
+        let is_bare = |post: &usize| {
+            self.api.operations[*post].request.is_none() && self.returns_object(*post)
+        };
+        let index = self.around.post.filter(is_bare)?;
+        let because = "POST without a body on the collection";
+        Some(Scored::new(index, COLLECTION, 4, because))
+    }
+
+    /// Creates at other paths with the same noun.
+    fn elsewhere(&self, read: &Operation) -> Vec<Scored> {
+        let (api, around) = (self.api, self.around);
+        let others = around.elsewhere.iter().copied().filter(|index| {
+            let other = &api.operations[*index];
+            let is_bound =
+                can_bind(other, read) || around.is_conventional && is_below_parent(other, read);
+            around.post.is_none()
+                && is_bound
+                && takes_object(api, *index)
+                && (is_plural_of(other, read)
+                    || self.returns_object(*index)
+                    || self.takes_object_fields(*index))
+        });
+        let scored = others.map(|index| {
+            let create = &api.operations[index];
+            let scored = Scored::new(index, ELSEWHERE, 5, "a path with the same noun");
+            if !around.is_conventional {
+                return scored;
+            }
+            scored
+                .with(
+                    names_owner(create, read),
+                    1,
+                    "names the owner in the item's path",
+                )
+                .with(create.deprecated, -3, "deprecated")
+                .with(
+                    create.path.contains("/admin/"),
+                    -1,
+                    "needs an administrator",
+                )
+        });
+        scored.collect()
+    }
+
+    /// Whether a create, by its description, mostly takes what the read returns.
+    fn takes_object_fields(&self, index: usize) -> bool {
+        if !self.around.is_conventional || !wording::creates(&self.api.operations[index]) {
+            return false;
+        }
+        let taken = Taken::of(self.api, index);
+        let shared = taken.fields().intersection(&self.object).count();
+        let has_own = [Method::Put, Method::Post].iter().any(|method| {
+            let own = self.own(*method).map(|own| &self.api.operations[own]);
+            own.is_some_and(wording::creates)
+        });
+        !has_own && shared > 1 && shared * 2 >= taken.fields().len()
+    }
+}
+
+/// Whether `create` has a parent whose parameter is called like the item's id: `/racks/{id}/widgets` for
+/// `/widgets/{id}`.
+fn is_below_parent(create: &Operation, read: &Operation) -> bool {
+    let shared = super::shared_parameters(&create.path, &read.path);
+    let (own, known) = (parameters(&create.path), parameters(&read.path));
+    shared + 1 == known.len() && own.len() > shared
+}
+
+/// Whether the only parent of `create` is the first part of the item's key: `/orgs/{org}/repos` for
+/// `/repos/{owner}/{repo}`.
+pub fn names_owner(create: &Operation, read: &Operation) -> bool {
+    const OWNERS: [&str; 6] = [
+        "owner",
+        "namespace",
+        "ownername",
+        "ownerid",
+        "scope",
+        "account",
+    ];
+    let (own, known) = (parameters(&create.path), parameters(&read.path));
+    matches!((&own[..], &known[..]), ([_], [owner, _]) if OWNERS.contains(&naming::fold(owner).as_str()))
+        && key(&read.path).ends_with("/{}/{}")
+        && !key(&create.path).ends_with("{}")
+        && super::shared_parameters(&create.path, &read.path) == 0
 }
 
 /// The names of the properties in a response, without the envelope of the object at `path`.
@@ -154,26 +278,6 @@ fn association(api: &Api, item: &Group) -> Option<usize> {
         .find(|index| api.operations[*index].request.is_none())
         // Then the DELETE removes the object itself, and no link to it.
         .filter(|index| !only_updates(&api.operations[*index]))
-}
-
-fn mentions(text: &str, verbs: &[&str]) -> bool {
-    let words = naming::attribute(text).unwrap_or_default();
-    words
-        .split('_')
-        .any(|word| verbs.contains(&word.trim_end_matches('s')))
-}
-
-/// Whether the document calls it an update and nowhere hints that it creates as well.
-fn only_updates(operation: &Operation) -> bool {
-    let title = format!(
-        "{} {}",
-        operation.id.as_deref().unwrap_or_default(),
-        operation.summary
-    );
-    mentions(&title, &["update", "edit", "modify"])
-        && !mentions(&title, &CREATING)
-        && !operation.description.to_lowercase().contains("creat")
-        && operation.responses.iter().all(|one| one.status != "201")
 }
 
 /// What speaks against the first of `ranked`.

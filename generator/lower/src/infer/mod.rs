@@ -4,6 +4,8 @@
 //! guesses against the mapping, vendor extensions and the previous model.
 
 mod actions;
+pub(crate) mod bulk;
+mod candidates;
 mod create;
 mod envelope;
 pub(crate) mod id_names;
@@ -25,11 +27,15 @@ pub(crate) mod roles;
 mod score;
 pub(crate) mod secret_description;
 pub(crate) mod server_fields;
+mod split_items;
 pub(crate) mod status;
 mod unions;
 mod version;
+mod vocabulary;
+pub(crate) mod wording;
 
 pub use actions::actions;
+pub(crate) use create::names_owner;
 pub use envelope::{
     Inside, elements, elements_of_part, inside, is_mask, payload, possible, unwrap, unwrap_part,
     wrap,
@@ -38,7 +44,9 @@ pub use json_patch::commands;
 pub use names::noun;
 pub use operations::{is_single, takes_object};
 pub use pagination::{is_page_parameter, paging, paging_by_pair};
+pub(crate) use path_template::without_format;
 pub use path_template::{fixed_segments, key, parameters, shared_parameters};
+pub(crate) use split_items::UPDATE_BELOW;
 pub use unions::flat;
 pub use version::{pin_versions, with_version_of};
 
@@ -68,7 +76,7 @@ pub struct Proposal {
 
 impl Proposal {
     /// Whether `rule` is among its reasons.
-    fn follows(&self, rule: &str) -> bool {
+    pub(crate) fn follows(&self, rule: &str) -> bool {
         self.reasons.iter().any(|reason| reason.rule == rule)
     }
 
@@ -89,9 +97,41 @@ pub enum Form {
     Singleton,
 }
 
-/// All proposals, sorted by name. One that lacks create or read is only good for data sources.
+/// The rules that only newer providers follow, because they change which types there are.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Conventions {
+    pub operations: bool,
+    pub names: bool,
+    pub candidates: bool,
+}
+
+/// All proposals by the rules of mapping version 1, sorted by name. One that lacks create or read is only
+/// good for data sources.
 pub fn propose(api: &Api) -> Vec<Proposal> {
-    let paths = paths::Paths::of(api);
+    propose_by(api, Conventions::default())
+}
+
+/// The same with further `conventions`.
+pub(crate) fn propose_by(api: &Api, conventions: Conventions) -> Vec<Proposal> {
+    let paths = paths::Paths::of(api, conventions.operations);
+    let mut proposals = group(api, &paths);
+    if conventions.operations {
+        split_items::complete(api, &paths, &mut proposals);
+    }
+    for proposal in &mut proposals {
+        proposal.at = path_template::selector(path(api, proposal)).to_owned();
+    }
+    everywhere(api, &mut proposals);
+    if conventions.candidates {
+        candidates::doubt(api, &mut proposals);
+    }
+    names::assign(api, &mut proposals, conventions.names);
+    proposals.sort_by(|a, b| a.name.cmp(&b.name));
+    proposals
+}
+
+/// Items with their collections, then singletons and what can only be read.
+fn group(api: &Api, paths: &paths::Paths<'_>) -> Vec<Proposal> {
     let mut proposals = Vec::new();
     let mut collections = HashSet::new();
     for (key, item) in &paths.by_key {
@@ -101,9 +141,11 @@ pub fn propose(api: &Api) -> Vec<Proposal> {
         if paths.below(key).is_some() && operations::is_collection(api, item) {
             continue;
         }
-        if let Some(proposal) = operations::item(api, item, paths.around(key)) {
-            collections.insert(above);
-            proposals.push(proposal);
+        for (item, around) in paths.variants(key, item) {
+            if let Some(proposal) = operations::item(api, &item, around) {
+                collections.insert(above);
+                proposals.push(proposal);
+            }
         }
     }
     let used: HashSet<usize> = proposals.iter().flat_map(Proposal::operations).collect();
@@ -117,12 +159,6 @@ pub fn propose(api: &Api) -> Vec<Proposal> {
         let singleton = operations::singleton(api, group, has_items).filter(|_| !is_in(&used));
         proposals.extend(singleton.or_else(|| operations::collection_only(api, group)));
     }
-    for proposal in &mut proposals {
-        proposal.at = path_template::selector(path(api, proposal)).to_owned();
-    }
-    everywhere(api, &mut proposals);
-    names::assign(api, &mut proposals);
-    proposals.sort_by(|a, b| a.name.cmp(&b.name));
     proposals
 }
 

@@ -2,7 +2,7 @@
 
 use super::request_fields::Taken;
 use super::score::{self, Scored};
-use super::{Form, Proposal, create, reason};
+use super::{Form, Proposal, create, reason, wording};
 use crate::model::Reason;
 use crate::openapi::{Api, Location, Method, Shape};
 use std::collections::{BTreeMap, BTreeSet};
@@ -13,6 +13,8 @@ pub type Group = BTreeMap<Method, usize>;
 /// What stands around an item's path.
 #[derive(Clone, Copy, Debug)]
 pub struct Around<'a> {
+    /// Whether [`super::Conventions::operations`] applies.
+    pub is_conventional: bool,
     /// The POST of the collection.
     pub post: Option<usize>,
     /// The GET of the collection.
@@ -219,10 +221,14 @@ fn update(
             "{because} with {covered} of the create's {} fields",
             wanted.len()
         );
-        Some((
-            covered,
-            Scored::new(index, "update.covers_create", points, &because),
-        ))
+        // It replaces the object, so removed fields go, which a PATCH of unknown semantics may keep.
+        let operation = &api.operations[index];
+        let upserts = around.is_conventional
+            && index == create
+            && operation.method == Method::Post
+            && wording::upserts(operation);
+        let scored = Scored::new(index, "update.covers_create", points, &because);
+        Some((covered, scored.with(upserts, 4, "described as an upsert")))
     });
     let rows: Vec<_> = rows.collect();
     let covered = rows.iter().map(|(covered, _)| *covered).max()?;

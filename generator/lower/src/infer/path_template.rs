@@ -64,6 +64,41 @@ pub fn selector(path: &str) -> &str {
     }
 }
 
+pub fn without_fragment(path: &str) -> &str {
+    path.split('#').next().unwrap_or(path)
+}
+
+pub fn fragment(path: &str) -> Option<&str> {
+    path.split_once('#').map(|(_, fragment)| fragment)
+}
+
+/// The path without its fragment and without a suffix that selects the media type, as Rails and Django
+/// REST framework have: `/pets/{id}.json`.
+pub fn without_format(path: &str) -> &str {
+    let path = without_fragment(path);
+    let stem = path.strip_suffix(".json");
+    stem.filter(|stem| !stem.ends_with('/')).unwrap_or(path)
+}
+
+/// The keys by which an item may be addressed, the most stable first.
+pub const KEY_SEGMENTS: [&str; 6] = ["uid", "uuid", "id", "key", "slug", "name"];
+
+/// The key of the collection, for a path that says which key it takes: `/groups/id/{id}`, `/groups/by-name/{name}`.
+pub fn above_key_segment(path: &str) -> Option<String> {
+    let mut segments = path.trim_end_matches('/').rsplitn(3, '/');
+    let (last, segment, above) = (segments.next()?, segments.next()?, segments.next()?);
+    let segment = crate::naming::fold(segment);
+    let (is_marked, name) = match segment.strip_prefix("by") {
+        Some(name) => (true, name),
+        None => (false, segment.as_str()),
+    };
+    // In `/oidc/key/{name}`, keys are the objects.
+    let is_key = KEY_SEGMENTS.contains(&name)
+        && is_parameter(last)
+        && (is_marked || name != "key" && crate::naming::fold(last).ends_with(name));
+    (is_key && !above.is_empty() && !above.ends_with('}')).then(|| key(above))
+}
+
 fn is_parameter(segment: &str) -> bool {
     segment.starts_with('{') && segment.ends_with('}')
 }

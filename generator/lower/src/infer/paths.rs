@@ -1,9 +1,11 @@
 //! The operations of a document by path, and what stands around the path of an item.
 
 use super::operations::{self, Around, Group};
+use super::path_template::{self, KEY_SEGMENTS, fragment, without_format};
 use super::{key, names};
+use crate::naming;
 use crate::openapi::{Api, Method, Operation};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// More strays of one noun than this say nothing about any item.
 const MOST_STRAYS: usize = 8;
@@ -13,13 +15,45 @@ pub struct Paths<'a> {
     pub by_key: BTreeMap<String, Group>,
     /// Operations that may create something and are no POST above items, by noun.
     strays: BTreeMap<String, Vec<usize>>,
+    is_conventional: bool,
+    /// Keys with a format suffix, and the keys without it that stand for them.
+    stems: BTreeMap<String, String>,
+    /// The operations whose paths have a fragment, by key.
+    fragments: BTreeMap<String, Vec<usize>>,
 }
 
 impl<'a> Paths<'a> {
-    pub fn of(api: &'a Api) -> Self {
-        let mut by_key: BTreeMap<String, Group> = BTreeMap::new();
+    pub fn of(api: &'a Api, is_conventional: bool) -> Self {
+        let mut paths = Self {
+            api,
+            by_key: BTreeMap::new(),
+            strays: BTreeMap::new(),
+            is_conventional,
+            stems: BTreeMap::new(),
+            fragments: BTreeMap::new(),
+        };
+        if is_conventional {
+            paths.stems = stems(api);
+        }
+        paths.group();
+        paths.find_strays();
+        paths
+    }
+
+    /// The key under which the operations of `path` are grouped.
+    pub fn key(&self, path: &str) -> String {
+        let key = key(path);
+        self.stems.get(&key).cloned().unwrap_or(key)
+    }
+
+    fn group(&mut self) {
+        let api = self.api;
         for (index, operation) in api.operations.iter().enumerate() {
-            let group = by_key.entry(key(&operation.path)).or_default();
+            let key = self.key(&operation.path);
+            if self.is_conventional && fragment(&operation.path).is_some() {
+                self.fragments.entry(key.clone()).or_default().push(index);
+            }
+            let group = self.by_key.entry(key).or_default();
             let known = group.entry(operation.method).or_insert(index);
             // Of two spellings of one path, the one with more schemas counts.
             let schemas = |one: &Operation| (one.success().is_some(), one.body().is_some());
@@ -27,8 +61,11 @@ impl<'a> Paths<'a> {
                 *known = index;
             }
         }
-        let mut strays: BTreeMap<String, Vec<usize>> = BTreeMap::new();
-        for (key, group) in &by_key {
+    }
+
+    fn find_strays(&mut self) {
+        let (by_key, strays) = (&self.by_key, &mut self.strays);
+        for (key, group) in by_key {
             if key
                 .rsplit('/')
                 .next()
@@ -43,18 +80,81 @@ impl<'a> Paths<'a> {
             let mut verbs = ["/import", "/register", "/upload"].into_iter();
             let collection = verbs.find_map(|verb| key.strip_suffix(verb)).unwrap_or(key);
             if let Some(index) = group.get(&method) {
-                strays
-                    .entry(names::noun_of(collection))
-                    .or_default()
-                    .push(*index);
+                let mut noun = names::noun_of(collection);
+                // `POST /servers/{id}/actions/create_image`
+                if let Some(object) = noun
+                    .strip_prefix("create_")
+                    .filter(|_| self.is_conventional)
+                {
+                    noun = object.to_owned();
+                }
+                strays.entry(noun).or_default().push(*index);
             }
         }
         strays.retain(|_, all| all.len() <= MOST_STRAYS);
-        Self {
-            api,
-            by_key,
-            strays,
+    }
+
+    /// The item with what stands around it; one for each `#fragment` that has a create and a read of its own.
+    pub fn variants(&self, key: &str, item: &Group) -> Vec<(Group, Around<'_>)> {
+        let around = self.around(key);
+        let above = key.strip_suffix("/{}").unwrap_or(key);
+        let fragment_of = |index: usize| fragment(&self.api.operations[index].path);
+        let all = |key: &str| self.fragments.get(key).into_iter().flatten().copied();
+        let variant = |name: &str| {
+            // An operation without a fragment serves all variants.
+            let of = |key: &str, method: Method| {
+                let mut own = all(key).filter(|index| fragment_of(*index) == Some(name));
+                let own = own.find(|index| self.api.operations[*index].method == method);
+                own.or(self
+                    .at(key, method)
+                    .filter(|index| fragment_of(*index).is_none()))
+            };
+            let is_own = |index: &usize| fragment_of(*index).is_some();
+            of(key, Method::Get).filter(is_own)?;
+            let around = Around {
+                post: Some(of(above, Method::Post).filter(is_own)?),
+                list: of(above, Method::Get).filter(is_own),
+                ..around
+            };
+            let own = item
+                .keys()
+                .filter_map(|method| Some((*method, of(key, *method)?)));
+            Some((own.collect::<Group>(), around))
+        };
+        let names: BTreeSet<&str> = all(key).filter_map(fragment_of).collect();
+        let mut variants: Vec<_> = names.into_iter().filter_map(variant).collect();
+        let is_plain =
+            |index: Option<usize>| index.is_some_and(|index| fragment_of(index).is_none());
+        if is_plain(around.post) && is_plain(item.get(&Method::Get).copied()) || variants.len() < 2
+        {
+            variants.retain(|(own, _)| own.get(&Method::Get) != item.get(&Method::Get));
+            variants.insert(0, (item.clone(), around));
         }
+        variants
+    }
+
+    /// The collection `/groups`, if `key` is `/groups/id/{}` and no better path addresses its items.
+    fn collection_by_key_segment(&self, key: &str) -> Option<String> {
+        let collection_of = |group: &Group| {
+            let delete = group
+                .get(&Method::Delete)
+                .filter(|_| group.contains_key(&Method::Get))?;
+            path_template::above_key_segment(&self.api.operations[*delete].path)
+        };
+        let collection = collection_of(self.by_key.get(key).filter(|_| self.is_conventional)?)?;
+        let prefix = format!("{collection}/");
+        let siblings = self.by_key.range(prefix.clone()..);
+        let siblings = siblings.take_while(|(other, _)| other.starts_with(&prefix));
+        let siblings =
+            siblings.filter(|(_, group)| collection_of(group).as_ref() == Some(&collection));
+        let rank = |other: &&String| {
+            let segment = naming::fold(&other[prefix.len()..]);
+            KEY_SEGMENTS
+                .iter()
+                .position(|one| *one == segment.trim_start_matches("by"))
+        };
+        let best = siblings.map(|(other, _)| other).min_by_key(rank)?;
+        (best == key && self.below(&collection).is_none()).then_some(collection)
     }
 
     /// The operations of the items below a path.
@@ -62,7 +162,7 @@ impl<'a> Paths<'a> {
         self.by_key.get(&format!("{key}/{{}}"))
     }
 
-    pub fn around(&self, key: &str) -> Around<'_> {
+    fn around(&self, key: &str) -> Around<'_> {
         let above = key.strip_suffix("/{}").unwrap_or(key);
         // An item may have a key of two parts: `/records/{name}/{type}`.
         let outer = above.strip_suffix("/{}").filter(|outer| {
@@ -72,8 +172,11 @@ impl<'a> Paths<'a> {
                 && self.at(outer, Method::Post).is_some()
                 && between.is_none_or(|group| operations::is_collection(self.api, group))
         });
+        let keyed = self.collection_by_key_segment(key);
+        let outer = outer.or(keyed.as_deref());
         let of_collection = |method| self.at(above, method).or_else(|| self.at(outer?, method));
         Around {
+            is_conventional: self.is_conventional,
             post: of_collection(Method::Post),
             list: of_collection(Method::Get),
             below: self.below(key),
@@ -87,7 +190,7 @@ impl<'a> Paths<'a> {
         }
     }
 
-    fn at(&self, key: &str, method: Method) -> Option<usize> {
+    pub fn at(&self, key: &str, method: Method) -> Option<usize> {
         self.by_key.get(key)?.get(&method).copied()
     }
 
@@ -97,4 +200,23 @@ impl<'a> Paths<'a> {
             .flat_map(|verb| ['/', ':', '.'].map(|mark| format!("{key}{mark}{verb}")));
         keys.find_map(|key| self.at(&key, Method::Post))
     }
+}
+
+/// Keys with a format suffix and their stems, unless the document has the path without the suffix too.
+fn stems(api: &Api) -> BTreeMap<String, String> {
+    let paths = api
+        .operations
+        .iter()
+        .map(|operation| operation.path.as_str());
+    let suffixed = paths
+        .clone()
+        .filter(|path| without_format(path) != path_template::without_fragment(path));
+    let mut stems: BTreeMap<_, _> = suffixed
+        .map(|path| (key(path), key(without_format(path))))
+        .collect();
+    if !stems.is_empty() {
+        let plain: BTreeSet<String> = paths.map(key).collect();
+        stems.retain(|_, stem| !plain.contains(stem));
+    }
+    stems
 }

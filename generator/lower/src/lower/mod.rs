@@ -56,6 +56,7 @@ use self::reference::operation_index::Calls;
 use self::selection::extent;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::mapping::Mapping;
+use crate::mapping::version::{Rule, Version};
 use crate::model::{Known, Provider};
 use crate::naming;
 use crate::openapi::Api;
@@ -86,6 +87,7 @@ pub fn lower_after(
     let connection = connection::lower(api, mapping, &name);
     block::report_variables(api, &mapping.provider, sink);
     let servers = Servers::new(api, &mapping.provider, &name, &access);
+    let servers = servers.with_described_prefix(api, mapping.follows(Rule::ConventionalOperations));
     let servers = servers.beside(connection.iter().flat_map(|known| known.attributes()));
     let parameters = path_defaults::lower(api, &mapping.provider, &name, sink);
     let servers = servers.beside(parameters.keys().map(String::as_str));
@@ -165,11 +167,31 @@ fn nothing(mapping: &Mapping) -> Diagnostic {
     }
 }
 
-/// The provider's name: the mapping's, else of the title, else of the document's file or folder.
+/// The provider's name: the mapping's, else of the title and the host, else of the document's file or folder.
 pub fn name(api: &Api, mapping: &Mapping, fallback: &str, sink: &mut Sink) -> String {
+    name_in(
+        mapping.version.unwrap_or_default(),
+        api,
+        mapping,
+        fallback,
+        sink,
+    )
+}
+
+/// The name by the rules of `version`.
+pub(crate) fn name_in(
+    version: Version,
+    api: &Api,
+    mapping: &Mapping,
+    fallback: &str,
+    sink: &mut Sink,
+) -> String {
+    let of_document = || match version.follows(Rule::ConventionalNames) {
+        true => provider::name::conventional(api),
+        false => naming::provider(&api.title),
+    };
     let found = [
-        mapping.provider.name.clone().unwrap_or_default(),
-        naming::provider(&api.title),
+        mapping.provider.name.clone().unwrap_or_else(of_document),
         naming::provider(fallback),
         naming::provider(&naming::transliterated(&api.title)),
     ]

@@ -357,7 +357,7 @@ fn names_grow_only_where_they_collide() {
 fn a_body_of_several_forms_is_one_object() {
     let schemas = "
     One: {type: object, required: [name], properties: {name: {type: string}, size: {type: integer}}}
-    Many: {type: object, required: [names], properties: {names: {type: array, items: {type: string}}, size: {type: integer}}}
+    Many: {type: object, required: [aliases], properties: {aliases: {type: array, items: {type: string}}, size: {type: integer}}}
     Either: {oneOf: [{$ref: '#/components/schemas/One'}, {$ref: '#/components/schemas/Many'}]}
     Answer: {type: object, properties: {id: {type: string}, name: {type: string}, size: {type: integer}}}
 ";
@@ -365,7 +365,7 @@ fn a_body_of_several_forms_is_one_object() {
     let paths = path("/droplets", &[("post", "Either", "Answer")]) + &path("/droplets/{id}", &item);
     let provider = model(&document(&paths, schemas));
     let droplet = resource(&provider, "acme_droplet");
-    for optional in ["name", "names", "size"] {
+    for optional in ["name", "aliases", "size"] {
         assert_ne!(
             droplet.attributes[optional].presence,
             Presence::Required,

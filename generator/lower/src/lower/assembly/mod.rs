@@ -5,7 +5,6 @@ mod proposals;
 mod split;
 
 use crate::diagnostic::Sink;
-use crate::infer;
 use crate::lower::context::Context;
 use crate::lower::data_source::named_sources;
 use crate::lower::invocation::{action, ephemeral, sessions};
@@ -13,7 +12,7 @@ use crate::lower::lint::unused_operations;
 use crate::lower::overrides::documentation;
 use crate::lower::provider::authentication;
 use crate::lower::reference::{lookup, operation_index};
-use crate::lower::selection::{self, entities, extent};
+use crate::lower::selection::{self, entities, extent, former_names};
 use crate::model::Provider;
 use std::collections::BTreeSet;
 
@@ -21,7 +20,8 @@ use std::collections::BTreeSet;
 pub fn add_types(context: Context<'_>, provider: &mut Provider, sink: &mut Sink) {
     let Context { api, mapping, .. } = context;
     let mut decided = vec![None; api.operations.len()];
-    let proposals = entities::apply(api, infer::propose(api), sink);
+    let proposals = former_names::propose(api, mapping);
+    let proposals = entities::apply(api, mapping, proposals, sink);
     authentication::decide(api, mapping, &mut decided);
     let proposals = context.objects.pinned.proposals(api, mapping, proposals);
     let proposals = selection::select(api, proposals, mapping, &mut decided, sink);

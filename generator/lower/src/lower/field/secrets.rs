@@ -2,7 +2,7 @@
 //! makes the provider is asked.
 
 use crate::infer::secret_description::is_called_secret;
-use crate::model::Kind;
+use crate::model::{Attribute, AttributeMap, Kind, Presence};
 use crate::openapi::Schema;
 use crate::source::Tree;
 
@@ -85,6 +85,63 @@ pub fn is_likely(name: &str, schema: &Schema, kind: &Kind) -> bool {
 pub fn is_secret_key(key: &str) -> bool {
     crate::naming::attribute(key)
         .is_ok_and(|name| is_named(&name, &CERTAIN) || is_named(&name, &LIKELY))
+}
+
+/// Whether the attribute `name` of an object called `owner` is the secret that the object stands for.
+pub fn is_secret_of(
+    owner: &str,
+    name: &str,
+    attribute: &Attribute,
+    siblings: &AttributeMap,
+) -> bool {
+    const CONTENTS: [&str; 9] = [
+        "content",
+        "data",
+        "encrypted_value",
+        "payload",
+        "plaintext",
+        "secret_data",
+        "secret_string",
+        "string_data",
+        "value",
+    ];
+    const OWNERS: [&str; 10] = [
+        "access_key",
+        "api_key",
+        "apikey",
+        "auth_key",
+        "credential",
+        "license_key",
+        "password",
+        "secret",
+        "secret_version",
+        "token",
+    ];
+    let is_generated = attribute.presence == Presence::Computed;
+    let is_secret = match name {
+        "authorization_header" | "auth_header" => true,
+        // Beside a value, or chosen by the user, a key is a name.
+        "key" | "raw_key" | "full_key" => {
+            let has_content = || {
+                CONTENTS
+                    .iter()
+                    .any(|content| siblings.contains_key(*content))
+            };
+            let is_key = is_named(owner, &OWNERS) && (is_generated || owner.ends_with("key"));
+            (is_key || owner == "key" && is_generated) && !has_content()
+        }
+        _ => CONTENTS.contains(&name) && is_named(owner, &OWNERS),
+    };
+    is_secret && attribute.presence != Presence::Constant && may_hold_secret(&attribute.kind)
+}
+
+/// Whether it is a string, a free-form value or a collection of those.
+pub fn may_hold_secret(kind: &Kind) -> bool {
+    match kind {
+        Kind::List(element) | Kind::Set(element) | Kind::Map(element) => may_hold_secret(element),
+        Kind::Json | Kind::Dynamic => true,
+        _ => kind.is_text(),
+    }
 }
 
 fn may_be_text(kind: &Kind) -> bool {

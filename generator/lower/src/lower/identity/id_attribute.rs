@@ -3,7 +3,8 @@
 use super::id_evidence;
 use super::path_parameters::{self, Paths};
 use crate::infer::id_names;
-use crate::model::{Attribute, AttributeMap, Kind, Presence, Returned, Told};
+use crate::model::{Attribute, AttributeMap, Kind, Presence, Returned, Sent, Told};
+use crate::naming;
 use crate::openapi::{Api, Operation, Shape};
 use std::collections::BTreeMap;
 
@@ -27,7 +28,14 @@ pub fn pick(
         return Some("name".to_owned());
     }
     let api = paths.subject.context.api;
-    id_names::candidates(parameter, &paths.subject.proposal.noun)
+    let mut candidates = id_names::candidates(parameter, &paths.subject.proposal.noun);
+    if paths.is_conventional() {
+        // After the names that the parameter itself suggests, and before a mere `id`.
+        let generic = candidates.iter().position(|name| name == "id");
+        let at = generic.unwrap_or(candidates.len());
+        candidates.splice(at..at, by_convention(paths, parameter, attributes));
+    }
+    candidates
         .into_iter()
         .filter(|name| parents.values().all(|parent| parent != name))
         .filter(|name| path_parameters::scalar(attributes, name) && !is_reference(attributes, name))
@@ -63,6 +71,53 @@ fn preferred(paths: &Paths<'_>, parameter: &str, attributes: &AttributeMap) -> O
         _ => None,
     }
     .map(str::to_owned)
+}
+
+/// The attributes that a parameter which is not called an id stands for by convention or by its description.
+fn by_convention(paths: &Paths<'_>, parameter: &str, attributes: &AttributeMap) -> Vec<String> {
+    let name = naming::attribute(parameter).unwrap_or_default();
+    let declared = paths
+        .item
+        .parameters
+        .iter()
+        .find(|one| one.name == parameter);
+    let description = declared.map_or("", |one| &one.description).to_lowercase();
+    let words: Vec<&str> = description
+        .split(|one: char| !one.is_alphanumeric())
+        .collect();
+    if name.ends_with("id") && name != "iid" || words.contains(&"id") {
+        return Vec::new();
+    }
+    let mut found: Vec<&str> = match name.rsplit('_').next().unwrap_or_default() {
+        "index" | "number" | "iid" => vec!["number", "index", "iid"],
+        "filepath" | "filename" => vec!["path", "filename"],
+        "username" | "login" => vec!["username", "login"],
+        "name" if !attributes.contains_key("name") => Vec::from_iter(only_name(attributes)),
+        _ => Vec::new(),
+    };
+    let described = words.windows(2).take(3).filter(|pair| pair[1] == "of");
+    found.extend(
+        described
+            .map(|pair| pair[0])
+            .filter(|word| ["name", "slug", "key"].contains(word)),
+    );
+    found.into_iter().map(str::to_owned).collect()
+}
+
+/// The only argument such as `rule_name` that names the object itself and is not deprecated.
+fn only_name(attributes: &AttributeMap) -> Option<&str> {
+    const FOR_PEOPLE: [&str; 6] = ["display", "first", "friendly", "full", "last", "user"];
+    let mut names = attributes.iter().filter(|(name, one)| {
+        let is_deprecated =
+            !one.deprecated.is_empty() || one.description.to_lowercase().starts_with("deprecated");
+        name.strip_suffix("_name")
+            .is_some_and(|stem| !FOR_PEOPLE.contains(&stem))
+            && one.sent == Sent::OnCreate
+            && one.returned == Returned::Always
+            && !is_deprecated
+    });
+    let (name, _) = names.next()?;
+    names.next().is_none().then_some(name)
 }
 
 /// Whether `/repos/{repo}` takes the name: the parameter is a string, and the `id` is a number.

@@ -8,6 +8,7 @@ use crate::lower::attribute::address;
 use crate::lower::context::Subject;
 use crate::lower::field::Fields;
 use crate::lower::operation::crud::Crud;
+use crate::mapping::version::Rule;
 use crate::mapping::{Id, ResourceMapping};
 use crate::model::{Attribute, AttributeMap, Operations, PlanRule, Presence, Resource, Told};
 use crate::openapi::{self, Api, Schema, Shape};
@@ -40,7 +41,12 @@ pub fn decide(
     if resource.find.is_some() {
         return;
     }
-    if is_unknown && !missing_id::may_be_told(api, create, own) {
+    // The server assigns an optional `id`, and a response that the document omits has it.
+    let is_assigned = context.mapping.follows(Rule::ConventionalOperations)
+        && id.is_some_and(|id| id.wire == "id" && id.presence == Presence::OptionalComputed)
+        && create.success().is_none()
+        && !infer::wording::has_status(create, "204");
+    if is_unknown && !is_assigned && !missing_id::may_be_told(api, create, own) {
         let id = identity
             .id()
             .and_then(|name| resource.attributes.get_mut(name));

@@ -9,7 +9,7 @@ use crate::lower::field::Fields;
 use crate::mapping::version::Rule;
 use crate::model::{Attribute, AttributeMap, Clear, Operations, PlanRule, Presence, Sent};
 use crate::naming;
-use crate::openapi::{Api, Operation};
+use crate::openapi::{Api, Method, Operation};
 use std::collections::BTreeMap;
 
 /// The operations whose path parameters are bound.
@@ -38,7 +38,7 @@ impl Paths<'_> {
     pub fn bind(&self, attributes: &mut AttributeMap, sink: &mut Sink) -> Identity {
         let (api, proposal) = (self.subject.context.api, self.subject.proposal);
         let parameters = infer::parameters(&self.item.path);
-        let foreign = foreign(self.create, self.item);
+        let foreign = self.foreign();
         let mut of_create = infer::parameters(&self.create.path);
         of_create.retain(|parameter| !foreign.contains(parameter));
         let mut bound = BTreeMap::new();
@@ -61,13 +61,21 @@ impl Paths<'_> {
             bound.insert(parameter.clone(), name);
         }
         for parameter in foreign {
-            if let Some(name) =
-                parent_of_create(attributes, self.create, &parameter, &proposal.noun)
-            {
+            let is_namesake = parameters.contains(&parameter);
+            if let Some(name) = parent_of_create(
+                attributes,
+                self.create,
+                (&parameter, is_namesake),
+                &proposal.noun,
+            ) {
                 if let Some(attribute) = attributes.get_mut(&name) {
                     path_example::suit(api, self.create, &parameter, attribute);
                 }
-                bound.insert(parameter, name);
+                let key = match is_namesake {
+                    true => scoped(self.create, &parameter),
+                    false => parameter,
+                };
+                bound.insert(key, name);
             }
         }
         for other in self.beside_item() {
@@ -78,6 +86,43 @@ impl Paths<'_> {
 
     pub(super) fn is_strict(&self) -> bool {
         self.subject.context.mapping.follows(Rule::ProvedIdentity)
+    }
+
+    pub(super) fn is_conventional(&self) -> bool {
+        self.subject
+            .context
+            .mapping
+            .follows(Rule::ConventionalOperations)
+    }
+
+    /// Whether the create's parent is the item's owner, so that one attribute fills both parameters.
+    fn shares_owner(&self) -> bool {
+        self.is_conventional()
+            && self.subject.step(|own| &own.create).is_none()
+            && infer::names_owner(self.create, self.item)
+    }
+
+    /// Parents that only the create has: `POST /volumes/{volume_id}/snapshots` for `/snapshots/{id}`.
+    fn foreign(&self) -> Vec<String> {
+        let (create, read) = (self.create, self.item);
+        if infer::key(&create.path).ends_with("{}") || self.shares_owner() {
+            return Vec::new();
+        }
+        let mut known = infer::parameters(&read.path);
+        let is_item = infer::without_format(&create.path).ends_with('}');
+        if self.is_conventional() && self.subject.proposal.form == Form::Item && !is_item {
+            // The id does not exist yet, so a parameter of its name is a parent's.
+            let below_noun = infer::fixed_segments(&read.path).pop();
+            let parent = infer::fixed_segments(&create.path)
+                .into_iter()
+                .rev()
+                .skip(1)
+                .any(|one| Some(one) == below_noun);
+            known.pop_if(|_| !parent);
+        }
+        let shared = infer::shared_parameters(&create.path, &read.path);
+        let own = infer::parameters(&create.path).into_iter().skip(shared);
+        own.filter(|parameter| !known.contains(parameter)).collect()
     }
 
     fn beside_item(&self) -> impl Iterator<Item = &Operation> {
@@ -121,6 +166,11 @@ impl Paths<'_> {
         };
         let name = found.unwrap_or_else(|| {
             let mut name = own.unwrap_or_else(|| format!("parameter_{position}"));
+            if attributes.contains_key(&name) && position == 0 && self.shares_owner() {
+                let of_create = infer::parameters(&self.create.path).concat();
+                name = naming::attribute(&self::spelled(self.create, 0, &of_create, false))
+                    .unwrap_or(name);
+            }
             if attributes.contains_key(&name) {
                 name.push_str("_in_path");
             }
@@ -150,6 +200,21 @@ impl Paths<'_> {
             }
             attribute.plan = PlanRule::KeepsPriorValue;
             attribute.replaces = attribute.presence == Presence::OptionalComputed;
+        }
+        // In the body of a PATCH it would be a rename.
+        let update = self.others[0].filter(|update| update.method == Method::Patch);
+        let field = self.fields.get(&attribute.wire);
+        let is_demanded = field
+            .and_then(|field| field.bodies.update.as_ref())
+            .is_some_and(|one| one.required);
+        if self.is_conventional()
+            && slot.is_id
+            && slot.in_create
+            && update.is_some()
+            && attribute.sent == Sent::OnUpdate
+            && !is_demanded
+        {
+            attribute.sent = Sent::Never;
         }
         for operation in [self.create, self.item] {
             path_example::suit(self.subject.context.api, operation, parameter, attribute);
@@ -184,29 +249,21 @@ fn bind_aliases(
     }
 }
 
-/// Parents that only the create has: `POST /volumes/{volume_id}/snapshots` for `/snapshots/{id}`.
-fn foreign(create: &Operation, read: &Operation) -> Vec<String> {
-    let known = infer::parameters(&read.path);
-    let shared = infer::shared_parameters(&create.path, &read.path);
-    let is_item = infer::key(&create.path).ends_with("{}");
-    let own = infer::parameters(&create.path).into_iter().skip(shared);
-    own.filter(|parameter| !is_item && !known.contains(parameter))
-        .collect()
-}
-
-/// Adds or requires the attribute for such a parent, and returns its name.
+/// Adds or requires the attribute for a parent that only the create has, and returns its name.
 fn parent_of_create(
     attributes: &mut AttributeMap,
     create: &Operation,
-    parameter: &str,
+    (parameter, is_namesake): (&str, bool),
     noun: &str,
 ) -> Option<String> {
     let position = infer::parameters(&create.path)
         .iter()
         .position(|one| one == parameter)?;
-    let mut name = naming::root_attribute(&spelled(create, position, parameter, false), noun)
-        .ok()?
-        .name;
+    let spelled = match is_namesake {
+        true => after_collection(create, position, parameter),
+        false => spelled(create, position, parameter, false),
+    };
+    let mut name = naming::root_attribute(&spelled, noun).ok()?.name;
     if !scalar(attributes, &name) {
         if attributes.contains_key(&name) {
             name.push_str("_in_path");
@@ -284,7 +341,17 @@ pub fn of_call(
             own.insert(parameter, attribute.clone());
         }
     }
+    for parameter in infer::parameters(&call.path) {
+        if let Some(attribute) = bound.get(&scoped(call, &parameter)) {
+            own.insert(parameter, attribute.clone());
+        }
+    }
     own
+}
+
+/// The key in [`Identity::bound`] of a parameter that means something else in `call` than in the item's path.
+fn scoped(call: &Operation, parameter: &str) -> String {
+    format!("{parameter} of {}", call.path)
 }
 
 /// Whether the root attribute `name` can be part of a path.
@@ -300,6 +367,11 @@ fn spelled(read: &Operation, position: usize, parameter: &str, last: bool) -> St
     if last || !BARE.contains(&naming::fold(parameter).as_str()) {
         return parameter.to_owned();
     }
+    after_collection(read, position, parameter)
+}
+
+/// The parameter after the noun of its collection: `rack_id` in `/racks/{id}`.
+fn after_collection(read: &Operation, position: usize, parameter: &str) -> String {
     let mut seen = 0;
     let mut noun = "";
     for segment in read.path.split('/') {

@@ -1,18 +1,15 @@
 //! What becomes of an object when Terraform destroys it.
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
-use crate::infer::{self, Form, json_pointer, keywords};
+use crate::infer::{self, Form};
 use crate::lower::attribute::construct;
 use crate::lower::context::{Context, Subject};
-use crate::lower::field::per_body::Shapes;
 use crate::lower::operation::request;
 use crate::lower::overrides::renaming::renamed;
-use crate::lower::reference::lookup::unmatched;
-use crate::lower::reference::response_property::{self, Found};
 use crate::mapping::ResourceMapping;
 use crate::model::{
     Attribute, AttributeMap, Body, Kind, Literal, OnDestroy, PlanRule, Presence, Reason, Resource,
-    Returned, Sent, SoftDelete,
+    Returned, Sent,
 };
 use crate::openapi::{Api, Method, Operation};
 
@@ -138,63 +135,5 @@ fn body(api: &Api, delete: &Operation, attributes: &AttributeMap) -> Body {
         (false, _) => Body::Only(names),
         (true, true) => Body::ByMethod,
         (true, false) => Body::None,
-    }
-}
-
-/// The sign of deleted objects, as a place in answers. The attribute may be one that the mapping
-/// ignores: what is deleted is not shown.
-pub fn soft_delete(
-    subject: Subject<'_>,
-    attributes: &AttributeMap,
-    shapes: &Shapes,
-    sink: &mut Sink,
-) -> Option<SoftDelete> {
-    let api = subject.context.api;
-    let stated = subject.own?.soft_delete.as_ref()?;
-    match pointer(attributes, &stated.value.field) {
-        Some(field) => {
-            let read = shapes.read.as_ref().map(|read| &read.position);
-            let found = read.map(|read| response_property::find(api, read, &field));
-            if let Some(Found::At(found)) = found {
-                let known = keywords::enum_values(api, &found);
-                let strange = stated.value.values.iter().enumerate();
-                let strange = strange.filter(|(_, value)| !known.contains(value));
-                for (index, value) in strange.filter(|_| !known.is_empty()) {
-                    let name = &stated.value.field;
-                    let message = format!("`{name}` is never `{value}`");
-                    let place = stated.position.child("values").child(&index.to_string());
-                    unmatched(sink, &place, message, value, known.clone());
-                }
-            }
-            Some(SoftDelete {
-                field,
-                values: stated.value.values.clone(),
-            })
-        }
-        None => {
-            let name = &stated.value.field;
-            let known = attributes.keys().cloned().collect();
-            let message = format!("there is no attribute `{name}`");
-            unmatched(sink, &stated.position, message, name, known);
-            None
-        }
-    }
-}
-
-/// Where the attribute with this address is in the JSON of the object.
-fn pointer(attributes: &AttributeMap, address: &str) -> Option<String> {
-    let (name, rest) = match address.split_once('.') {
-        Some((name, rest)) => (name, Some(rest)),
-        None => (address, None),
-    };
-    let attribute = attributes.get(name)?;
-    let own = match attribute.wire.starts_with('/') {
-        true => attribute.wire.clone(),
-        false => json_pointer::of(&[&attribute.wire]),
-    };
-    match (rest, &attribute.kind) {
-        (None, _) => Some(own),
-        (Some(rest), Kind::Object(members)) => Some(format!("{own}{}", pointer(members, rest)?)),
-        (Some(_), _) => None,
     }
 }

@@ -4,6 +4,7 @@ pub mod destroy;
 pub mod hooks;
 mod lock;
 pub mod polling;
+pub mod soft_delete;
 pub mod then;
 pub mod update;
 mod version_field;
@@ -18,6 +19,7 @@ use crate::lower::operation::crud::Crud;
 use crate::lower::operation::{conditional_headers, import_id};
 use crate::lower::overrides::{ownership, write_only_version};
 use crate::mapping::ResourceMapping;
+use crate::mapping::version::Rule;
 use crate::model::Resource;
 use crate::openapi::{Operation, Schema};
 
@@ -34,6 +36,7 @@ pub fn decide(
         &resource.operations,
         &resource.attributes,
     );
+    update::send_changes_below(subject.proposal, &mut resource.operations);
     version_field::settle(subject.own, fields, resource, sink);
     update::send_required(
         &bodies.shapes,
@@ -69,6 +72,7 @@ pub fn add_waits(
     let facts = wait::Facts {
         api,
         name: &subject.proposal.name,
+        is_conventional: mapping.follows(Rule::ConventionalOperations),
         create,
         update,
         delete,

@@ -48,6 +48,16 @@ pub fn settle(
     }
 }
 
+/// A POST below the item changes only the fields that it gets, and may refuse those that it cannot change.
+pub fn send_changes_below(proposal: &infer::Proposal, operations: &mut Operations) {
+    if let Some(call) = &mut operations.update
+        && proposal.follows(infer::UPDATE_BELOW)
+        && (call.method, &call.body) == (model::Method::Post, &Body::ByMethod)
+    {
+        call.body = Body::Changed;
+    }
+}
+
 /// Sends required properties with every partial body: servers that validate would refuse it otherwise.
 pub fn send_required(shapes: &Shapes, operations: &mut Operations, attributes: &AttributeMap) {
     if let Some(call) = &mut operations.update {

@@ -20,6 +20,8 @@ use std::collections::BTreeMap;
 pub struct Facts<'a> {
     pub api: &'a Api,
     pub name: &'a str,
+    /// Whether a 202 counts beside another status of a delete.
+    pub is_conventional: bool,
     pub create: &'a Operation,
     pub update: Option<&'a Operation>,
     pub delete: Option<&'a Operation>,
@@ -273,6 +275,11 @@ fn inferred(facts: Facts<'_>, reasons: &mut Vec<Reason>) -> Vec<Wait> {
                 ..gone()
             });
         }
+    }
+    let may_be_accepted =
+        |delete| facts.is_conventional && infer::wording::has_status(delete, "202");
+    if facts.delete.is_some_and(may_be_accepted) {
+        going = Some("the deletion may return 202, and is still in progress then".to_owned());
     }
     if facts.delete.is_some_and(accepted) {
         going = Some("the deletion answers 202, so it is under way then".to_owned());

@@ -1,9 +1,10 @@
 //! The operations pass: the operations of a resource, if their bodies are supported.
 
-use crate::infer::{Form, Proposal, responses};
+use crate::infer::{self, Form, Proposal, bulk, responses};
 use crate::lower::body::{list_response, unsupported};
 use crate::lower::context::Subject;
 use crate::mapping::ResourceMapping;
+use crate::mapping::version::Rule;
 use crate::openapi::{Api, MediaType, Operation};
 use crate::source::Position;
 
@@ -44,6 +45,56 @@ impl<'a> Crud<'a> {
             raw_response,
         })
     }
+
+    /// The whole read response, if the supposed envelope at `pointer` is a free-form field that the create
+    /// takes beside others, as the `data` of a stored document. Otherwise the arguments.
+    pub fn keep_own_field(
+        &self,
+        subject: Subject<'_>,
+        pointer: String,
+        object: Position,
+    ) -> (String, Position) {
+        let (api, mapping) = (subject.context.api, subject.context.mapping);
+        let is_inferred = api.envelope.is_none()
+            && self.reading.listed.is_none()
+            && subject
+                .step(|own| &own.read)
+                .is_none_or(|own| own.unwrap.is_none());
+        let request = self.create.body().and_then(|body| body.schema.as_ref());
+        let is_taken = |name: &str| {
+            let request = request.map(|request| infer::flat(api, request));
+            request.is_some_and(|one| one.properties().len() > 1 && one.property(name).is_some())
+        };
+        let is_field = mapping.follows(Rule::ConventionalOperations)
+            && is_inferred
+            && pointer.strip_prefix('/').is_some_and(is_taken)
+            && infer::flat(api, &object).properties().is_empty();
+        match is_field {
+            true => (String::new(), self.response.clone()),
+            false => (pointer, object),
+        }
+    }
+}
+
+/// The schema of a create request without its variant for several objects.
+pub fn single_variant(subject: Subject<'_>, request: Position) -> Position {
+    let applies = subject
+        .context
+        .mapping
+        .follows(Rule::ConventionalOperations)
+        && subject
+            .own
+            .is_none_or(|own| own.variants.is_none() && own.relations.is_empty());
+    let single = applies.then(|| bulk::single_variant(subject.context.api, &request));
+    // An entry for the list of the other variant must stay valid.
+    let is_mapped = |list: &str| {
+        let name = crate::naming::attribute(list).unwrap_or_default();
+        subject
+            .own
+            .is_some_and(|own| own.attributes.contains_key(&name))
+    };
+    let single = single.flatten().filter(|(_, list)| !is_mapped(list));
+    single.map_or(request, |(single, _)| single)
 }
 
 /// The call that reads an object, and the one whose path names it.

@@ -3,5 +3,6 @@
 pub mod authentication;
 pub mod block;
 pub mod connection;
+pub mod name;
 pub mod path_defaults;
 pub mod server;

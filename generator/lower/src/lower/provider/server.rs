@@ -60,6 +60,23 @@ impl<'a> Servers<'a> {
         }
     }
 
+    /// The same with the base path that only the description states, if the document has no server:
+    /// "All routes are prefixed with `/v1/`".
+    pub fn with_described_prefix(mut self, api: &Api, applies: bool) -> Self {
+        if applies
+            && self.mapping.endpoint.is_none()
+            && self.main.url.trim_matches('/').is_empty()
+            && let Some(prefix) = described_prefix(&api.description)
+            && !api
+                .operations
+                .iter()
+                .any(|one| one.path.starts_with(&format!("{prefix}/")))
+        {
+            self.main = openapi::Server::new(prefix, &[]);
+        }
+        self
+    }
+
     /// The same beside further attributes of the provider block.
     pub fn beside<'b>(mut self, names: impl Iterator<Item = &'b str>) -> Self {
         self.taken.extend(names.map(str::to_owned));
@@ -200,6 +217,24 @@ impl<'a> Servers<'a> {
         owners.insert(name.clone(), variable.name.clone());
         name
     }
+}
+
+fn described_prefix(description: &str) -> Option<&str> {
+    let phrases = [
+        "prefixed with ",
+        "prefixed by ",
+        "base path is ",
+        "are relative to ",
+    ];
+    let (_, rest) = phrases
+        .iter()
+        .find_map(|phrase| description.split_once(phrase))?;
+    let word = rest.split_whitespace().next()?;
+    let path = word
+        .trim_matches(['`', '"', '\'', '.', ','])
+        .trim_end_matches('/');
+    let is_plain = |one: char| one.is_ascii_alphanumeric() || "/._-".contains(one);
+    (path.starts_with('/') && path.chars().all(is_plain)).then_some(path)
 }
 
 /// Scheme and host of an address, and its path.

@@ -6,6 +6,7 @@ mod element;
 pub mod list_resource;
 pub mod missing_create;
 mod root;
+mod secrets;
 
 use self::binding::Binder;
 use self::root::Root;
@@ -15,7 +16,7 @@ use crate::lower::attribute::extensions;
 use crate::lower::context::Subject;
 use crate::lower::field::Fields;
 use crate::lower::identity::{Identity, id_source};
-use crate::lower::lifecycle::{self, destroy};
+use crate::lower::lifecycle::{self, soft_delete};
 use crate::lower::lint;
 use crate::lower::operation::bodies::Bodies;
 use crate::lower::operation::crud::Crud;
@@ -61,10 +62,11 @@ fn from_crud<'a>(
     let identity = Identity::of(subject, &crud, &fields, &mut root.attributes, sink);
     let binder = Binder::new(subject, &crud, &bodies, &identity);
     let mut resource = binder.resource(root.attributes, root.reasons, sink)?;
-    resource.soft_delete =
-        destroy::soft_delete(subject, &resource.attributes, &bodies.shapes, sink);
+    soft_delete::decide(subject, &bodies.shapes, &mut resource, sink);
     id_source::decide(subject, &crud, &fields, &identity, &mut resource, sink);
+    secrets::mark_in_context(subject, create, &mut resource);
     apply_overrides(subject, &root.settings, &mut resource, sink);
+    secrets::mark_copies(subject, &mut resource);
     lifecycle::decide(subject, &crud, &bodies, &fields, &mut resource, sink);
     resource.description = describe(subject.context.api, &crud, &bodies);
     resource.deprecated = description::deprecation(create.deprecated);

@@ -4,6 +4,8 @@
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, Form, Proposal};
 use crate::lower::attribute::extensions;
+use crate::mapping::Mapping;
+use crate::mapping::version::Rule;
 use crate::naming;
 use crate::openapi::Api;
 use crate::source::{Position, Tree};
@@ -47,7 +49,12 @@ impl Step {
 type Entities = BTreeMap<String, BTreeMap<Step, usize>>;
 
 /// The proposals as extensions name and complete them.
-pub fn apply(api: &Api, mut proposals: Vec<Proposal>, sink: &mut Sink) -> Vec<Proposal> {
+pub fn apply(
+    api: &Api,
+    mapping: &Mapping,
+    mut proposals: Vec<Proposal>,
+    sink: &mut Sink,
+) -> Vec<Proposal> {
     if !api.reads_extensions() {
         return proposals;
     }
@@ -58,6 +65,10 @@ pub fn apply(api: &Api, mut proposals: Vec<Proposal>, sink: &mut Sink) -> Vec<Pr
             continue;
         };
         fill(api, &mut proposals[index], steps);
+        let path = infer::without_format(infer::path(api, &proposals[index]));
+        if mapping.follows(Rule::ConventionalOperations) && path.ends_with('}') {
+            proposals[index].form = Form::Item;
+        }
         rename(&mut proposals, index, name, OPERATION);
         named.insert(name.clone());
     }

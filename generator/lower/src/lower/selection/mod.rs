@@ -2,6 +2,7 @@
 
 pub mod entities;
 pub mod extent;
+pub mod former_names;
 pub mod mapped_resources;
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
@@ -299,6 +300,14 @@ fn at_path(api: &Api, proposals: &[Proposal], at: &str) -> Option<usize> {
                 one.create
                     .is_some_and(|create| is(at, &api.operations[create].path))
             })
+        })
+        .or_else(|| {
+            let is_item = |delete: usize| {
+                [at, &item]
+                    .iter()
+                    .any(|at| is(at, &api.operations[delete].path))
+            };
+            find(&|one| one.follows("read.elsewhere") && one.delete.is_some_and(is_item))
         })
 }
 

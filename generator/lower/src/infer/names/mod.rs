@@ -1,7 +1,10 @@
 //! Type names: the noun of the last fixed segment, with more of the path where the noun alone says too
 //! little or two names collide.
 
+mod conventional;
+
 use super::version::is_version_segment;
+use super::vocabulary::{Evidence, Vocabulary};
 use super::{Form, Proposal, create, fixed_segments, key, parameters, path, reason};
 use crate::naming;
 use crate::openapi::Api;
@@ -81,20 +84,43 @@ struct Draft {
 }
 
 /// Gives every proposal its noun and a name that no other has.
-pub fn assign(api: &Api, proposals: &mut [Proposal]) {
-    let mut drafts: Vec<Draft> = proposals.iter().map(|one| Draft::of(api, one)).collect();
+pub fn assign(api: &Api, proposals: &mut [Proposal], is_conventional: bool) {
+    let vocabulary = is_conventional.then(|| Vocabulary::of(api, proposals));
+    let draft = |one: &Proposal| match &vocabulary {
+        Some(vocabulary) => conventional::draft(api, one, vocabulary),
+        None => Draft::of(path(api, one), one),
+    };
+    let mut drafts: Vec<Draft> = proposals.iter().map(draft).collect();
     let mut below: BTreeMap<String, usize> = BTreeMap::new();
     for word in drafts.iter().flat_map(|draft| &draft.words) {
         *below.entry(word.above.clone()).or_default() += 1;
     }
     let by_noun = by_name(&drafts);
     let provider = naming::provider(&api.title);
-    for (draft, proposal) in drafts.iter_mut().zip(&*proposals) {
+    let rivals = conventional::rivals(&drafts, proposals, &by_noun);
+    let keys: BTreeSet<String> = proposals.iter().map(|one| key(path(api, one))).collect();
+    let is_large = drafts.iter().filter(|draft| draft.rank == 0).count() >= conventional::LARGE;
+    for ((draft, proposal), rivals) in drafts.iter_mut().zip(&*proposals).zip(rivals) {
         // What most paths begin with tells none of them apart.
         let is_base = |word: &Word| below[&word.above] * 2 > proposals.len();
-        if proposal.create.is_some() {
-            let namesakes = by_noun[&draft.name()].len() - 1;
-            draft.qualify(proposal, &provider, namesakes, is_base);
+        let Some(create) = proposal.create else {
+            continue;
+        };
+        let namesakes = match is_conventional {
+            true => rivals,
+            false => by_noun[&draft.name()].len() - 1,
+        };
+        draft.qualify(proposal, &provider, namesakes, is_base);
+        if is_conventional {
+            let setting = conventional::Setting {
+                evidence: Evidence::of(api, proposal, create),
+                provider: &provider,
+                has_rivals: rivals > 0,
+                is_base: &is_base,
+                keys: &keys,
+                is_large,
+            };
+            conventional::refine(draft, proposal, &setting);
         }
     }
     while widen(&mut drafts) {}
@@ -114,7 +140,10 @@ pub fn assign(api: &Api, proposals: &mut [Proposal]) {
             proposal
                 .reasons
                 .push(reason(rule, format!("`{name}` {because}")));
-            proposal.noun = noun(api, proposal);
+            proposal.noun = match is_conventional {
+                true => noun_of(&conventional::plain(path(api, proposal))),
+                false => noun(api, proposal),
+            };
             proposal.name = name;
         }
     }
@@ -126,8 +155,8 @@ const COLLISION: (&str, &str) = (
 );
 
 impl Draft {
-    fn of(api: &Api, proposal: &Proposal) -> Self {
-        let mut words = words(path(api, proposal));
+    fn of(path: &str, proposal: &Proposal) -> Self {
+        let mut words = words(path);
         if let Some(last) = words
             .last_mut()
             .filter(|_| proposal.follows(super::EVERYWHERE))

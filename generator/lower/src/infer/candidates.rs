@@ -1,0 +1,204 @@
+//! Proposals that can be created but are not what practitioners manage: events, jobs and second views of
+//! a resource. They get a doubt of low confidence, so the mapping has to list them.
+
+use super::request_fields::Taken;
+use super::{Form, Proposal, bulk, create, key, names, path, path_template, wording};
+use crate::model::{Confidence, Doubt};
+use crate::naming;
+use crate::openapi::Api;
+use std::collections::BTreeMap;
+
+/// Nouns for something that happened or that a user did, even where it can be edited.
+const OCCURRENCES: [&str; 12] = [
+    "execution",
+    "feedback",
+    "follower",
+    "following",
+    "invocation",
+    "like",
+    "reaction",
+    "run",
+    "star",
+    "starred",
+    "time",
+    "vote",
+];
+/// Nouns for work that is started and ends, but also for its definition, which has an update.
+const JOBS: [&str; 12] = [
+    "analysis",
+    "build",
+    "event",
+    "export",
+    "import",
+    "job",
+    "migration",
+    "operation",
+    "restore",
+    "scan",
+    "sync",
+    "task",
+];
+/// Verbs at the start of a summary that name an action, not a create.
+const ACTIONS: [&str; 12] = [
+    "acknowledge",
+    "approve",
+    "cancel",
+    "execute",
+    "move",
+    "restart",
+    "review",
+    "rollback",
+    "run",
+    "send",
+    "trigger",
+    "validate",
+];
+/// With this many objects that can be deleted, a missing delete is by design and not an omission.
+const ESTABLISHED: usize = 8;
+
+struct Document<'a> {
+    api: &'a Api,
+    /// Proposals with a create, by the key of their path.
+    creatable: BTreeMap<String, &'a Proposal>,
+    is_established: bool,
+}
+
+pub fn doubt(api: &Api, proposals: &mut [Proposal]) {
+    let creatable = proposals.iter().filter(|one| one.create.is_some());
+    let is_current = |index: usize| !api.operations[index].deprecated;
+    let complete = creatable
+        .clone()
+        .filter(|one| one.delete.is_some_and(is_current));
+    let document = Document {
+        api,
+        is_established: complete.count() >= ESTABLISHED,
+        creatable: creatable.map(|one| (key(path(api, one)), one)).collect(),
+    };
+    let doubts: Vec<_> = proposals.iter().map(|one| document.doubt(one)).collect();
+    for (proposal, doubt) in proposals.iter_mut().zip(doubts) {
+        proposal.doubts.extend(doubt);
+    }
+}
+
+pub fn is_candidate(proposal: &Proposal) -> bool {
+    Confidence::despite(&proposal.doubts) == Confidence::Low
+}
+
+impl Document<'_> {
+    fn doubt(&self, proposal: &Proposal) -> Option<Doubt> {
+        let index = proposal.create.filter(|_| !is_candidate(proposal))?;
+        let create = &self.api.operations[index];
+        let (rule, because) = if self.is_event(proposal) {
+            ("create.event", "records an event or starts a job")
+        } else if self.is_action(proposal, index) {
+            ("create.action", "is described as an action, not a create")
+        } else if self.is_record(proposal) {
+            (
+                "create.record",
+                "creates what can be neither updated nor deleted",
+            )
+        } else if self.is_view(proposal, index) {
+            ("create.view", "writes a part of another resource")
+        } else if self.is_alias(proposal) {
+            ("create.alias", "addresses another resource by a second key")
+        } else if proposal.form == Form::Item && self.adds_keys(proposal, index) {
+            ("create.bulk", "adds several members at once")
+        } else if create.deprecated && self.is_established {
+            ("create.deprecated", "is deprecated")
+        } else {
+            return None;
+        };
+        Some(Doubt {
+            rule: rule.to_owned(),
+            because: format!("`{}` {because}", create.call()),
+            confidence: Confidence::Low,
+            alternatives: vec![super::line("create", &create.call())],
+        })
+    }
+
+    fn is_event(&self, proposal: &Proposal) -> bool {
+        let path = path(self.api, proposal);
+        let noun = names::noun_of(path_template::without_format(path));
+        let noun = noun.rsplit('_').next().unwrap_or_default();
+        let has_progress = || {
+            let read = proposal.read.map(|read| &self.api.operations[read]);
+            let fields = read.map(|read| create::returned(self.api, read, path));
+            let mut names = fields.iter().flatten().map(|name| naming::fold(name));
+            names.any(|name| ["status", "state", "phase", "timestamp"].contains(&name.as_str()))
+        };
+        let is_final = proposal.update.is_none() && (proposal.delete.is_none() || has_progress());
+        proposal.form == Form::Item
+            && (OCCURRENCES.contains(&noun) || JOBS.contains(&noun) && is_final)
+    }
+
+    fn is_action(&self, proposal: &Proposal, create: usize) -> bool {
+        let create = &self.api.operations[create];
+        let verb = create.summary.split(' ').next().unwrap_or_default();
+        let updates_others = proposal.form == Form::Item
+            && create.path != path(self.api, proposal)
+            && wording::only_updates(create);
+        proposal.delete.is_none() && (updates_others || wording::mentions(verb, &ACTIONS))
+    }
+
+    fn is_record(&self, proposal: &Proposal) -> bool {
+        let is_final = proposal.update.is_none() && proposal.delete.is_none();
+        self.is_established && is_final && proposal.form == Form::Item
+    }
+
+    /// A singleton without a delete, whose fields the update of the resource above it takes too.
+    fn is_view(&self, proposal: &Proposal, create: usize) -> bool {
+        if proposal.form != Form::Singleton || proposal.delete.is_some() {
+            return false;
+        }
+        let own = key(path(self.api, proposal));
+        let Some((above, segment)) = own.rsplit_once('/') else {
+            return false;
+        };
+        let parent = self
+            .creatable
+            .get(above)
+            .filter(|one| one.form == Form::Item);
+        let Some(update) = parent.and_then(|parent| parent.update) else {
+            return false;
+        };
+        let (whole, part) = (Taken::of(self.api, update), Taken::of(self.api, create));
+        let is_named = |field: &String| naming::fold(field) == naming::fold(segment);
+        let is_inside = |field: &String| {
+            let body = self.api.operations[update].body();
+            let body = body.and_then(|body| Some(super::flat(self.api, body.schema.as_ref()?)));
+            let inner = body.and_then(|body| Some(self.api.schema(&body.property(field)?.schema)));
+            inner.is_some_and(|inner| {
+                part.fields()
+                    .iter()
+                    .all(|one| inner.property(one).is_some())
+            })
+        };
+        update == create
+            || !part.fields().is_empty() && part.fields().is_subset(whole.fields())
+            || whole
+                .fields()
+                .iter()
+                .any(|field| is_named(field) && is_inside(field))
+    }
+
+    /// `/groups/name/{name}` beside `/groups/id/{id}` or `/groups/{id}`.
+    fn is_alias(&self, proposal: &Proposal) -> bool {
+        let Some(collection) = path_template::above_key_segment(path(self.api, proposal)) else {
+            return false;
+        };
+        let is_main = |other: &Proposal| {
+            let create = other.create.map(|index| &self.api.operations[index].path);
+            create.is_some_and(|create| key(create) == collection)
+        };
+        !is_main(proposal) && self.creatable.values().any(|other| is_main(other))
+    }
+
+    /// The create takes a list of keys, of which the item's path has one.
+    fn adds_keys(&self, proposal: &Proposal, create: usize) -> bool {
+        let create = &self.api.operations[create];
+        let returns_list = create
+            .success()
+            .is_some_and(|response| super::elements(self.api, response).is_some());
+        proposal.read.is_none() && returns_list && bulk::takes_only_keys(self.api, create)
+    }
+}

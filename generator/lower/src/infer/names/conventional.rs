@@ -1,0 +1,213 @@
+//! The names that a provider's author would choose: the document's own term for the object, after its
+//! product area and its parent.
+
+use super::{Draft, SCOPES, Word};
+use crate::infer::path_template::{above_key_segment, fragment, without_format};
+use crate::infer::vocabulary::{Evidence, Vocabulary};
+use crate::infer::{Form, Proposal, candidates, create, path};
+use crate::naming;
+use crate::openapi::Api;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The singulars of segments that only route a request: `apis`, `rest`, `sys`.
+const ROUTES: [&str; 3] = ["api", "rest", "sy"];
+
+/// From this many resources on, names have their parents, so that related types sort together.
+pub const LARGE: usize = 8;
+
+/// What is known of a draft's surroundings.
+pub struct Setting<'a> {
+    pub evidence: Evidence,
+    pub provider: &'a str,
+    /// Whether another resource has the same noun.
+    pub has_rivals: bool,
+    /// Whether most paths begin with what precedes the word.
+    pub is_base: &'a dyn Fn(&Word) -> bool,
+    /// The keys of all proposals' paths.
+    pub keys: &'a BTreeSet<String>,
+    pub is_large: bool,
+}
+
+/// The path without a format suffix, and without a segment that only says which key follows.
+pub fn plain(path: &str) -> String {
+    let path = without_format(path);
+    above_key_segment(path).map_or_else(|| path.to_owned(), |above| above + "/{}")
+}
+
+/// The draft with its words spelled as the document's schemas have them.
+pub fn draft(api: &Api, proposal: &Proposal, vocabulary: &Vocabulary) -> Draft {
+    let path = path(api, proposal);
+    let mut draft = Draft::of(&plain(path), proposal);
+    if let Some(noun) = draft.words.pop() {
+        draft
+            .words
+            .retain(|word| !word.is_group || !ROUTES.contains(&word.singular.as_str()));
+        draft.words.push(noun);
+    }
+    for word in &mut draft.words {
+        word.singular = vocabulary.spell(&word.singular);
+    }
+    let variant = fragment(path).and_then(|name| naming::attribute(name).ok());
+    let create = proposal.create.map(|index| &api.operations[index].path);
+    if let (Some(variant), Some(noun)) = (variant, draft.words.last_mut())
+        && create.is_some_and(|create| fragment(create) == fragment(path))
+    {
+        noun.singular = match variant.ends_with(&noun.singular) {
+            true => variant,
+            false => format!("{variant}_{}", noun.singular),
+        };
+    }
+    draft.rank = draft.rank * 2 + u8::from(candidates::is_candidate(proposal));
+    draft
+}
+
+/// For each draft, how many other resources have its noun.
+pub fn rivals(
+    drafts: &[Draft],
+    proposals: &[Proposal],
+    by_noun: &BTreeMap<String, Vec<usize>>,
+) -> Vec<usize> {
+    let mut rivals = vec![0; drafts.len()];
+    for same in by_noun.values() {
+        let is_resource = |index: &usize| {
+            drafts[*index].rank == 0 && !proposals[*index].follows(create::ASSOCIATION)
+        };
+        let resources = same.iter().filter(|index| is_resource(index)).count();
+        for index in same {
+            rivals[*index] = resources - usize::from(is_resource(index));
+        }
+    }
+    rivals
+}
+
+pub fn refine(draft: &mut Draft, proposal: &Proposal, setting: &Setting<'_>) {
+    drop_generic_noun(draft, setting);
+    let is_explained = use_own_term(draft, proposal, setting);
+    if setting.is_large {
+        add_parent(draft, setting, is_explained && !setting.has_rivals);
+    }
+    lead_with_area(draft, setting);
+    if setting.is_large && !draft.suffix.is_empty() {
+        // Both sides are in the name already.
+        draft.suffix = if setting.evidence.attaches() {
+            "_attachment"
+        } else {
+            ""
+        };
+    }
+}
+
+/// `/flows/instances` has flows.
+fn drop_generic_noun(draft: &mut Draft, setting: &Setting<'_>) {
+    if let [.., group, noun] = draft.words.as_slice()
+        && group.is_group
+        && ["instance", "item", "entry", "object"].contains(&noun.singular.as_str())
+        && setting.evidence.is_schema(&group.singular)
+    {
+        draft.words.pop();
+        draft.width = 1;
+        draft.why = ("name.schema", "is the name of its schema");
+    }
+}
+
+/// Replaces the noun by the document's fuller term. Whether there is one.
+fn use_own_term(draft: &mut Draft, proposal: &Proposal, setting: &Setting<'_>) -> bool {
+    let Some((noun, earlier)) = draft.words.split_last_mut() else {
+        return false;
+    };
+    if proposal.form == Form::Singleton {
+        // One object that is called `permissions` is not a permission.
+        if noun.is_plural {
+            noun.singular = naming::plural(&noun.singular);
+        }
+        return false;
+    }
+    let mut known = Vec::from_iter(earlier.iter().map(|word| word.singular.as_str()));
+    known.extend([
+        setting.provider,
+        "org",
+        "repo",
+        "organization",
+        "repository",
+    ]);
+    // In a group, the last segment is a kind or is explained by the group.
+    let is_grouped = draft.width > 1 && earlier.last().is_some_and(|word| word.is_group);
+    let phrase = setting.evidence.phrase(&noun.singular, &known);
+    let Some(phrase) = phrase.filter(|_| !is_grouped && draft.suffix.is_empty()) else {
+        return false;
+    };
+    noun.singular = phrase;
+    draft.why = ("name.term", "has the term of its schema, summary or tag");
+    true
+}
+
+/// A child is named after its parent, or after the parent's group: `/kubernetes/clusters/{id}/node_pools`.
+fn add_parent(draft: &mut Draft, setting: &Setting<'_>, is_explained: bool) {
+    let [earlier @ .., parent, noun] = draft.words.as_slice() else {
+        return;
+    };
+    let is_scope = |word: &Word| SCOPES.contains(&word.singular.as_str());
+    if !noun.above.ends_with("{}") || parent.singular == setting.provider {
+        return;
+    }
+    if is_scope(parent) {
+        // `/network-areas/{id}/regions/{region}/routes` belong to the area.
+        let owner = earlier
+            .last()
+            .filter(|word| !is_scope(word) && parent.above.ends_with("{}"));
+        if owner.is_some() && draft.width == 1 {
+            draft.words.remove(draft.words.len() - 2);
+        } else if !setting.has_rivals || is_tenant(parent, noun, setting) {
+            return;
+        }
+    } else if is_explained && draft.width == 1 && setting.evidence.is_tag(&noun.singular) {
+        return;
+    } else if let Some(group) = earlier.last()
+        && group.is_group
+        && !is_scope(group)
+        && group.singular != setting.provider
+        && !(setting.is_base)(parent)
+        && draft.suffix.is_empty()
+        && ["cluster", "instance", "check"].contains(&parent.singular.as_str())
+    {
+        draft.words.remove(draft.words.len() - 2);
+    } else if draft.width == 1 && is_tenant(parent, noun, setting) {
+        return;
+    }
+    if draft.width == 1 {
+        draft.width = 2;
+        draft.why = ("name.parent", "begins with its parent");
+    }
+}
+
+/// Whether the object is a topic of its own, which only happens to be stored below `parent`.
+fn is_tenant(parent: &Word, noun: &Word, setting: &Setting<'_>) -> bool {
+    let tag = |word: &Word| setting.evidence.is_tag(&word.singular);
+    tag(noun) && !tag(parent)
+}
+
+/// Types of one product area sort together: `/orgs/{org}/actions/secrets` is `actions_organization_secret`.
+fn lead_with_area(draft: &mut Draft, setting: &Setting<'_>) {
+    let count = draft.words.len();
+    let is_area = |index: &usize| {
+        let word = &draft.words[*index];
+        let items = format!("{}/{{}}", draft.words[*index + 1].above);
+        let is_scoped = word.above.ends_with("{}") || word.above.ends_with("/user");
+        word.is_group
+            && is_scoped
+            && !setting.keys.contains(&items)
+            && setting.evidence.is_tag(&word.singular)
+    };
+    let Some(area) = (1..count.saturating_sub(1)).find(is_area) else {
+        return;
+    };
+    let word = &mut draft.words[area];
+    if word.is_plural {
+        word.singular = naming::plural(&word.singular);
+    }
+    if setting.has_rivals {
+        draft.words.swap(area - 1, area);
+        draft.width = count + 1 - area;
+        draft.why = ("name.area", "begins with its tag and its parent");
+    }
+}

@@ -1,0 +1,158 @@
+//! Objects whose operations are not all at the path of their item.
+
+use super::paths::Paths;
+use super::request_fields::Taken;
+use super::{Form, Proposal, create, names, parameters, path, reason, takes_object, wording};
+use crate::openapi::{Api, Method};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The rule for an update below the item's path.
+pub const UPDATE_BELOW: &str = "update.subpath";
+
+/// Segments below an item at which its own properties are written.
+const OWN_PARTS: [&str; 9] = [
+    "tune",
+    "modify",
+    "settings",
+    "config",
+    "configuration",
+    "metadata",
+    "properties",
+    "attributes",
+    "details",
+];
+
+pub fn complete(api: &Api, paths: &Paths<'_>, proposals: &mut Vec<Proposal>) {
+    read_elsewhere(api, proposals);
+    for proposal in proposals.iter_mut().filter(|one| one.form == Form::Item) {
+        if let Some(create) = proposal.create {
+            write_under_prefix(api, paths, proposal, create);
+            update_below(api, paths, proposal, create);
+        }
+    }
+}
+
+/// Joins the writes at `/admin/users/{name}` and the read at `/users/{name}`.
+fn read_elsewhere(api: &Api, proposals: &mut Vec<Proposal>) {
+    let kind = |proposal: &Proposal| {
+        let path = path(api, proposal);
+        (names::noun_of(path), parameters(path).len())
+    };
+    let items = || {
+        let all = proposals.iter().enumerate();
+        all.filter(|(_, one)| one.form == Form::Item)
+    };
+    let mut readers: BTreeMap<_, Vec<usize>> = BTreeMap::new();
+    for (index, reader) in items().filter(|(_, one)| one.read.is_some() && one.create.is_none()) {
+        readers.entry(kind(reader)).or_default().push(index);
+    }
+    let mut pairs = BTreeMap::new();
+    for (index, writer) in items().filter(|(_, one)| one.read.is_none() && one.delete.is_some()) {
+        let mut namesakes = readers.get(&kind(writer)).into_iter().flatten();
+        let reader = namesakes.find(|reader| reads(api, &proposals[**reader], writer));
+        if let Some(reader) = reader {
+            pairs.entry(*reader).or_insert(index);
+        }
+    }
+    for (reader, writer) in &pairs {
+        let reader = proposals[*reader].clone();
+        let writer = &mut proposals[*writer];
+        (writer.read, writer.list) = (reader.read, writer.list.or(reader.list));
+        writer.reasons.retain(|one| !one.rule.starts_with("read."));
+        let because = format!("`GET {}` returns what the create does", path(api, &reader));
+        writer.reasons.push(reason("read.elsewhere", because));
+    }
+    for reader in pairs.keys().rev() {
+        proposals.remove(*reader);
+    }
+}
+
+/// Whether `reader` returns the objects of `writer`, by the same parameters.
+fn reads(api: &Api, reader: &Proposal, writer: &Proposal) -> bool {
+    let (Some(read), Some(create)) = (reader.read, writer.create) else {
+        return false;
+    };
+    let (read, create) = (&api.operations[read], &api.operations[create]);
+    let (own, written) = (super::key(&read.path), super::key(path(api, writer)));
+    let is_prefixed = written.ends_with(&own) || own.ends_with(&written);
+    let object = create::returned(api, read, &read.path);
+    let created = create::returned(api, create, &read.path);
+    let is_same = object == created || is_prefixed && created.is_subset(&object);
+    !object.is_empty()
+        && reader.delete.is_none()
+        && is_same
+        && (is_prefixed || parameters(&read.path) == parameters(path(api, writer)))
+}
+
+/// Takes the update and the delete from `/admin/users/{id}` for an object at `/users/{id}`.
+fn write_under_prefix(api: &Api, paths: &Paths<'_>, proposal: &mut Proposal, create: usize) {
+    if proposal.delete.is_some() || proposal.read.is_none() {
+        return;
+    }
+    let own = paths.key(path(api, proposal));
+    let is_prefixed = |other: &str| {
+        let mut cuts = other.match_indices("/admin/").map(|(at, _)| at);
+        cuts.any(|at| own == [&other[..at], &other[at + "/admin".len()..]].concat())
+    };
+    let mut groups = paths.by_key.iter();
+    let Some((key, group)) = groups.find(|(key, _)| is_prefixed(key)) else {
+        return;
+    };
+    let collection = key.strip_suffix("/{}").unwrap_or(key);
+    if group.contains_key(&Method::Get) || paths.at(collection, Method::Post).is_some() {
+        return;
+    }
+    let mut adopt = |rule, index: Option<usize>| {
+        let because = |index: usize| {
+            let call = api.operations[index].call();
+            format!("`{call}` is at the item's path, under a prefix")
+        };
+        let reasons = index.map(|index| reason(rule, because(index)));
+        proposal.reasons.extend(reasons);
+        index
+    };
+    proposal.delete = adopt("delete.elsewhere", group.get(&Method::Delete).copied());
+    if proposal.update.is_none() {
+        let writes = [Method::Patch, Method::Put].map(|method| group.get(&method).copied());
+        let mut writes = writes.into_iter().flatten();
+        let update = writes.find(|index| !shared(api, *index, create).is_empty());
+        proposal.update = adopt("update.elsewhere", update);
+    }
+}
+
+/// Updates at `…/{id}/tune` an object that has no update, or whose POST only creates.
+fn update_below(api: &Api, paths: &Paths<'_>, proposal: &mut Proposal, create: usize) {
+    let repeats_create =
+        proposal.update == Some(create) && wording::only_creates(&api.operations[create]);
+    let item = paths.key(path(api, proposal));
+    let has_own = [Method::Put, Method::Patch].map(|method| paths.at(&item, method));
+    let has_own = has_own.into_iter().flatten().any(|index| index != create);
+    if has_own || proposal.update.is_some() && !repeats_create {
+        return;
+    }
+    let writes = OWN_PARTS.iter().flat_map(|part| {
+        let key = format!("{item}/{part}");
+        [Method::Patch, Method::Put, Method::Post].map(|method| paths.at(&key, method))
+    });
+    // One shared name may be chance, and a part that the create takes as a whole is another object.
+    let Some(update) = writes
+        .flatten()
+        .find(|index| shared(api, *index, create).len() > 1)
+    else {
+        return;
+    };
+    proposal.update = Some(update);
+    let reasons = &mut proposal.reasons;
+    reasons.retain(|one| !one.rule.starts_with("update."));
+    let call = api.operations[update].call();
+    let because = format!("`{call}` takes fields of the create, and the item has no update");
+    reasons.push(reason(UPDATE_BELOW, because));
+}
+
+/// The fields that both requests take.
+fn shared(api: &Api, update: usize, create: usize) -> BTreeSet<String> {
+    if !takes_object(api, update) {
+        return BTreeSet::new();
+    }
+    Taken::of(api, update).fields() & Taken::of(api, create).fields()
+}

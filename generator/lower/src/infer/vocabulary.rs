@@ -1,0 +1,149 @@
+//! How the document itself calls its objects: in schema names, operation ids, summaries and tags.
+
+use super::{Proposal, path};
+use crate::naming;
+use crate::openapi::Api;
+use std::collections::BTreeMap;
+
+const ABBREVIATIONS: [(&str, &str); 2] = [("org", "organization"), ("repo", "repository")];
+/// Compounds that are one word, however a schema name capitalises them.
+const COMPOUNDS: &str = "allowlist blacklist database dataset endpoint hostname namespace password ruleset \
+    timezone username webauthn webhook whitelist workflow workspace";
+/// Words beside a noun that are no part of an object's name.
+const FILLERS: &str = "a add all an and api attach by create delete detail dto existing fetch find for from full \
+    get id in info item list model namespaced new of on one or patch post put read register remove rep replace \
+    request response retrieve schema set single specific the to update upsert view with write your";
+
+fn is_in(list: &str, word: &str) -> bool {
+    list.split_whitespace().any(|one| one == word)
+}
+
+/// The compounds in the names of the document's schemas: `configmap` is `config_map`. Also the abbreviations
+/// that its summaries write out.
+pub struct Vocabulary(BTreeMap<String, String>);
+
+impl Vocabulary {
+    pub fn of(api: &Api, proposals: &[Proposal]) -> Self {
+        let mut compounds = BTreeMap::new();
+        let creatable = proposals.iter().filter(|one| one.create.is_some());
+        for name in creatable.filter_map(|one| schema_name(api, one)) {
+            let words = singulars(&name);
+            let runs = (2..=5).flat_map(|length| words.windows(length));
+            for run in runs.filter(|run| run.last().is_some_and(|last| last.len() > 2)) {
+                if !is_in(COMPOUNDS, &run.concat()) {
+                    compounds.entry(run.concat()).or_insert(run.join("_"));
+                }
+            }
+        }
+        for (short, long) in ABBREVIATIONS {
+            let mut summaries = api.operations.iter().map(|one| one.summary.to_lowercase());
+            if summaries.any(|summary| summary.contains(&long[..long.len() - 1])) {
+                compounds.insert(short.to_owned(), long.to_owned());
+            }
+        }
+        Self(compounds)
+    }
+
+    /// A singular path segment with its compounds split and its abbreviations written out.
+    pub fn spell(&self, segment: &str) -> String {
+        let spelled = segment
+            .split('_')
+            .map(|word| self.0.get(word).map_or(word, String::as_str));
+        Vec::from_iter(spelled).join("_")
+    }
+}
+
+/// The name of the object's schema, without a package.
+fn schema_name(api: &Api, proposal: &Proposal) -> Option<String> {
+    let response = api.operations[proposal.read.or(proposal.create)?].success()?;
+    let noun = super::names::noun_of(path(api, proposal));
+    let (_, object) = super::unwrap(api, response, &noun.as_str().into());
+    let name = api.schema(&object).name()?;
+    name.rsplit('.').next().map(str::to_owned)
+}
+
+fn singulars(text: &str) -> Vec<String> {
+    let words = naming::words(text).unwrap_or_default();
+    words.iter().map(|word| naming::singular(word)).collect()
+}
+
+/// What the document says of one object, as singular words.
+pub struct Evidence {
+    schema: Vec<String>,
+    summary: Vec<String>,
+    id: Vec<String>,
+    tag: Vec<String>,
+}
+
+impl Evidence {
+    pub fn of(api: &Api, proposal: &Proposal, create: usize) -> Self {
+        let create = &api.operations[create];
+        // What precedes a slash or a dot is a namespace.
+        let id = create
+            .id
+            .as_deref()
+            .and_then(|id| id.rsplit(['/', '.']).next());
+        Self {
+            schema: singulars(&schema_name(api, proposal).unwrap_or_default()),
+            summary: singulars(&create.summary),
+            id: singulars(id.unwrap_or_default()),
+            tag: singulars(create.tags.first().map_or("", String::as_str)),
+        }
+    }
+
+    fn sources(&self) -> [&[String]; 4] {
+        [&self.schema, &self.summary, &self.id, &self.tag]
+    }
+
+    pub fn attaches(&self) -> bool {
+        self.summary
+            .iter()
+            .chain(&self.id)
+            .any(|word| word == "attach")
+    }
+
+    pub fn is_schema(&self, noun: &str) -> bool {
+        self.schema.join("_") == noun
+    }
+
+    pub fn is_tag(&self, word: &str) -> bool {
+        self.tag.join("_") == word
+    }
+
+    /// A fuller name for a noun of one word: `feature_flag` for `flag`, `pull_request` for `pull`.
+    /// The words in `known` are in the path already.
+    pub fn phrase(&self, noun: &str, known: &[&str]) -> Option<String> {
+        let is_compound = |word: &String| *word == format!("web{noun}");
+        if let Some(compound) = self
+            .sources()
+            .into_iter()
+            .flatten()
+            .find(|word| is_compound(word))
+        {
+            return Some(compound.clone());
+        }
+        let is_new = |word: &&String| {
+            let is_known = known
+                .iter()
+                .any(|one| one.split('_').any(|own| own == *word));
+            !is_known && word.len() > 1 && word.chars().all(|one| one.is_ascii_lowercase())
+        };
+        let has = |source: &[String], pair: &[String]| source.windows(2).any(|own| own == pair);
+        // Generated operation ids and summaries repeat each other, and a tag may name a whole product.
+        let is_agreed = |pair: &&[String]| {
+            let [schema, summary, id, tag] = self.sources().map(|source| has(source, pair));
+            summary && (schema || tag || id) || schema && (id || tag)
+        };
+        let pairs = self.summary.windows(2).chain(self.schema.windows(2));
+        let mut pairs = pairs.filter(is_agreed);
+        let found = pairs.find(|pair| match pair {
+            [before, own] if own == noun => is_new(&before) && !is_in(FILLERS, before),
+            // Only where the phrase is the whole name of the schema, which has no suffix such as `Request` then.
+            [own, after] if own == noun => {
+                is_new(&after) && self.schema.starts_with(pair) && has(&self.summary, pair)
+            }
+            _ => false,
+        });
+        found.map(|pair| pair.join("_"))
+    }
+}

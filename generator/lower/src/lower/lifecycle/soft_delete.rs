@@ -1,0 +1,140 @@
+//! The property that marks a deleted object which can still be read.
+
+use crate::diagnostic::Sink;
+use crate::infer::{self, json_pointer, keywords};
+use crate::lower::context::Subject;
+use crate::lower::field::per_body::Shapes;
+use crate::lower::reference::lookup::unmatched;
+use crate::lower::reference::response_property::{self, Found};
+use crate::mapping::Placed;
+use crate::mapping::version::Rule;
+use crate::model::{Attribute, AttributeMap, Kind, Presence, Resource, Returned, SoftDelete};
+use crate::naming::fold;
+use crate::openapi::{Api, Schema};
+
+/// Folded names of the time of deletion.
+const TIMES: [&str; 9] = [
+    "datedeleted",
+    "deletedat",
+    "deleteddate",
+    "deletedon",
+    "deletedtime",
+    "deletetime",
+    "destroyedat",
+    "discardedat",
+    "softdeletedat",
+];
+const FLAGS: [&str; 4] = ["deleted", "isdeleted", "softdeleted", "issoftdeleted"];
+/// Words in the description of a deletion that is yet to happen, or of another object's.
+const PENDING: [&str; 5] = ["will ", "schedul", "pending", "being deleted", "marked for"];
+
+/// The mapping's `soft_delete`, else what the read's schema shows.
+pub fn decide(subject: Subject<'_>, shapes: &Shapes, resource: &mut Resource, sink: &mut Sink) {
+    let (api, attributes) = (subject.context.api, &resource.attributes);
+    match subject.own.and_then(|own| own.soft_delete.as_ref()) {
+        Some(stated) if stated.value.field == "none" && !attributes.contains_key("none") => {}
+        Some(stated) => resource.soft_delete = mapped(api, stated, attributes, shapes, sink),
+        None if subject.context.mapping.follows(Rule::InferredSoftDelete)
+            && resource.operations.delete.is_some() =>
+        {
+            let Some(read) = &shapes.read else { return };
+            let mut marks = attributes.iter().filter_map(|(name, one)| {
+                Some((name, inferred(api, read, one)?, pointer(attributes, name)?))
+            });
+            if let Some((name, values, field)) = marks.next() {
+                let because =
+                    format!("`{name}` marks a deleted object; `soft_delete: none` turns this off");
+                resource
+                    .reasons
+                    .push(infer::reason("destroy.soft", because));
+                resource.soft_delete = Some(SoftDelete { field, values });
+            }
+        }
+        None => {}
+    }
+}
+
+/// The values by which an attribute marks a deleted object, if it does; none stands for any value.
+fn inferred(api: &Api, read: &Schema, attribute: &Attribute) -> Option<Vec<String>> {
+    let name = fold(&attribute.wire);
+    let is_mark = match attribute.kind {
+        Kind::Boolean => FLAGS.contains(&name.as_str()),
+        Kind::String => TIMES.contains(&name.as_str()),
+        _ => false,
+    };
+    if !(is_mark || name == "status" || name == "state")
+        || attribute.presence != Presence::Computed
+        || attribute.returned != Returned::Always
+    {
+        return None;
+    }
+    let property = read.property(&attribute.wire)?;
+    if is_mark {
+        let description = attribute.description.to_lowercase();
+        // A time that every object has cannot mean that it is gone.
+        let is_always_set = attribute.kind == Kind::String
+            && property.required
+            && !api.schema(&property.schema).nullable;
+        let is_pending = PENDING.iter().any(|word| description.contains(word));
+        return (!is_always_set && !is_pending).then(Vec::new);
+    }
+    let mut values = keywords::enum_values(api, &property.schema);
+    values.retain(|value| fold(value) == "deleted");
+    (!values.is_empty()).then_some(values)
+}
+
+/// The attribute may be one that the mapping ignores.
+fn mapped(
+    api: &Api,
+    stated: &Placed<SoftDelete>,
+    attributes: &AttributeMap,
+    shapes: &Shapes,
+    sink: &mut Sink,
+) -> Option<SoftDelete> {
+    match pointer(attributes, &stated.value.field) {
+        Some(field) => {
+            let read = shapes.read.as_ref().map(|read| &read.position);
+            let found = read.map(|read| response_property::find(api, read, &field));
+            if let Some(Found::At(found)) = found {
+                let known = keywords::enum_values(api, &found);
+                let strange = stated.value.values.iter().enumerate();
+                let strange = strange.filter(|(_, value)| !known.contains(value));
+                for (index, value) in strange.filter(|_| !known.is_empty()) {
+                    let name = &stated.value.field;
+                    let message = format!("`{name}` is never `{value}`");
+                    let place = stated.position.child("values").child(&index.to_string());
+                    unmatched(sink, &place, message, value, known.clone());
+                }
+            }
+            Some(SoftDelete {
+                field,
+                values: stated.value.values.clone(),
+            })
+        }
+        None => {
+            let name = &stated.value.field;
+            let known = attributes.keys().cloned().collect();
+            let message = format!("there is no attribute `{name}`");
+            unmatched(sink, &stated.position, message, name, known);
+            None
+        }
+    }
+}
+
+/// Where the attribute with this address is in the JSON of the object.
+fn pointer(attributes: &AttributeMap, address: &str) -> Option<String> {
+    let (name, rest) = match address.split_once('.') {
+        Some((name, rest)) => (name, Some(rest)),
+        None => (address, None),
+    };
+    let attribute = attributes.get(name)?;
+    let own = match attribute.wire.starts_with('/') {
+        true => attribute.wire.clone(),
+        false => json_pointer::of(&[&attribute.wire]),
+    };
+    match (rest, &attribute.kind) {
+        (None, _) => Some(own),
+        (Some(rest), Kind::Object(members)) => Some(format!("{own}{}", pointer(members, rest)?)),
+        (Some(_), _) => None,
+    }
+}

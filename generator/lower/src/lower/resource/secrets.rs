@@ -1,0 +1,156 @@
+//! Attributes that are secrets because of the object that has them, or because they repeat one.
+
+use crate::infer::{self, Form};
+use crate::lower::context::Subject;
+use crate::lower::field::secrets::{is_secret_of, may_hold_secret};
+use crate::mapping::version::Rule;
+use crate::model::{Attribute, AttributeMap, Presence, Resource};
+use crate::naming;
+use crate::openapi::Operation;
+use std::collections::BTreeSet;
+
+/// Objects deeper than this are rarely the resource's own, and searching them is slow.
+const DEPTH: usize = 3;
+/// What precedes the name of an argument in the name of its computed copy.
+const COPIES: [&str; 6] = [
+    "actual_",
+    "current_",
+    "decoded_",
+    "effective_",
+    "plain_",
+    "raw_",
+];
+
+/// Marks the `value` of a secret and the like. The mapping's entries are applied afterwards.
+pub fn mark_in_context(subject: Subject<'_>, create: &Operation, resource: &mut Resource) {
+    if !subject.context.mapping.follows(Rule::SecretsInContext) {
+        return;
+    }
+    let noun = noun(subject, create);
+    let mut found = Vec::new();
+    visit(
+        &resource.attributes,
+        &mut Vec::new(),
+        &mut |path, attribute, siblings| {
+            let [earlier @ .., name] = path else { return };
+            // `spec` and the like only group the object's own fields.
+            let is_section = |name: &&&str| ["attributes", "properties", "spec"].contains(name);
+            let parent = earlier.iter().rfind(|name| !is_section(name));
+            let owner = parent.map_or_else(|| noun.clone(), |parent| naming::singular(parent));
+            let is_id = earlier.is_empty() && resource.import.iter().any(|id| id == name);
+            if !is_id && is_secret_of(&owner, name, attribute, siblings) {
+                found.push((path.join("."), format!("it is the `{name}` of `{owner}`")));
+            }
+        },
+    );
+    mark(&mut resource.attributes, found, "sensitive.context");
+}
+
+/// What the object is, also where its path only says `data` or `keys`.
+fn noun(subject: Subject<'_>, create: &Operation) -> String {
+    let (api, proposal) = (subject.context.api, subject.proposal);
+    let noun = proposal.noun.as_str();
+    let title = naming::attribute(&infer::wording::title(create)).unwrap_or_default();
+    let is_secret = |text: &String| infer::wording::mentions(text, &["secret"]);
+    let parameters = infer::parameters(infer::path(api, proposal));
+    match noun {
+        "key" if title.contains("api_key") => "api_key".to_owned(),
+        "data" | "kv" | "value" | "version"
+            if proposal.form == Form::Item
+                && create.tags.iter().chain(&parameters).any(is_secret) =>
+        {
+            "secret".to_owned()
+        }
+        _ => noun.to_owned(),
+    }
+}
+
+/// Marks computed attributes that have the name of a sensitive argument, unless the mapping decides.
+pub fn mark_copies(subject: Subject<'_>, resource: &mut Resource) {
+    let mapping = subject.context.mapping;
+    if !mapping.follows(Rule::SecretsInContext) {
+        return;
+    }
+    let mut arguments = BTreeSet::new();
+    visit(
+        &resource.attributes,
+        &mut Vec::new(),
+        &mut |path, attribute, _| {
+            // A nested `value` is too common a name to be recognised elsewhere.
+            let name = path
+                .last()
+                .filter(|name| path.len() == 1 || **name != "value");
+            if attribute.sensitive && attribute.presence != Presence::Computed {
+                arguments.extend(name.copied());
+            }
+        },
+    );
+    if arguments.is_empty() {
+        return;
+    }
+    let is_decided = |address: &str| {
+        let entry = subject.own.and_then(|own| own.attributes.get(address));
+        let mut rules = mapping
+            .rules
+            .iter()
+            .filter(|rule| rule.settings.sensitive == Some(false));
+        entry.is_some_and(|entry| entry.sensitive.is_some())
+            || rules.any(|rule| {
+                rule.matches_resource(&subject.proposal.name) && rule.matches_attribute(address)
+            })
+    };
+    let mut found = Vec::new();
+    visit(
+        &resource.attributes,
+        &mut Vec::new(),
+        &mut |path, attribute, _| {
+            let Some(name) = path.last() else { return };
+            let stem = COPIES.iter().find_map(|prefix| name.strip_prefix(prefix));
+            let original = stem.unwrap_or(name);
+            let is_copy = attribute.presence == Presence::Computed
+                && arguments.contains(original)
+                && may_hold_secret(&attribute.kind);
+            if is_copy && !is_decided(&path.join(".")) {
+                found.push((
+                    path.join("."),
+                    format!("it repeats the sensitive argument `{original}`"),
+                ));
+            }
+        },
+    );
+    mark(&mut resource.attributes, found, "sensitive.copy");
+}
+
+/// Calls `each` with the path of every attribute, the attribute and its siblings.
+fn visit<'a>(
+    attributes: &'a AttributeMap,
+    path: &mut Vec<&'a str>,
+    each: &mut impl FnMut(&[&'a str], &'a Attribute, &'a AttributeMap),
+) {
+    for (name, attribute) in attributes {
+        path.push(name);
+        each(path, attribute, attributes);
+        let members = attribute.kind.object();
+        if let Some(members) = members.filter(|_| path.len() < DEPTH && !attribute.sensitive) {
+            visit(members, path, each);
+        }
+        path.pop();
+    }
+}
+
+/// `found` has addresses, each with its reason.
+fn mark(attributes: &mut AttributeMap, found: Vec<(String, String)>, rule: &str) {
+    for (address, because) in found {
+        if let Some(attribute) = find_mut(attributes, &address).filter(|one| !one.sensitive) {
+            (attribute.sensitive, attribute.example) = (true, None);
+            attribute.reasons.push(infer::reason(rule, because));
+        }
+    }
+}
+
+fn find_mut<'a>(attributes: &'a mut AttributeMap, address: &str) -> Option<&'a mut Attribute> {
+    match address.split_once('.') {
+        None => attributes.get_mut(address),
+        Some((first, rest)) => find_mut(attributes.get_mut(first)?.kind.object_mut()?, rest),
+    }
+}

@@ -1,0 +1,124 @@
+//! The proposals by the mapping's version. A mapping that was written for version 1 refers to the names
+//! of that version, so proposals keep the names that it mentions.
+
+use crate::infer::{self, Conventions, Proposal};
+use crate::mapping::Mapping;
+use crate::mapping::version::Rule;
+use crate::naming;
+use crate::openapi::Api;
+use crate::source::{Position, glob};
+
+/// A name or pattern in the mapping that refers to inferred names.
+struct Mention<'a> {
+    position: &'a Position,
+    matches: Box<dyn Fn(&str) -> bool + 'a>,
+}
+
+pub fn propose(api: &Api, mapping: &Mapping) -> Vec<Proposal> {
+    let conventions = Conventions {
+        operations: mapping.follows(Rule::ConventionalOperations),
+        names: mapping.follows(Rule::ConventionalNames),
+        candidates: mapping.follows(Rule::EventsAreCandidates),
+    };
+    let mut proposals = infer::propose_by(api, conventions);
+    if conventions != Conventions::default() {
+        keep_mentioned(api, mapping, &mut proposals);
+    }
+    proposals
+}
+
+fn keep_mentioned(api: &Api, mapping: &Mapping, proposals: &mut [Proposal]) {
+    let mut mentions = mentions(mapping);
+    // With a `version`, names are those of that version, unless it has no such name.
+    mentions.retain(|mention| {
+        let file = api.sources.file(mention.position.file);
+        let is_versioned = file.tree.get("version").is_some();
+        let mut current = proposals.iter().map(|one| &one.name).chain(
+            mapping
+                .resources
+                .keys()
+                .filter(|name| gives_name(mapping, name)),
+        );
+        let matches_all = (mention.matches)("-");
+        !(matches_all || is_versioned && current.any(|name| (mention.matches)(name)))
+    });
+    if mentions.is_empty() {
+        return;
+    }
+    for former in infer::propose(api) {
+        let is_mentioned = mentions.iter().any(|one| (one.matches)(&former.name));
+        let Some(index) = is_mentioned
+            .then(|| successor(proposals, &former))
+            .flatten()
+        else {
+            continue;
+        };
+        let is_lost = |mention: &Mention<'_>| {
+            (mention.matches)(&former.name) && !(mention.matches)(&proposals[index].name)
+        };
+        let holder = proposals.iter().position(|one| one.name == former.name);
+        // What could only be read does not take the name of a resource.
+        let yields =
+            former.create.is_none() && holder.is_some_and(|one| proposals[one].create.is_some());
+        if yields || gives_name(mapping, &former.name) || !mentions.iter().any(is_lost) {
+            continue;
+        }
+        if let Some(holder) = holder {
+            proposals[holder].name = format!("{}_{}", former.name, proposals[holder].noun);
+        }
+        let proposal = &mut proposals[index];
+        proposal
+            .reasons
+            .retain(|one| !one.rule.starts_with("name."));
+        let because = format!(
+            "`{}` is its name in version 1, which the mapping uses",
+            former.name
+        );
+        proposal.reasons.push(infer::reason("name.former", because));
+        proposal.name = former.name;
+    }
+}
+
+/// Whether the mapping has an entry of this name that says itself which object it is.
+fn gives_name(mapping: &Mapping, name: &str) -> bool {
+    let own = mapping.resources.get(name);
+    own.is_some_and(|own| own.at.is_some() || own.element.is_some())
+}
+
+fn mentions(mapping: &Mapping) -> Vec<Mention<'_>> {
+    let entries = mapping.resources.iter();
+    let entries = entries.filter(|(name, _)| !gives_name(mapping, name));
+    let entries = entries.map(|(name, own)| Mention {
+        position: &own.position,
+        matches: Box::new(move |other| other == name),
+    });
+    let ignored = mapping
+        .ignore
+        .iter()
+        .filter(|one| !one.value.contains(['/', ':']));
+    let ignored = ignored.map(|one| Mention {
+        position: &one.position,
+        matches: Box::new(|name| glob::text(&one.value, name)),
+    });
+    let rules = mapping.rules.iter().map(|rule| Mention {
+        position: &rule.position,
+        matches: Box::new(|name| {
+            let names = [
+                name.to_owned(),
+                naming::plural(name),
+                format!("{name}_list"),
+            ];
+            names.iter().any(|name| rule.matches_resource(name))
+        }),
+    });
+    entries.chain(ignored).chain(rules).collect()
+}
+
+/// The proposal that has the operations of one of version 1.
+fn successor(proposals: &[Proposal], former: &Proposal) -> Option<usize> {
+    let own = [former.read, former.delete, former.create, former.list];
+    own.into_iter().flatten().find_map(|index| {
+        let has = |one: &Proposal| one.operations().any(|own| own == index);
+        proposals.iter().position(has)
+    })
+}
