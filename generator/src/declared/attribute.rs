@@ -148,7 +148,7 @@ pub(super) fn literal(literal: &Literal) -> declared::Literal {
 fn form(form: model::Form) -> declared::Form {
     same_variant!(form, Form => Form:
         Timestamp Date Duration Uuid Ip Ipv4 Ipv6 Cidr Ipv4Cidr Ipv6Cidr MacAddress Base64 Decimal
-        Url Float32 Float64 Int32 Int64 Uint32 Uint64)
+        Url Float32 Float64 Int32 Int64 Uint32 Uint64 DnsName Quantity)
 }
 
 fn validator(validator: &model::Validator) -> declared::Validator {

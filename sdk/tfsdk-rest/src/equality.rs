@@ -83,6 +83,9 @@ pub(crate) fn canonical(kind: &Kind, equality: Equality, value: &Value, view: Vi
             Ok(json) => json_text::canonical(json, equality),
             Err(_) => value.clone(),
         },
+        (Kind::Scalar(_), Value::String(text)) if matches!(equality, Equality::Form(_)) => {
+            of_text(kind, equality, text)
+        }
         (Kind::Scalar(of), Value::String(text)) => match free::scalar(*of, text) {
             // No text is written as a number here, for it would be one.
             Ok(Json::String(text)) => Value::String(text),

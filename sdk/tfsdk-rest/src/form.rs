@@ -9,6 +9,7 @@ use tfsdk::custom::TextKind;
 use tfsdk::{Number, Value};
 
 mod duration;
+mod quantity;
 
 /// The one value that stands for all that mean the same; `None` if the value has another form.
 pub(crate) fn canonical(form: Form, value: &Value) -> Option<Value> {
@@ -35,6 +36,8 @@ fn of_text(form: Form, text: &str) -> Option<String> {
         Form::Base64 => base64(text),
         Form::Decimal => Number::parse(text).ok().map(|number| number.to_string()),
         Form::Url => url(text),
+        Form::DnsName => Some(dns_name(text)),
+        Form::Quantity => quantity::canonical(text),
         Form::Float32 | Form::Float64 => None,
         // Numbers of so many bits are often sent as text, which JavaScript can read.
         Form::Int32 | Form::Int64 | Form::Uint32 | Form::Uint64 => {
@@ -132,6 +135,12 @@ fn base64(text: &str) -> Option<String> {
     Some(STANDARD.encode(bytes))
 }
 
+/// The root, `.`, keeps its dot.
+fn dns_name(text: &str) -> String {
+    let relative = text.strip_suffix('.').filter(|rest| !rest.is_empty());
+    relative.unwrap_or(text).to_lowercase()
+}
+
 /// As browsers write it.
 fn url(text: &str) -> Option<String> {
     let url = Url::parse(text).ok()?;
@@ -155,6 +164,8 @@ pub(crate) fn wanted(form: Form) -> &'static str {
         Form::Base64 => "bytes in base 64, such as base64encode makes",
         Form::Decimal => "a decimal number, such as 12.50",
         Form::Url => "a URL, such as https://example.com/",
+        Form::DnsName => "a DNS name, such as example.com",
+        Form::Quantity => "a quantity, such as 500m or 1Gi",
         Form::Float32 => "a number from -3.4e38 to 3.4e38",
         Form::Float64 => "a number from -1.79e308 to 1.79e308",
         Form::Int32 => "a whole number from -2147483648 to 2147483647",

@@ -31,6 +31,7 @@ mod mock;
 mod parameters;
 mod plain_text;
 mod pointer;
+mod projection;
 mod provider;
 #[cfg(test)]
 mod random;

@@ -46,11 +46,11 @@ pub(crate) fn wrap(wire: &str, json: Json) -> Json {
     })
 }
 
-/// The same in a request body.
+/// Where a request body has `attribute`, in the shape of [`crate::projection::written`].
 pub(crate) fn in_request(attribute: &Attribute) -> String {
     match attribute.wire {
-        Wire::Same(_) => of_attribute(attribute),
-        Wire::Different([_, place]) => of(place),
+        Wire::Same(place) if attribute.inline || place.is_empty() => of_attribute(attribute),
+        Wire::Same(place) | Wire::Different(&[_, place]) => of(crate::projection::split(place).0),
     }
 }
 

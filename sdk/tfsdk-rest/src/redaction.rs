@@ -86,7 +86,7 @@ fn pair(name: &str, value: &str, secrets: &Secrets) -> String {
     format!("{name}={value}")
 }
 
-fn is_telling(name: &str) -> bool {
+pub(crate) fn is_telling(name: &str) -> bool {
     let letters = name.chars().filter(|c| c.is_alphanumeric());
     let plain: String = letters.flat_map(char::to_lowercase).collect();
     TELLING.iter().any(|part| plain.contains(part))

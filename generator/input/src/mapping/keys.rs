@@ -277,7 +277,7 @@ blocks! {
         "volatile": Flag => "A computed value may change with every update.";
         "read": Words(&["never", "always"]) => "With `never`, responses are ignored and the configured value stays.";
         "clear": Words(&["send_null", "send_empty", "omit"]) => "What is sent when it is removed from the configuration. The first two make it plainly optional.";
-        "equal": Words(&["exact", "json", "json_text", "subset", "case_insensitive", "timestamp", "date", "duration", "uuid", "ip", "cidr", "mac_address", "base64", "decimal", "url", "float32", "float64"]) => "Which spellings count as the same value. Default: by `format`.";
+        "equal": Words(&["exact", "json", "json_text", "subset", "case_insensitive", "timestamp", "date", "duration", "uuid", "ip", "cidr", "mac_address", "base64", "decimal", "url", "dns_name", "quantity", "float32", "float64"]) => "Which spellings count as the same value. Default: by `format`.";
         "order": Either(&[Words(&["keep", "ignore"]), Object(&ORDER)]) => "Whether the order of a list matters.";
         "type": Text => "`json`, `dynamic`, `string`, `number`, `integer` or `bool`; or `list`, `set` or `map`, optionally of one of the last four: `map(string)`.";
         "validate": Either(&[Value::False, Object(&VALIDATE)]) => "Checks of the configured value. `false` drops the document's checks.";

@@ -39,6 +39,16 @@ pub enum Rule {
     InferredSoftDelete,
     /// A property is sensitive because of its resource, such as the `value` of a secret.
     SecretsInContext,
+    /// Properties that conventions spread over requests and responses are one field; links and copies are left out.
+    FieldConventions,
+    /// Tags, ids, scopes and members are unordered without `uniqueItems`.
+    UnorderedByName,
+    /// `int-or-string`, quantities and host names have their own type or equality.
+    ConventionalFormats,
+    /// A list that is the whole response of a read is an attribute.
+    BareLists,
+    /// A rule's `type: set` reaches every list, and skipped keys are reported.
+    CompleteRules,
 }
 
 impl Rule {
@@ -54,6 +64,11 @@ impl Rule {
             | Self::ConventionalNames
             | Self::EventsAreCandidates
             | Self::InferredSoftDelete
+            | Self::FieldConventions
+            | Self::UnorderedByName
+            | Self::ConventionalFormats
+            | Self::BareLists
+            | Self::CompleteRules
             | Self::SecretsInContext => Version::Two,
         }
     }

@@ -148,7 +148,7 @@ fn single(place: &str, attribute: &Attribute, owner: Owner, findings: &mut Findi
             if *innermost(&attribute.kind) == Kind::Number => {}
         Equality::Form(form)
             if !matches!(form, Form::Float32 | Form::Float64)
-                && *innermost(&attribute.kind) == Kind::String => {}
+                && matches!(innermost(&attribute.kind), Kind::String | Kind::Scalar(_)) => {}
         Equality::Unordered if list => {}
         Equality::KeyedBy(key) | Equality::MatchedBy(key) if list => {
             let found = attribute.kind.object().and_then(|nested| {

@@ -63,4 +63,6 @@ pub enum Form {
     Int64,
     Uint32,
     Uint64,
+    DnsName,
+    Quantity,
 }

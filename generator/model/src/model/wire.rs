@@ -12,7 +12,10 @@ impl Attribute {
             &self.sent_at
         };
         match place.starts_with('/') {
-            true => Pointer::parse(place).segments().collect(),
+            true => Pointer::parse(place)
+                .segments()
+                .take_while(|step| !converts(step))
+                .collect(),
             false => vec![place.clone()],
         }
     }
@@ -21,4 +24,12 @@ impl Attribute {
     pub fn request_property(&self) -> String {
         self.request_path().into_iter().next().unwrap_or_default()
     }
+}
+
+/// Whether the step describes the shape of the value: `*`, `{}` or `{name=value}`.
+fn converts(step: &str) -> bool {
+    let members = step
+        .strip_prefix('{')
+        .and_then(|rest| rest.strip_suffix('}'));
+    step == "*" || members.is_some_and(|inner| inner.is_empty() || inner.contains('='))
 }

@@ -120,7 +120,11 @@ impl Write<'_> {
                 Value::Map(stored) | Value::Object(stored),
             ) => {
                 let mut names = sent.keys().chain(stored.keys());
-                names.all(|name| self.member(name).is_tolerable(is_enum))
+                names.all(|name| {
+                    let own = self.member(name);
+                    let is_withheld = own.stored.is_null() && own.stored_before.is_null();
+                    is_withheld && crate::redaction::is_telling(name) || own.is_tolerable(is_enum)
+                })
             }
             (Value::List(_) | Value::Set(_), Value::List(_) | Value::Set(_)) => {
                 self.has_all_elements(is_enum)

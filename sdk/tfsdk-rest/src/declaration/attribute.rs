@@ -242,6 +242,9 @@ impl Attribute {
     }
 
     /// Read at the first of these JSON pointers, and sent at the second.
+    ///
+    /// The step `*` is each element of an array: `/roles/*/id`. In the second, `{}` or `{type=people}` is an object
+    /// that is only sent with a value, and may have one constant member: `/owner/{}/id`.
     pub const fn read_and_sent_at(mut self, places: &'static [&'static str; 2]) -> Self {
         self.wire = Wire::Different(places);
         self

@@ -43,4 +43,8 @@ pub enum Form {
     Uint32,
     /// A whole number of 64 bits that is not negative.
     Uint64,
+    /// A DNS name; its letter case and a final dot have no meaning.
+    DnsName,
+    /// A number with a decimal or binary suffix, such as `500m` or `1Gi`.
+    Quantity,
 }

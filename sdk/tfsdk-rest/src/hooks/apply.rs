@@ -161,7 +161,12 @@ pub(crate) fn deleted(resource: &Resource, known: Known<'_>, diagnostics: &mut D
 
 fn place_of(attributes: &[Attribute], name: &str) -> Option<String> {
     let attribute = attributes.iter().find(|one| one.name == name)?;
-    Some(pointer::of_attribute(attribute))
+    Some(
+        match crate::projection::split(attribute.wire.in_response()) {
+            (_, "") => pointer::of_attribute(attribute),
+            (array, _) => array.to_owned(),
+        },
+    )
 }
 
 /// Where a body has the value of an attribute; several times, where it has commands.

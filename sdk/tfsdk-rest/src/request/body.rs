@@ -15,7 +15,7 @@ use super::wanted::wanted;
 use super::{cleared, echo, encode, form, mask, multipart, removed, stated, version, whole};
 use crate::declaration::{Attribute, Body, Equality, Kind, Method, Operation};
 use crate::failure::Failure;
-use crate::pointer;
+use crate::{pointer, projection};
 use bytes::Bytes;
 use tfsdk::Value;
 use tfsdk::value::json::Json;
@@ -262,7 +262,11 @@ fn commands(attributes: &[Attribute], step: Step<'_>, around: &str) -> Result<Js
             (true, _) => {}
             (false, value) => {
                 let path = format!("{around}{}", pointer::in_request(attribute));
-                commands.push(command(path, value.or_else(|| cleared::full(attribute))));
+                let value = value.or_else(|| cleared::full(attribute));
+                commands.push(command(
+                    path,
+                    value.map(|one| projection::written(attribute, one)),
+                ));
             }
         }
     }

@@ -4,7 +4,7 @@ use super::Phase;
 use super::free;
 use crate::declaration::{Attribute, Clear, Kind, Literal, Presence, Sent};
 use crate::failure::Failure;
-use crate::{pointer, schema};
+use crate::{pointer, projection, schema};
 use std::borrow::Cow;
 use tfsdk::Value;
 use tfsdk::value::json::Json;
@@ -82,7 +82,10 @@ pub(super) fn put(object: &mut Json, attribute: &Attribute, member: Json) {
         member if attribute.whole => *object = member,
         _ if attribute.inline => {}
         member => {
-            object.insert(&pointer::in_request(attribute), member);
+            object.insert(
+                &pointer::in_request(attribute),
+                projection::written(attribute, member),
+            );
         }
     }
 }

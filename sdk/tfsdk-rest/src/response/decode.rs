@@ -2,7 +2,7 @@
 
 use super::{Misfit, Weight, variant};
 use crate::declaration::{Attribute, Kind, Presence};
-use crate::pointer;
+use crate::{pointer, projection};
 use tfsdk::value::json::Json;
 use tfsdk::{AttributePath, Number, Value};
 
@@ -117,7 +117,7 @@ pub(super) fn object(
     let forms = variant::forms(attributes, json);
     Value::object(attributes.iter().filter(|a| a.is_shown()).map(|attribute| {
         let pointer = pointer::of_attribute(attribute);
-        let found = match json.pointer(&pointer) {
+        let found = match projection::read(attribute, json).as_deref() {
             Some(_) if attribute.is_form() && !forms.contains(&attribute.name) => Value::Null,
             Some(member) if attribute.whole => {
                 let path = path.attribute(attribute.name);

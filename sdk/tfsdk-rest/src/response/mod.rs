@@ -13,8 +13,8 @@ pub(crate) use variant::chosen;
 pub(crate) use walk::{Next, Walk};
 
 use crate::declaration::Attribute;
-use crate::pointer;
 use crate::secrets::{Secrets, Shown};
+use crate::{pointer, projection};
 use tfsdk::value::json::Json;
 use tfsdk::{AttributePath, Value};
 
@@ -135,7 +135,7 @@ pub(crate) fn undocumented_envelope<'a>(
 ) -> Option<(&'a str, &'a Json)> {
     let present = |json: &'a Json| {
         let named = attributes.iter().filter(|one| !one.inline);
-        named.filter(move |one| json.pointer(&pointer::of_attribute(one)).is_some())
+        named.filter(move |one| projection::read(one, json).is_some())
     };
     if attributes.iter().any(|one| one.inline)
         || present(json).any(Attribute::is_argument)
@@ -206,7 +206,7 @@ pub(crate) fn decode(attributes: &'static [Attribute], json: &Json, base: &str) 
     let lacks = attributes
         .iter()
         .filter(|a| a.returned && !a.write_only && a.is_shown())
-        .filter(|a| json.pointer(&pointer::of_attribute(a)).is_none())
+        .filter(|a| projection::read(a, json).is_none())
         .map(|a| a.name)
         .collect();
     Decoded {

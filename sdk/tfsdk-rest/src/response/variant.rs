@@ -49,7 +49,7 @@ fn fits(members: &[Attribute], json: &Json) -> bool {
     members
         .iter()
         .filter(|member| member.presence == Presence::Required && member.returned)
-        .all(|member| json.pointer(&pointer::of_attribute(member)).is_some())
+        .all(|member| crate::projection::read(member, json).is_some())
 }
 
 pub(super) fn has_value(constant: &Attribute, json: &Json) -> bool {

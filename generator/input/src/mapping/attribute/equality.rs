@@ -3,7 +3,8 @@
 use crate::model::{Equality, Form};
 
 pub const EQUALITIES: &str = "`exact`, `json`, `json_text`, `subset`, `case_insensitive`, `timestamp`, `date`, \
-     `duration`, `uuid`, `ip`, `cidr`, `mac_address`, `base64`, `decimal`, `url`, `float32` or `float64`";
+     `duration`, `uuid`, `ip`, `cidr`, `mac_address`, `base64`, `decimal`, `url`, `dns_name`, `quantity`, \
+     `float32` or `float64`";
 
 /// When two spellings mean the same.
 pub fn equality(word: &str) -> Option<Equality> {
@@ -23,6 +24,8 @@ pub fn equality(word: &str) -> Option<Equality> {
         "base64" => Equality::Form(Form::Base64),
         "decimal" => Equality::Form(Form::Decimal),
         "url" => Equality::Form(Form::Url),
+        "dns_name" => Equality::Form(Form::DnsName),
+        "quantity" => Equality::Form(Form::Quantity),
         "float32" => Equality::Form(Form::Float32),
         "float64" => Equality::Form(Form::Float64),
         _ => return None,

@@ -5,6 +5,13 @@ use crate::openapi::{Api, Object, Property, Schema, Shape};
 use crate::source::Position;
 
 impl Api {
+    /// A position for `schema`, which was made of the one at `origin`. `label` identifies the change.
+    pub fn derive(&self, origin: &Position, label: &str, schema: Schema) -> Position {
+        let position = origin.child(&format!("as {label}"));
+        self.remember(&position, schema, Keep::Always);
+        position
+    }
+
     /// `schema` without the property that `path` leads to, and without objects that had nothing else.
     pub fn without(&self, schema: &Schema, path: &[String]) -> Schema {
         let mut schema = schema.clone();

@@ -12,7 +12,7 @@ use crate::mapping::{Collections, ServerDefaults};
 use crate::model::{Attributes, Known};
 use crate::openapi::{Api, Schema, Shape};
 use crate::source::Position;
-use std::cell::{Cell, RefCell};
+use std::cell::{Cell, OnceCell, RefCell};
 use std::collections::{BTreeSet, HashMap};
 
 /// Objects of so many schemas are remembered; each keeps its converted schemas alive.
@@ -27,6 +27,8 @@ pub struct Objects {
     pub known: RefCell<Known>,
     /// The names of the previous model.
     pub pinned: Pinned,
+    /// The nouns of the API's collections.
+    pub collections: OnceCell<BTreeSet<String>>,
     lowered: RefCell<HashMap<Position, Vec<Lowered>>>,
     /// For each object that is being lowered to be remembered, the schemas met in it.
     met: RefCell<Vec<BTreeSet<Position>>>,

@@ -85,7 +85,8 @@ fn key(schema: &Schema, members: &Attributes) -> Option<String> {
     if let Some(stated) = stated {
         let mut members = members.values();
         let known = members.find(|member| member.wire == stated)?;
-        return Some(known.wire.clone());
+        // At the depth limit the key is JSON text, which identifies nothing.
+        return super::address::is_scalar(&known.kind).then(|| known.wire.clone());
     }
     let found = KEYS.iter().find(|name| {
         members.get(**name).is_some_and(|member| {

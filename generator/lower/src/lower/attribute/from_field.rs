@@ -2,7 +2,9 @@
 
 use super::presence::{self, Decided, Facts};
 use super::scope::Scope;
-use super::{construct, equality, examples, extensions, kind, schema_warnings, server_default};
+use super::{
+    construct, equality, examples, extensions, kind, schema_warnings, server_default, unordered,
+};
 use crate::infer;
 use crate::lower::field::per_body::Shapes;
 use crate::lower::field::usage::Usage;
@@ -25,13 +27,15 @@ pub fn lower(
         return None;
     }
     let mut usage = Usage::of(api, field);
-    if scope
-        .version
-        .is_some_and(|version| version.follows(Rule::DescribedReadOnly))
-    {
+    if scope.follows(Rule::DescribedReadOnly) {
         usage.drop_described_read_only(name);
     }
     usage.shapes = examples::inherit(usage.shapes, parent, &field.wire);
+    let is_unordered = unordered::because(api, field, name, &usage.shapes)
+        .filter(|_| scope.follows(Rule::UnorderedByName) && scope.may_reorder(name));
+    if is_unordered.is_some() {
+        usage.shapes = unordered::as_unique(&usage.shapes);
+    }
     let Some(schema) = compatibility::widened(&usage.shapes) else {
         if parent.request().is_some() {
             let because = "requests must not have it, and answers do not";
@@ -66,6 +70,12 @@ pub fn lower(
         .unwrap_or_else(|| typed.attribute(decided));
     extensions::apply(api, field, &mut attribute);
     attribute.sent_at = field.sent_at.clone().unwrap_or_default();
+    if let Some(because) = is_unordered {
+        unordered::explain(&mut attribute, because);
+    }
+    if !field.reasons.is_empty() {
+        attribute.reasons.extend_from_slice(&field.reasons);
+    }
     Some(attribute)
 }
 
@@ -144,7 +154,9 @@ impl TypedField<'_> {
         schema_warnings::collect(self.scope, &seen);
         let (format, validators) = match configured {
             true => (
-                formats::meaning(&inner, single),
+                formats::by_convention(&inner, single)
+                    .filter(|_| self.scope.follows(Rule::ConventionalFormats))
+                    .unwrap_or_else(|| formats::meaning(&inner, single)),
                 validators::lower(api, schema, kind),
             ),
             false => Default::default(),

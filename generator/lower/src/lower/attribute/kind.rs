@@ -6,6 +6,7 @@ use super::scope::{Contradicted, Scope};
 use crate::infer::keywords;
 use crate::lower::field::per_body::Shapes;
 use crate::lower::union::layout;
+use crate::mapping::version::Rule;
 use crate::model::{Kind, Scalar};
 use crate::openapi::{Additional, Api, Contradiction, Scalars, Schema, Shape};
 use std::rc::Rc;
@@ -49,6 +50,13 @@ pub fn lower(
         Shape::Boolean => (Kind::Boolean, None),
         Shape::Integer => (Kind::Integer, None),
         Shape::Number => (Kind::Number, None),
+        Shape::String
+            if schema.format == "int-or-string"
+                && shapes.request().is_some()
+                && scope.follows(Rule::ConventionalFormats) =>
+        {
+            (Kind::Scalar(Scalar::TextOrNumber), None)
+        }
         Shape::String => (Kind::String, None),
         Shape::Scalar(several) => (scalar(*several, shapes), None),
         Shape::Any => (Kind::Json, Some(ANYTHING)),

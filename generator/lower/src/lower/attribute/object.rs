@@ -7,7 +7,7 @@ use super::{
     variants,
 };
 use crate::lower::field::per_body::Shapes;
-use crate::lower::field::{Field, Fields, compatibility};
+use crate::lower::field::{Field, Fields, compatibility, conventions};
 use crate::lower::schema::relations;
 use crate::lower::union::layout;
 use crate::model::AttributeMap;
@@ -58,9 +58,11 @@ pub fn lower(api: &Api, shapes: &Shapes, scope: &Scope) -> AttributeMap {
 
 /// The attributes of the object's own fields.
 fn named(api: &Api, shapes: &Shapes, scope: &Scope) -> AttributeMap {
-    let fields = Fields::of(shapes);
+    let (fields, mut dropped) = match scope.site(api) {
+        Some(site) => conventions::apply(api, shapes, &site),
+        None => (Fields::of(shapes), Vec::new()),
+    };
     let mut claims: BTreeMap<String, Vec<&Field>> = BTreeMap::new();
-    let mut dropped = Vec::new();
     for field in fields.iter() {
         match name_of(api, field, scope) {
             Some(name) => claims.entry(name).or_default().push(field),
@@ -100,10 +102,13 @@ fn named(api: &Api, shapes: &Shapes, scope: &Scope) -> AttributeMap {
     attributes
 }
 
-/// The Terraform name: from the mapping, an extension or the property.
+/// The Terraform name: from the mapping, an extension, a convention or the property.
 fn name_of(api: &Api, field: &Field, scope: &Scope) -> Option<String> {
     let stated = extensions::name(api, field);
-    let called = stated.as_deref().unwrap_or(&field.wire);
+    let called = stated
+        .as_ref()
+        .or(field.name.as_ref())
+        .unwrap_or(&field.wire);
     scope
         .given_name(&field.wire)
         .or_else(|| match scope.open.len() <= 1 {

@@ -8,7 +8,7 @@ use super::scope::Scope;
 use crate::diagnostic::Sink;
 use crate::infer::{self, json_pointer};
 use crate::lower::field::per_body::Shapes;
-use crate::lower::field::{self, Field, secrets};
+use crate::lower::field::{self, Field, projection, secrets};
 use crate::lower::reference::lookup::{self, unmatched};
 use crate::mapping::AttributeMapping;
 use crate::model::{Attribute, AttributeMap, Kind};
@@ -41,7 +41,7 @@ pub fn take(api: &Api, shapes: &Shapes, scope: &Scope) -> (Vec<(String, Attribut
                 among
                     .into_iter()
                     .flatten()
-                    .any(|side| json_pointer::property(api, side, path).is_some())
+                    .any(|side| projection::in_body(api, side, path).is_some())
             };
             paths.iter().find(has).cloned()
         };
@@ -94,7 +94,8 @@ pub fn take(api: &Api, shapes: &Shapes, scope: &Scope) -> (Vec<(String, Attribut
 
 /// `body` without the field. A schema that serves both directions has it at `other` too.
 fn without(api: &Api, body: &Schema, name: &str, own: &Path, other: &Path) -> Rc<Schema> {
-    let encloses = own.starts_with(other) && !matches!(&other[..], [only] if is_called(only, name));
+    let (own, other) = (projection::before_each(own), projection::before_each(other));
+    let encloses = own.starts_with(other) && !matches!(other, [only] if is_called(only, name));
     let rest = api.without(body, own);
     Rc::new(match encloses || rest == *body {
         true => rest,

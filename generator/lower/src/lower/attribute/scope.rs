@@ -4,10 +4,11 @@ use super::budget::Budget;
 use super::cache::Objects;
 use super::collision::Collision;
 use crate::diagnostic::Diagnostic;
+use crate::lower::field::conventions::{PathParameters, Site, noise};
 use crate::lower::union::layout::{self, Layout};
-use crate::mapping::version::Version;
-use crate::mapping::{Collections, ServerDefaults, Variants};
-use crate::openapi::{Contradiction, Schema};
+use crate::mapping::version::{Rule, Version};
+use crate::mapping::{AttributeMapping, Collections, ServerDefaults, Variants};
+use crate::openapi::{Api, Contradiction, Schema};
 use crate::source::Position;
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -20,6 +21,8 @@ pub struct Scope {
     pub open: Vec<Position>,
     /// The noun of the resource, for names that Terraform keeps for itself.
     pub noun: String,
+    /// The path parameters of the resource.
+    pub parameters: Rc<PathParameters>,
     /// Whether the object can be changed once it is there.
     pub updatable: Updatable,
     /// What the mapping says of values that the server chooses.
@@ -84,8 +87,50 @@ impl Scope {
     /// Whether these attributes are nested, and neither the mapping nor the budget makes them special.
     pub fn is_ordinary(&self) -> bool {
         self.open.len() > 1
-            && *self.wishes == TreeOverrides::default()
+            && self.wishes.leaves_alone(&self.address)
             && !self.budget.limits_depth()
+    }
+
+    pub fn follows(&self, rule: Rule) -> bool {
+        self.version.is_some_and(|version| version.follows(rule))
+    }
+
+    /// What the field conventions need to know of this object, if they apply to it.
+    pub fn site(&self, api: &Api) -> Option<Site<'_>> {
+        let wishes = &self.wishes;
+        if !self.follows(Rule::FieldConventions) || wishes.is_element {
+            return None;
+        }
+        let named = wishes.named.iter().filter_map(|one| self.member(one));
+        let placed = wishes.places.keys().filter_map(|one| self.member(one));
+        let chosen = wishes
+            .given
+            .iter()
+            .filter(|(one, _)| self.member(one).is_some());
+        Some(Site {
+            is_root: self.address.is_empty(),
+            noun: &self.noun,
+            parameters: &self.parameters,
+            collections: self
+                .objects
+                .collections
+                .get_or_init(|| noise::collections(api)),
+            named: named.filter_map(|rest| rest.split('.').next()).collect(),
+            placed: placed.collect(),
+            chosen: chosen.map(|(_, property)| property.as_str()).collect(),
+        })
+    }
+
+    /// `address` from this object on, if it is inside it.
+    fn member<'a>(&self, address: &'a str) -> Option<&'a str> {
+        address.strip_prefix(&self.address)
+    }
+
+    /// Whether the mapping leaves the order of the attribute `name` open.
+    pub fn may_reorder(&self, name: &str) -> bool {
+        let mut ordered = self.wishes.ordered.iter();
+        self.collections == Collections::default()
+            && !ordered.any(|one| self.member(one) == Some(name))
     }
 
     /// How many things there are to report so far, likely secrets apart.
@@ -167,6 +212,38 @@ pub struct TreeOverrides {
     pub ordered: Vec<String>,
     /// Where a schema was met inside itself below one of these.
     pub met: RefCell<BTreeSet<String>>,
+    /// All attributes that have an entry.
+    pub named: Vec<String>,
+    /// An element is written back as it was read, so its fields cannot move.
+    pub is_element: bool,
+}
+
+impl TreeOverrides {
+    /// Whether the object at `address` is lowered as it is without a mapping.
+    fn leaves_alone(&self, address: &str) -> bool {
+        self.places.is_empty()
+            && self.variants.is_empty()
+            && self.depths.is_empty()
+            && self.ordered.is_empty()
+            && !self.is_element
+            && !self.named.iter().any(|one| one.starts_with(address))
+    }
+
+    /// Takes from an entry what must be known before there are attributes.
+    pub fn add(&mut self, address: &str, entry: &AttributeMapping) {
+        let address = || address.to_owned();
+        self.given
+            .extend(entry.from.clone().map(|from| (address(), from)));
+        self.ordered.extend(entry.order.as_ref().map(|_| address()));
+        if entry.from.is_some() || entry.to.is_some() {
+            self.places
+                .insert(address(), (entry.from.clone(), entry.to.clone()));
+        }
+        self.variants
+            .extend(entry.variants.clone().map(|one| (address(), one)));
+        self.depths
+            .extend(entry.max_depth.map(|depth| (address(), depth)));
+    }
 }
 
 /// Whether a resource has an update operation.

@@ -1,5 +1,6 @@
 //! The attributes pass of every resource, data source, action and ephemeral resource.
 
+use super::noise::OMITTED;
 use super::scope::Scope;
 use super::{budget, collision, contradiction};
 use crate::diagnostic::Sink;
@@ -71,10 +72,12 @@ fn left_out(name: &str, because: &str) -> Reason {
 
 /// Lists the dropped properties among `reasons` under `skipped`.
 pub fn record_dropped(provider: &mut Provider, type_name: &str, reasons: &[Reason]) {
-    let dropped = reasons.iter().filter(|reason| reason.rule == DROPPED);
+    let dropped = reasons
+        .iter()
+        .filter(|reason| [DROPPED, OMITTED].contains(&&*reason.rule));
     provider.skipped.extend(dropped.map(|reason| Skipped {
         subject: type_name.to_owned(),
         reason: reason.because.clone(),
-        deliberate: false,
+        deliberate: reason.rule == OMITTED,
     }));
 }

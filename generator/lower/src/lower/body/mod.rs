@@ -1,5 +1,6 @@
 //! Request and response bodies: media types, envelopes and lists.
 
+pub mod bare_list;
 pub mod envelope;
 pub mod list_response;
 pub mod shared_envelope;

@@ -1,17 +1,21 @@
 //! The field table: for each logical field of an object, its location and shape in each request, response
 //! and parameter.
 //!
-//! [`Fields::of`] decides which properties are one field. `usage` derives from a row whether the field is
+//! [`Fields::of`] pairs properties by name, and `conventions` those that differ in name or shape.
+//! `usage` derives from a row whether the field is
 //! sent and read back; presence, drift detection and sensitivity follow from that.
 
 pub mod compatibility;
+pub mod conventions;
 pub mod nested_secrets;
 pub mod per_body;
+pub mod projection;
 pub mod secrets;
 pub mod usage;
 
 use self::per_body::{PerBody, Shapes};
 use crate::infer::json_pointer;
+use crate::model::{Attribute, Reason};
 use crate::openapi::{Api, Operation, Property, Schema};
 use crate::source::Position;
 use std::collections::BTreeSet;
@@ -33,6 +37,18 @@ impl From<&Property> for Occurrence {
     }
 }
 
+impl Occurrence {
+    /// The same with a changed schema. `label` identifies the change.
+    pub fn changed(&self, api: &Api, label: &str, change: impl FnOnce(&mut Schema)) -> Self {
+        let mut schema = Schema::clone(&api.schema(&self.schema));
+        change(&mut schema);
+        Self {
+            required: self.required,
+            schema: api.derive(&self.schema, label, schema),
+        }
+    }
+}
+
 /// One row of the table.
 #[derive(Clone, Debug, Default)]
 pub struct Field {
@@ -43,6 +59,10 @@ pub struct Field {
     pub bodies: PerBody<Occurrence>,
     /// The schema of the parameter of this name in the operation that addresses the object.
     pub parameter: Option<Position>,
+    /// The name that a convention gives it.
+    pub name: Option<String>,
+    /// What conventions decided.
+    pub reasons: Vec<Reason>,
 }
 
 impl Field {
@@ -58,8 +78,7 @@ impl Field {
 
     /// The field that responses have at the property path `read` and requests at `sent`.
     pub fn at(api: &Api, object: &Shapes, read: &[String], sent: &[String]) -> Self {
-        let find =
-            |body: &Schema, path| Some(Occurrence::from(&json_pointer::property(api, body, path)?));
+        let find = |body: &Schema, path| projection::in_body(api, body, path);
         let mut bodies = object.by_direction(|body| find(body, sent), |body| find(body, read));
         bodies
             .create
@@ -77,7 +96,7 @@ impl Field {
             },
             sent_at: (read != sent).then(|| json_pointer::of(sent)),
             bodies,
-            parameter: None,
+            ..Self::default()
         }
     }
 
@@ -98,6 +117,18 @@ impl Field {
             ..
         } = &self.bodies;
         update.as_ref().is_some_and(|one| one.required) && create.is_none() && read.is_some()
+    }
+}
+
+/// The request property that `attribute` stands for, also where a convention reads it elsewhere.
+pub fn property_of(attribute: &Attribute) -> String {
+    let is_conventional = attribute
+        .reasons
+        .iter()
+        .any(|one| one.rule.starts_with("field."));
+    match attribute.request_path() {
+        path if is_conventional && path.len() == 1 => path.concat(),
+        _ => attribute.wire.clone(),
     }
 }
 

@@ -3,7 +3,7 @@
 use super::per_body::Shapes;
 use super::{Field, Occurrence, compatibility, secrets};
 use crate::infer::{prose, server_fields};
-use crate::openapi::{Api, Schema};
+use crate::openapi::{Api, Schema, Shape};
 use crate::source::Tree;
 use std::rc::Rc;
 
@@ -98,9 +98,11 @@ impl Usage {
         let is_needed =
             self.required || self.required_in_update || server_fields::is_lock_version(name);
         let is_described = || {
-            self.shapes
-                .request()
-                .is_some_and(|one| prose::is_read_only(&one.description))
+            self.shapes.request().is_some_and(|one| {
+                let is_text_or_number = matches!(one.shape, Shape::String | Shape::Integer);
+                prose::is_read_only(&one.description)
+                    || is_text_or_number && prose::is_server_owned(&one.description)
+            })
         };
         if !is_needed && self.read_back.detects_drift() && !name.contains("only") && is_described()
         {

@@ -3,6 +3,7 @@
 use crate::diagnostic::Sink;
 use crate::infer::{self, keywords};
 use crate::lower::attribute::undescribed;
+use crate::lower::field::conventions::server_owned;
 use crate::lower::field::per_body::Shapes;
 use crate::lower::identity::id_evidence;
 use crate::lower::operation::arguments::Parameters;
@@ -66,6 +67,8 @@ pub fn send_required(shapes: &Shapes, operations: &mut Operations, attributes: &
         call.always.extend(repeated);
         call.always
             .extend(repeated_id(call, shapes.update.as_deref(), attributes));
+        let by_convention = repeated_by_convention(call, attributes);
+        call.always.extend(by_convention);
     }
     // A constant is never a change, so a create by PATCH would lack it.
     let mut constants = demanded(&operations.create, shapes.create.as_deref(), attributes);
@@ -86,6 +89,23 @@ fn repeated_id(
     })?;
     let property = schema?.property(&id.request_property())?;
     (property.required || call.method != model::Method::Patch).then(|| name.clone())
+}
+
+/// The attributes that an update has by convention, although they are unchanged or computed.
+fn repeated_by_convention(call: &model::Operation, attributes: &AttributeMap) -> Vec<String> {
+    let is_full = match call.body {
+        Body::ByMethod => call.method != model::Method::Patch,
+        Body::Full => true,
+        Body::Changed => false,
+        _ => return Vec::new(),
+    };
+    let is_repeated = |reason: &model::Reason| {
+        reason.rule == server_owned::REPEATED || is_full && reason.rule == server_owned::ECHOED
+    };
+    let repeated = attributes.iter().filter(|(name, attribute)| {
+        attribute.reasons.iter().any(is_repeated) && !call.always.contains(name)
+    });
+    repeated.map(|(name, _)| name.clone()).collect()
 }
 
 /// The attributes that a partial body must have, because the document requires their properties.

@@ -4,6 +4,7 @@ use super::reasons;
 use crate::infer::{self, Form, Proposal, line, responses};
 use crate::lower::context::Context;
 use crate::lower::identity::missing_id;
+use crate::mapping::version::Rule;
 use crate::mapping::{ResourceMapping, Step};
 use crate::model::{Attribute, Confidence, Doubt, Kind, Presence, Resource, Returned, Sent};
 use crate::naming::fold;
@@ -101,7 +102,29 @@ fn of_read(context: Context<'_>, proposal: &Proposal, resource: &Resource) -> Op
         .peekable();
     let is_blind = sent.peek().is_some() && sent.all(|one| one.returned == Returned::Never);
     let because = format!("`{call}` returns nothing of what is sent, so drift goes unnoticed");
-    is_blind.then(|| medium("read.unrelated", because, lines))
+    if is_blind {
+        return Some(medium("read.unrelated", because, lines));
+    }
+    let unread =
+        mostly_unread(resource).filter(|_| context.mapping.follows(Rule::FieldConventions))?;
+    let because = format!(
+        "`{call}` does not return most arguments, so drift in `{}` goes unnoticed",
+        unread.join("`, `")
+    );
+    Some(medium("read.partial", because, lines))
+}
+
+/// The arguments that are never read back, if they are the majority. Secrets do not count.
+fn mostly_unread(resource: &Resource) -> Option<Vec<&str>> {
+    let arguments = resource.attributes.iter().filter(|(_, one)| {
+        !matches!(one.presence, Presence::Computed | Presence::Constant)
+            && one.sent != Sent::Never
+            && !one.sensitive
+            && !one.write_only
+    });
+    let (unread, read): (Vec<_>, Vec<_>) =
+        arguments.partition(|(_, one)| one.returned == Returned::Never);
+    (unread.len() > read.len()).then(|| unread.iter().map(|(name, _)| name.as_str()).collect())
 }
 
 /// Optional parameters are left out, which leaves little of a create that has no body.

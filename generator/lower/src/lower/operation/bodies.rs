@@ -4,12 +4,14 @@ use super::crud::Crud;
 use crate::diagnostic::Sink;
 use crate::infer::{self, json_pointer, responses};
 use crate::lower::attribute::examples;
+use crate::lower::body::bare_list::BareList;
 use crate::lower::body::{envelope, unsupported};
 use crate::lower::context::Subject;
 use crate::lower::field::compatibility;
 use crate::lower::field::per_body::Shapes;
 use crate::mapping::OperationMapping;
-use crate::model::{Body, Reason};
+use crate::mapping::version::Rule;
+use crate::model::{AttributeMap, Body, Reason};
 use crate::openapi::{Api, Method, Operation, Property, Schema, Shape};
 use crate::source::Position;
 use std::rc::Rc;
@@ -33,6 +35,8 @@ pub struct Bodies<'a> {
     pub shapes: Shapes,
     /// Variants of the bodies that are not objects.
     pub dropped: Vec<Reason>,
+    /// Set if the read response is a list that stands for one attribute.
+    bare_list: Option<BareList>,
 }
 
 /// The object in a request.
@@ -91,8 +95,16 @@ impl<'a> Bodies<'a> {
             batch_pointer,
             json_patch,
             dropped,
+            bare_list: None,
         };
         bodies.shapes = bodies.schemas(subject, crud);
+        if subject.context.mapping.follows(Rule::BareLists) && proposal.form != infer::Form::Item {
+            bodies.bare_list =
+                BareList::wrap(api, &mut bodies.shapes, &bodies.position, &proposal.noun);
+            if let (Some(_), Some(object)) = (&bodies.bare_list, &bodies.shapes.read) {
+                bodies.object = Rc::clone(object);
+            }
+        }
 
         if bodies.read_pointer.is_empty() && own_read.is_none_or(|own| own.unwrap.is_none()) {
             let resource = (proposal.name.as_str(), &bodies.shapes);
@@ -110,6 +122,13 @@ impl<'a> Bodies<'a> {
                 "its GET answers {}",
                 unsupported::instead(&bodies.object)
             )),
+        }
+    }
+
+    /// Points the attribute of a bare list at the whole body.
+    pub fn place_bare_list(&self, attributes: &mut AttributeMap) {
+        if let Some(list) = &self.bare_list {
+            list.place(attributes);
         }
     }
 
@@ -157,6 +176,7 @@ impl<'a> Bodies<'a> {
         let (outer, payload) =
             infer::payload(api, response).unwrap_or_else(|| (String::new(), response.clone()));
         match &api.schema(&payload).shape {
+            Shape::Array(_) if self.bare_list.is_some() => outer,
             Shape::Array(Some(element)) => format!(
                 "{outer}/0{}",
                 infer::unwrap_part(api, element, &self.inside).0

@@ -7,7 +7,7 @@ use super::rules::Entries;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer;
 use crate::lower::attribute::scope::TreeOverrides;
-use crate::lower::attribute::{address, presence, relocated};
+use crate::lower::attribute::{address, presence, relocated, unordered};
 use crate::lower::reference::lookup::unmatched;
 use crate::lower::schema::relations;
 use crate::mapping::{AttributeMapping, Order, ResourceMapping, Typed};
@@ -146,7 +146,10 @@ fn change(
     match &entry.order {
         // A map has no order to begin with.
         Some(Order::Ignored) if matches!(attribute.kind, Kind::Map(_)) => {}
-        Some(Order::Kept) => attribute.equality = Equality::Exact,
+        Some(Order::Kept) => {
+            attribute.equality = Equality::Exact;
+            unordered::keep_order(attribute);
+        }
         Some(Order::Ignored) => attribute.equality = Equality::Unordered,
         Some(Order::Key(key)) => attribute.equality = Equality::KeyedBy(key.clone()),
         None => {}
@@ -157,6 +160,10 @@ fn change(
 
 /// What is a secret in the resource is one wherever it is read.
 pub fn keep_secret(attributes: &mut AttributeMap, resource: &AttributeMap) {
+    for moved in resource.values().filter(|one| !one.sent_at.is_empty()) {
+        let steps = infer::json_pointer::steps(&infer::json_pointer::normalize(&moved.wire));
+        hide_at(attributes, &steps, moved);
+    }
     for (name, attribute) in attributes {
         let Some(own) = resource
             .get(name)
@@ -167,6 +174,25 @@ pub fn keep_secret(attributes: &mut AttributeMap, resource: &AttributeMap) {
         attribute.sensitive |= own.sensitive;
         if let (Some(inner), Some(own)) = (attribute.kind.object_mut(), own.kind.object()) {
             keep_secret(inner, own);
+        }
+    }
+}
+
+/// Hides the property at `steps` as far as the attribute that is read from there is hidden.
+fn hide_at(attributes: &mut AttributeMap, steps: &[String], moved: &Attribute) {
+    let Some((first, rest)) = steps.split_first() else {
+        return;
+    };
+    let rest = rest.strip_prefix(&["*".to_owned()]).unwrap_or(rest);
+    for attribute in attributes.values_mut().filter(|one| one.wire == *first) {
+        if !rest.is_empty() && attribute.kind.object().is_some() {
+            if retype::holds_secret(moved)
+                && let Some(inner) = attribute.kind.object_mut()
+            {
+                hide_at(inner, rest, moved);
+            }
+        } else {
+            attribute.sensitive |= retype::holds_secret(moved);
         }
     }
 }
@@ -193,23 +219,10 @@ pub fn wishes(own: Option<&ResourceMapping>) -> Rc<TreeOverrides> {
             .insert(String::new(), variants.value.clone());
     }
     for (address, entry) in &own.attributes {
-        let address = || address.clone();
-        wishes
-            .given
-            .extend(entry.from.clone().map(|from| (address(), from)));
-        wishes
-            .ordered
-            .extend(entry.order.as_ref().map(|_| address()));
-        if entry.from.is_some() || entry.to.is_some() {
-            let places = (entry.from.clone(), entry.to.clone());
-            wishes.places.insert(address(), places);
-        }
-        let variants = entry.variants.clone();
-        wishes.variants.extend(variants.map(|one| (address(), one)));
-        wishes
-            .depths
-            .extend(entry.max_depth.map(|depth| (address(), depth)));
+        wishes.add(address, entry);
+        wishes.named.push(address.clone());
     }
+    wishes.is_element = own.element.is_some();
     Rc::new(wishes)
 }
 

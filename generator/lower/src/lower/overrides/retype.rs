@@ -164,6 +164,11 @@ fn collection(
     })
 }
 
+/// Whether the attribute or one in it is sensitive.
+pub fn holds_secret(attribute: &Attribute) -> bool {
+    attribute.sensitive || contains(&attribute.kind, |one| one.sensitive)
+}
+
 /// Whether a nested attribute passes `test`.
 fn contains(kind: &Kind, test: fn(&Attribute) -> bool) -> bool {
     kind.object().is_some_and(|all| {

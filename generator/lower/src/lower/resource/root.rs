@@ -3,8 +3,9 @@
 use crate::diagnostic::Sink;
 use crate::lower::attribute::scope::Updatable;
 use crate::lower::attribute::tree::AttributeTree;
-use crate::lower::attribute::{likely_secrets, max_depth};
+use crate::lower::attribute::{likely_secrets, max_depth, noise};
 use crate::lower::context::Subject;
+use crate::lower::field::conventions::PathParameters;
 use crate::lower::operation::bodies::Bodies;
 use crate::lower::operation::crud::Crud;
 use crate::lower::overrides::rules::{Owner, Settings};
@@ -30,12 +31,16 @@ impl<'a> Root<'a> {
         let updatable = crud.update.map_or(Updatable::No, |_| Updatable::Yes);
         let mut scope = subject.scope(&bodies.object.position, updatable);
         scope.only = variant.map(str::to_owned);
+        scope.parameters = PathParameters::of(context.api, crud.create, crud.reading.named).into();
         let mut tree = AttributeTree::lower(context.api, &bodies.shapes, scope, name, sink);
         let mut reasons = proposal.reasons.clone();
         reasons.extend(tree.prune_resource(name, own, sink)?);
         reasons.extend_from_slice(&bodies.dropped);
         reasons.extend(tree.take_dropped());
-        let AttributeTree { attributes, scope } = tree;
+        let AttributeTree {
+            mut attributes,
+            scope,
+        } = tree;
         max_depth::report(&scope, &attributes, name, own, sink);
         // Rules also match a split variant by the name of its entry.
         let entry = variant
@@ -44,6 +49,11 @@ impl<'a> Root<'a> {
         let settings = context
             .rules
             .of(Owner::Resource, &[name, &entry], &bodies.shapes, own);
+        let named = settings.named(&attributes);
+        reasons.extend(noise::leave_out(&mut attributes, &scope, &|address| {
+            named.contains(address)
+        }));
+        bodies.place_bare_list(&mut attributes);
         settings.settle_secrets(&attributes, &scope);
         likely_secrets::report(&scope, name, own, sink);
         if attributes.is_empty() {

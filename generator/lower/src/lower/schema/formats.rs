@@ -201,6 +201,36 @@ pub fn meaning(schema: &Schema, kind: &Kind) -> Meaning {
     }
 }
 
+/// What a format or schema name says that OpenAPI does not define.
+pub fn by_convention(schema: &Schema, kind: &Kind) -> Option<Meaning> {
+    if !matches!(kind, Kind::String | Kind::Scalar(_)) || !schema.values.is_empty() {
+        return None;
+    }
+    let is_quantity = || {
+        schema
+            .name()
+            .is_some_and(|name| name.ends_with("resource.Quantity"))
+    };
+    let (form, rule, because) = match schema.format.as_str() {
+        "hostname" | "idn-hostname" | "fqdn" | "domain" | "domain-name" | "dns-name" => (
+            Form::DnsName,
+            "format.dns_name",
+            "letter case and a final dot have no meaning in a DNS name",
+        ),
+        format if format == "quantity" || is_quantity() => (
+            Form::Quantity,
+            "format.quantity",
+            "servers choose another suffix, so only amounts are compared",
+        ),
+        _ => return None,
+    };
+    Some(Meaning {
+        equality: Equality::Form(form),
+        check: None,
+        reason: Some(crate::infer::reason(rule, because)),
+    })
+}
+
 fn found(schema: &Schema, kind: &Kind) -> Option<(Form, Check, &'static str)> {
     let format = schema.format.as_str();
     match kind {
@@ -265,6 +295,7 @@ pub fn may_be(form: Form, text: &str) -> bool {
         Form::Base64 => all(|c| c.is_ascii_alphanumeric() || "+/-_=\r\n".contains(c)),
         Form::Decimal | Form::Float32 | Form::Float64 => text.parse::<f64>().is_ok(),
         Form::Url => text.contains(':'),
+        Form::DnsName | Form::Quantity => !text.contains(' '),
         Form::Int32 => whole().is_ok_and(|number| i32::try_from(number).is_ok()),
         Form::Int64 => whole().is_ok_and(|number| i64::try_from(number).is_ok()),
         Form::Uint32 => whole().is_ok_and(|number| u32::try_from(number).is_ok()),

@@ -53,7 +53,14 @@ pub fn add_one(relation: &Relation, attributes: &mut AttributeMap) {
 
 fn is_optional(attribute: &Attribute, wire: &str) -> bool {
     let optional = [Presence::Optional, Presence::OptionalComputed];
-    attribute.wire == wire && optional.contains(&attribute.presence) && attribute.default.is_none()
+    // A convention may read the property from elsewhere.
+    let is_conventional = attribute
+        .reasons
+        .iter()
+        .any(|one| one.rule.starts_with("field."));
+    (attribute.wire == wire || is_conventional && attribute.request_path() == [wire])
+        && optional.contains(&attribute.presence)
+        && attribute.default.is_none()
 }
 
 /// Lets the rules follow an attribute that was renamed or, without a new name, left out or required.

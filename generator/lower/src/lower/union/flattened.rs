@@ -93,8 +93,9 @@ impl ByValue {
                 }
                 continue;
             }
+            let property = crate::lower::field::property_of(attribute);
             let rule = |values: &Vec<String>| (name.clone(), values.clone());
-            if let Some(values) = self.allowed.get(&attribute.wire)
+            if let Some(values) = self.allowed.get(&property)
                 && values.iter().collect::<BTreeSet<_>>() != all
             {
                 let (attribute_name, values) = rule(values);
@@ -104,7 +105,7 @@ impl ByValue {
                 });
             }
             if attribute.presence != Presence::Required
-                && let Some(values) = self.needed.get(&attribute.wire)
+                && let Some(values) = self.needed.get(&property)
             {
                 let (attribute_name, values) = rule(values);
                 attribute.validators.push(Validator::NeededWith {

@@ -174,6 +174,8 @@ fn of_form(form: Form) -> &'static [&'static str] {
         Form::Ipv6Cidr => &["2001:db8::/32", "2001:db8:1::/48"],
         Form::MacAddress => &["00:1b:2c:3d:4e:5f", "00:1b:2c:3d:4e:60"],
         Form::Base64 => &["ZXhhbXBsZQ==", "b3RoZXI="],
+        Form::DnsName => &["example.com", "www.example.com"],
+        Form::Quantity => &["500m", "2"],
         Form::Url => &["https://example.com/", "https://www.example.com/"],
         Form::Decimal | Form::Float32 | Form::Float64 => &["1.5", "2.5"],
         Form::Int32 | Form::Int64 | Form::Uint32 | Form::Uint64 => &["1", "2"],

@@ -77,6 +77,7 @@ fn fits_in_plans(key: &str, rule: &AttributeMapping, attribute: &Attribute) -> b
             (Some(Equality::Json), kind) => kind.is_text(),
             (Some(Equality::JsonText | Equality::Subset), Kind::Json | Kind::Dynamic) => true,
             (Some(Equality::Form(Form::Float32 | Form::Float64)), kind) => *kind == Kind::Number,
+            (Some(Equality::Form(Form::Quantity)), Kind::Scalar(_)) => true,
             (_, kind) => *kind == Kind::String,
         },
     }

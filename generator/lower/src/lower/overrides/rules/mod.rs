@@ -16,7 +16,7 @@ use crate::model::{Attribute, AttributeMap, Provider, Reason};
 use crate::openapi::{Api, Schema};
 use crate::source::Position;
 use std::cell::Cell;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 /// Entries by the address of their attribute.
@@ -222,6 +222,17 @@ impl Settings<'_> {
                 false => !(hides && is_inside(secret, &address)),
             });
         }
+    }
+
+    /// The addresses that a rule matches, that have an entry, or that contain an attribute with one.
+    pub fn named(&self, attributes: &AttributeMap) -> BTreeSet<String> {
+        let own = self.own.iter().flat_map(|own| own.attributes.keys());
+        let outer = own.flat_map(|address| {
+            address
+                .match_indices('.')
+                .map(|(at, _)| address[..at].to_owned())
+        });
+        self.entries(attributes).into_keys().chain(outer).collect()
     }
 
     fn entry(&self, address: &str) -> Option<&AttributeMapping> {

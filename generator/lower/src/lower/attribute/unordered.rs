@@ -1,0 +1,138 @@
+//! Arrays whose order has no meaning although the document does not forbid duplicates.
+
+use crate::infer::{self, prose};
+use crate::lower::field::Field;
+use crate::lower::field::per_body::Shapes;
+use crate::model::{Attribute, Kind, Validator};
+use crate::openapi::{Api, Schema, Shape};
+use std::rc::Rc;
+
+pub const RULE: &str = "collection.unordered";
+
+/// Last words of collections of scalars or objects in any order.
+const MEMBERSHIPS: [&str; 17] = [
+    "admins",
+    "assignees",
+    "collaborators",
+    "editors",
+    "grants",
+    "groups",
+    "labels",
+    "maintainers",
+    "members",
+    "owners",
+    "permissions",
+    "recipients",
+    "roles",
+    "scopes",
+    "tags",
+    "teams",
+    "users",
+];
+
+/// The same, of scalars only.
+const SCALARS: [&str; 24] = [
+    "allowlist",
+    "audiences",
+    "blocklist",
+    "capabilities",
+    "categories",
+    "cidrs",
+    "countries",
+    "emails",
+    "events",
+    "features",
+    "ids",
+    "keywords",
+    "methods",
+    "origins",
+    "policies",
+    "privileges",
+    "regions",
+    "slugs",
+    "topics",
+    "types",
+    "units",
+    "usernames",
+    "uuids",
+    "words",
+];
+
+/// Words of sequences.
+const ORDERED: [&str; 20] = [
+    "args",
+    "chain",
+    "columns",
+    "command",
+    "fallback",
+    "order",
+    "ordered",
+    "path",
+    "pipeline",
+    "preferred",
+    "priority",
+    "ranking",
+    "rule",
+    "rules",
+    "sequence",
+    "sort",
+    "stage",
+    "stages",
+    "step",
+    "steps",
+];
+
+/// Why the argument `name` is unordered, if it is.
+pub fn because(api: &Api, field: &Field, name: &str, shapes: &Shapes) -> Option<&'static str> {
+    let array = shapes.request().filter(|one| !one.unique_items)?;
+    let Shape::Array(Some(element)) = &array.shape else {
+        return None;
+    };
+    let element = api.schema(element);
+    let is_scalar = matches!(element.shape, Shape::String | Shape::Integer);
+    let last = name.rsplit('_').next().unwrap_or_default();
+    let because = if prose::is_unordered(&array.description) {
+        return Some("its description says that the order has no meaning");
+    } else if MEMBERSHIPS.contains(&last) || is_scalar && SCALARS.contains(&last) {
+        "servers keep collections of this name in an order of their own"
+    } else if is_scalar && field.wire.contains("/*/") {
+        "it refers to other objects, which servers return in an order of their own"
+    } else if element.shape == Shape::String && element.values.len() > 1 {
+        "it is a choice of several listed values"
+    } else {
+        return None;
+    };
+    let is_ordered = name.split('_').any(|word| ORDERED.contains(&word))
+        || shapes
+            .all()
+            .any(|one| prose::mentions_order(&one.description));
+    (!is_ordered).then_some(because)
+}
+
+/// The schemas as if they forbade duplicates.
+pub fn as_unique(shapes: &Shapes) -> Shapes {
+    shapes.map(|array| {
+        Some(Rc::new(Schema {
+            unique_items: true,
+            ..Schema::clone(array)
+        }))
+    })
+}
+
+/// Replaces what the attribute says of `uniqueItems`, which the document does not have.
+pub fn explain(attribute: &mut Attribute, because: &str) {
+    attribute.validators.retain(|one| *one != Validator::Unique);
+    let reasons = &mut attribute.reasons;
+    reasons.retain(|one| !["collection.set", "collection.computed_members"].contains(&&*one.rule));
+    reasons.push(infer::reason(RULE, because));
+}
+
+/// Undoes this inference.
+pub fn keep_order(attribute: &mut Attribute) {
+    if attribute.reasons.iter().any(|one| one.rule == RULE) {
+        attribute.reasons.retain(|one| one.rule != RULE);
+        if let Kind::Set(element) = &attribute.kind {
+            attribute.kind = Kind::List(element.clone());
+        }
+    }
+}

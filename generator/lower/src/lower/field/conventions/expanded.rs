@@ -1,0 +1,260 @@
+//! Ids and names in requests that responses expand into objects: `editors: [4]` is read from `editors.*.id`.
+
+use super::row::{self, Row};
+use super::{Table, is_same_noun};
+use crate::infer;
+use crate::lower::field::projection::EACH;
+use crate::lower::field::{compatibility, secrets};
+use crate::naming;
+use crate::openapi::{Api, Schema, Shape};
+use crate::source::Position;
+use std::rc::Rc;
+
+/// Words for what identifies an object, each with the properties that may hold it.
+const KEYS: [(&str, &[&str]); 12] = [
+    ("id", &["id", "pk", "uuid", "uid"]),
+    ("pk", &["pk", "id"]),
+    ("uuid", &["uuid", "id"]),
+    ("uid", &["uid", "id"]),
+    ("slug", &["slug"]),
+    ("name", &["name", "login", "username"]),
+    ("login", &["login", "username"]),
+    ("username", &["username", "login"]),
+    ("key", &["key"]),
+    ("code", &["code"]),
+    ("email", &["email"]),
+    ("url", &["url", "href", "self"]),
+];
+
+/// The usual properties with the key, best first.
+const USUAL: [&str; 12] = [
+    "value", "raw", "id", "pk", "uuid", "slug", "login", "username", "name", "key", "code",
+    "number",
+];
+
+/// Ends of names of an expanded twin: `owner_details` beside `owner`.
+const TWINS: [&str; 7] = [
+    "details", "detail", "obj", "object", "objects", "info", "data",
+];
+
+/// Last words of values that are uploaded, and described by responses instead of returned.
+const CONTENTS: [&str; 9] = [
+    "body",
+    "cert",
+    "certificate",
+    "content",
+    "data",
+    "file",
+    "key",
+    "script",
+    "text",
+];
+
+/// The scalar or scalars of a request, to be found in a response.
+pub struct Wanted<'a> {
+    /// The name without its key: `owner` of `owner_id`.
+    pub stem: &'a str,
+    /// The properties that the name asks for; empty if it does not.
+    pub keys: &'static [&'static str],
+    scalar: Rc<Schema>,
+    is_list: bool,
+    description: &'a str,
+}
+
+pub fn project(table: &mut Table<'_>) {
+    let api = table.api;
+    for at in table.select(|row| is_unread(api, row)) {
+        let own = table.rows[at].clone();
+        let wanted = own.sent.as_ref();
+        let Some(wanted) = wanted.and_then(|sent| Wanted::of(api, &own.name, sent)) else {
+            continue;
+        };
+        let in_itself = || Some((at, wanted.locate(api, &own)?));
+        let Some((source, steps)) = in_itself().or_else(|| wanted.in_sibling(table)) else {
+            continue;
+        };
+        let copy = table.rows[source].clone();
+        table.rows[source].is_merged = source != at && steps.is_empty() && table.is_spare(&copy);
+        let row = &mut table.rows[at];
+        row.read_from(api, &copy, &steps);
+        // It is write-only because it is returned elsewhere, and not because it is a secret.
+        row.change_requests(api, |one| match api.schema(&one.schema).write_only {
+            true => Some(one.changed(api, "returned", |schema| schema.write_only = false)),
+            false => Some(one.clone()),
+        });
+        let because = format!("responses have it at `{}`", row.source());
+        row.note("field.expanded", because);
+    }
+    table.remove_merged();
+}
+
+fn is_unread(api: &Api, row: &Row) -> bool {
+    match (&row.sent, &row.read) {
+        (Some(sent), Some(read)) => !compatibility::agree(api, sent, read),
+        (sent, _) => sent.is_some(),
+    }
+}
+
+/// The properties for a word such as `id` or `slugs`.
+fn keys_of(word: &str) -> Option<&'static [&'static str]> {
+    let word = word.strip_suffix('s').unwrap_or(word);
+    let found = KEYS.iter().find(|(known, _)| *known == word);
+    found.map(|(_, keys)| *keys)
+}
+
+fn split_key(name: &str) -> (&str, &'static [&'static str]) {
+    let split = name.rsplit_once('_');
+    let keyed = split.and_then(|(stem, word)| Some((stem, keys_of(word)?)));
+    keyed.unwrap_or((name, &[]))
+}
+
+impl<'a> Wanted<'a> {
+    pub fn of(api: &Api, name: &'a str, sent: &'a Rc<Schema>) -> Option<Self> {
+        let (scalar, is_list) = row::element(api, sent);
+        let is_opaque = ["binary", "byte", "password"].contains(&scalar.format.as_str());
+        let (stem, keys) = split_key(name);
+        (row::is_key(&scalar) && !is_opaque && !secrets::is_secret_key(name)).then_some(Self {
+            stem,
+            keys,
+            scalar,
+            is_list,
+            description: &sent.description,
+        })
+    }
+
+    /// The row that only responses have and that holds the value, with the steps to it.
+    pub fn in_sibling(&self, table: &Table<'_>) -> Option<(usize, Vec<String>)> {
+        let siblings = table.select(|row| row.is_response_only() && self.is_about(row));
+        let located = siblings
+            .into_iter()
+            .filter_map(|at| Some((at, self.locate(table.api, &table.rows[at])?)))
+            .filter(|(at, steps)| !steps.is_empty() || self.may_be(&table.rows[*at]));
+        located.min_by_key(|(_, steps)| steps.len())
+    }
+
+    fn is_about(&self, row: &Row) -> bool {
+        let twin = row.name.rsplit_once('_');
+        let twin = twin.filter(|(_, end)| TWINS.contains(end));
+        let stem = twin.map_or(split_key(&row.name).0, |(stem, _)| stem);
+        is_same_noun(self.stem, stem)
+    }
+
+    /// Whether a scalar of a similar name is the same value: `owner_id` may be `owner`, but not `owner_name`.
+    fn may_be(&self, row: &Row) -> bool {
+        let keys = split_key(&row.name).1;
+        let is_id = |keys: &[&str]| keys.contains(&"id");
+        match (self.keys, keys) {
+            ([], []) => self.is_list && !TWINS.iter().any(|end| row.name.ends_with(end)),
+            ([], other) => is_id(other) || self.hints().any(|hint| other.contains(&hint)),
+            (own, []) => is_id(own) && self.scalar.shape != Shape::String || is_name(own),
+            (own, other) => own == other,
+        }
+    }
+
+    fn locate(&self, api: &Api, row: &Row) -> Option<Vec<String>> {
+        row.read.as_ref()?;
+        let mut steps = self.inside(
+            api,
+            &row.field.bodies.read.as_ref()?.schema,
+            self.is_list,
+            4,
+        )?;
+        steps.pop_if(|last| *last == EACH);
+        Some(steps)
+    }
+
+    fn inside(&self, api: &Api, at: &Position, is_list: bool, depth: u8) -> Option<Vec<String>> {
+        let (schema, depth) = (infer::flat(api, at), depth.checked_sub(1)?);
+        let below = |step: &str, inner: &Position, is_list| {
+            Some(
+                [
+                    row::steps(&[step]),
+                    self.inside(api, inner, is_list, depth)?,
+                ]
+                .concat(),
+            )
+        };
+        let mut properties = schema.properties().iter();
+        match &schema.shape {
+            Shape::Array(Some(element)) if is_list => below(EACH, element, false),
+            // A page or a connection: `{count, results: […]}`.
+            Shape::Object(_) if is_list => {
+                let mut arrays = properties
+                    .filter(|one| matches!(api.schema(&one.schema).shape, Shape::Array(_)));
+                let only = arrays.next().filter(|_| arrays.next().is_none())?;
+                below(&only.name, &only.schema, true)
+            }
+            Shape::Object(_) => {
+                let wraps = |name: &str| {
+                    ["data", "node"].contains(&name) || is_same_noun(self.stem, &snake(name))
+                };
+                let inner = properties.find(|one| wraps(&one.name));
+                let wrapped = inner.and_then(|one| below(&one.name, &one.schema, false));
+                wrapped.or_else(|| Some(vec![self.key(api, &schema)?]))
+            }
+            shape => (!is_list && *shape == self.scalar.shape).then(Vec::new),
+        }
+    }
+
+    /// The property of `object` that has the value.
+    fn key(&self, api: &Api, object: &Schema) -> Option<String> {
+        let properties = object.properties().iter();
+        let scalars: Vec<_> = properties
+            .map(|one| (snake(&one.name), &one.name, api.schema(&one.schema)))
+            .filter(|(_, _, schema)| row::is_key(schema) && !schema.write_only)
+            .collect();
+        let own = naming::singular(self.stem);
+        // In a row of a join table, `team_id` is the team and `id` is the row.
+        let find = |key: &str, is_typed: bool| {
+            let mut names = [format!("{own}_{key}"), key.to_owned()].into_iter();
+            names.find_map(|name| {
+                let (_, wire, schema) = scalars.iter().find(|one| one.0 == name)?;
+                (!is_typed || schema.shape == self.scalar.shape).then(|| (*wire).clone())
+            })
+        };
+        let first = |keys: &[&str], is_typed| keys.iter().find_map(|key| find(key, is_typed));
+        if !self.keys.is_empty() {
+            let is_id = self.keys.contains(&"id");
+            return first(self.keys, true).or_else(|| first(self.keys, false).filter(|_| is_id));
+        }
+        let example = self.scalar.example.as_ref();
+        let by_example = || {
+            let shows = |schema: &Schema| example.is_some() && schema.example.as_ref() == example;
+            let shown: Vec<_> = scalars.iter().filter(|one| shows(&one.2)).collect();
+            (shown.len() == 1).then(|| shown[0].1.clone())
+        };
+        let is_content = CONTENTS.contains(&self.stem.rsplit('_').next().unwrap_or_default());
+        let usual = match is_content && self.scalar.shape == Shape::String {
+            true => &USUAL[..2],
+            false => &USUAL[..],
+        };
+        by_example()
+            .or_else(|| first(&self.hints().collect::<Vec<_>>(), true))
+            .or_else(|| first(usual, true))
+            .or_else(|| first(&["id"], false).filter(|_| self.scalar.shape == Shape::Integer))
+    }
+
+    /// The keys that format, description and name suggest, best first.
+    fn hints(&self) -> impl Iterator<Item = &'static str> {
+        let format = match self.scalar.format.as_str() {
+            "uri" | "iri" | "iri-reference" => "url",
+            other => other,
+        };
+        let is_label = !self.scalar.values.is_empty()
+            || matches!(self.stem, "tags" | "labels" | "topics" | "keywords");
+        let sentence = self.description.split(". ").next().unwrap_or_default();
+        let words = sentence.split(|one: char| !one.is_alphanumeric());
+        let hinted = [format].into_iter().chain(words);
+        let hinted = hinted.filter_map(|word| keys_of(&word.to_lowercase()));
+        let labels: &[&str] = if is_label { &["value", "name"] } else { &[] };
+        hinted.flatten().chain(labels).copied()
+    }
+}
+
+fn is_name(keys: &[&str]) -> bool {
+    keys.first() == Some(&"name")
+}
+
+fn snake(property: &str) -> String {
+    naming::attribute(property).unwrap_or_default()
+}

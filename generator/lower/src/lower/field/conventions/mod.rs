@@ -1,0 +1,132 @@
+//! Rules that make one field of properties which conventions spread over requests and responses.
+//!
+//! Each rule rewrites the rows of a [`Table`] and records a reason. A property that the mapping names keeps its
+//! name and structure.
+
+mod expanded;
+mod json_api;
+pub mod noise;
+mod parents;
+mod references;
+mod row;
+mod sections;
+pub mod server_owned;
+mod spelling;
+
+use self::row::Row;
+use super::Fields;
+use super::per_body::Shapes;
+use crate::openapi::Api;
+use std::collections::BTreeSet;
+
+pub use self::parents::PathParameters;
+
+/// Where an object is, and what the mapping specifies for its attributes.
+pub struct Site<'a> {
+    pub is_root: bool,
+    /// The noun of the resource.
+    pub noun: &'a str,
+    pub parameters: &'a PathParameters,
+    /// See [`noise::collections`].
+    pub collections: &'a BTreeSet<String>,
+    /// Attributes that have an entry, or contain one that has.
+    pub named: Vec<&'a str>,
+    /// Attributes whose entry has `from` or `to`.
+    pub placed: Vec<&'a str>,
+    /// Properties that `from` names.
+    pub chosen: Vec<&'a str>,
+}
+
+struct Table<'a> {
+    api: &'a Api,
+    site: &'a Site<'a>,
+    shapes: &'a Shapes,
+    rows: Vec<Row>,
+    /// The rows of properties that `from` names, which no rule changes.
+    chosen: Vec<Row>,
+    /// Properties without a field, and why.
+    dropped: Vec<(String, String)>,
+}
+
+/// The fields of an object, and the properties that have none with the reason.
+pub fn apply(api: &Api, shapes: &Shapes, site: &Site<'_>) -> (Fields, Vec<(String, String)>) {
+    let fields = Fields::of(shapes);
+    let is_json_api = site.is_root && json_api::is_resource_object(shapes);
+    if shapes.request().is_none() && !is_json_api {
+        return (fields, Vec::new());
+    }
+    let rows = fields.0.into_iter().map(|field| Row::new(api, field));
+    let (chosen, rows) = rows.partition(|row| site.chosen.contains(&row.field.wire.as_str()));
+    let mut table = Table {
+        api,
+        site,
+        shapes,
+        rows,
+        chosen,
+        dropped: Vec::new(),
+    };
+    if is_json_api {
+        json_api::flatten(&mut table);
+    }
+    if shapes.request().is_some() {
+        server_owned::withhold(&mut table);
+        sections::lift_embedded(&mut table);
+        references::collapse(&mut table);
+        spelling::pair(&mut table);
+        sections::unwrap_requests(&mut table);
+        expanded::project(&mut table);
+        sections::read_from_sections(&mut table);
+        parents::bind(&mut table);
+        noise::mark(&mut table);
+    }
+    let rows = table.rows.into_iter().chain(table.chosen);
+    let mut fields: Vec<_> = rows.map(Row::into_field).collect();
+    fields.sort_by(|left, right| left.wire.cmp(&right.wire));
+    (Fields(fields), table.dropped)
+}
+
+impl Table<'_> {
+    fn position(&self, name: &str) -> Option<usize> {
+        self.rows.iter().position(|row| row.name == name)
+    }
+
+    fn is_taken(&self, name: &str) -> bool {
+        let mut rows = self.rows.iter().chain(&self.chosen);
+        rows.any(|row| row.name == name) || self.site.placed.contains(&name)
+    }
+
+    fn is_named(&self, row: &Row) -> bool {
+        self.site.named.contains(&row.name.as_str())
+    }
+
+    /// Whether only responses have the row, and a rule may merge it into another.
+    fn is_spare(&self, row: &Row) -> bool {
+        row.is_response_only() && !self.is_named(row)
+    }
+
+    /// The positions of the rows that pass `test`.
+    fn select(&self, test: impl Fn(&Row) -> bool) -> Vec<usize> {
+        let all = 0..self.rows.len();
+        all.filter(|at| test(&self.rows[*at])).collect()
+    }
+
+    fn remove_merged(&mut self) {
+        self.rows.retain(|row| !row.is_merged);
+    }
+}
+
+/// Whether `short` is `name` or its usual abbreviation, in singular or plural.
+fn is_same_noun(short: &str, name: &str) -> bool {
+    const ABBREVIATIONS: [(&str, &str); 5] = [
+        ("org", "organization"),
+        ("org", "organisation"),
+        ("repo", "repository"),
+        ("env", "environment"),
+        ("app", "application"),
+    ];
+    let starts_alike = short.bytes().next() == name.bytes().next();
+    starts_alike && {
+        let [short, name] = [short, name].map(crate::naming::singular);
+        short == name || ABBREVIATIONS.contains(&(short.as_str(), name.as_str()))
+    }
+}

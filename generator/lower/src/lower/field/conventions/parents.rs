@@ -1,0 +1,102 @@
+//! Path parameters that responses expand into objects: `{owner}` and `owner: {login}`.
+
+use super::Table;
+use super::expanded::Wanted;
+use super::references;
+use crate::openapi::{Api, Location, Operation, Schema, Shape};
+use crate::{infer, naming};
+use std::rc::Rc;
+
+/// The path parameters of a resource, in snake case.
+#[derive(Debug, Default)]
+pub struct PathParameters {
+    /// Those that address the object.
+    pub item: Vec<String>,
+    /// Parents that only the create names, which an import can only get from the response.
+    create_only: Vec<(String, Rc<Schema>)>,
+}
+
+impl PathParameters {
+    pub fn of(api: &Api, create: &Operation, item: &Operation) -> Self {
+        let snake = |name: &String| naming::attribute(name).ok();
+        let own = infer::parameters(&item.path);
+        let shared = infer::shared_parameters(&create.path, &item.path);
+        let parents = infer::parameters(&create.path).into_iter().skip(shared);
+        let parents = parents.filter(|name| !own.contains(name) && !create.path.ends_with('}'));
+        let typed = parents.filter_map(|name| {
+            let mut declared = create.parameters.iter();
+            let declared = declared.find(|one| one.name == name && one.location == Location::Path);
+            Some((snake(&name)?, api.schema(declared?.schema.as_ref()?)))
+        });
+        Self {
+            create_only: typed.collect(),
+            item: own.iter().filter_map(snake).collect(),
+        }
+    }
+}
+
+pub fn bind(table: &mut Table<'_>) {
+    let site = table.site;
+    if !site.is_root {
+        return;
+    }
+    for (name, schema) in &site.parameters.create_only {
+        read_back(table, name, schema);
+        free_name(table, name);
+    }
+    let parents = site.parameters.item.split_last();
+    for name in parents.map_or(&[][..], |(_, parents)| parents) {
+        free_name(table, name);
+    }
+}
+
+/// A wrong guess would replace the object after an import, so the key must be certain.
+fn read_back(table: &mut Table<'_>, name: &str, schema: &Rc<Schema>) {
+    let api = table.api;
+    let is_expanded = table.rows.iter().any(|row| is_object(table, row, name));
+    let Some(wanted) = Wanted::of(api, name, schema) else {
+        return;
+    };
+    let found = wanted.in_sibling(table);
+    let Some((at, steps)) = found.filter(|_| is_expanded || !table.is_taken(name)) else {
+        return;
+    };
+    let source = &table.rows[at];
+    let id = source
+        .read
+        .as_ref()
+        .and_then(|one| references::id_steps(api, one));
+    let id = id.map(|(steps, _)| source.selection(api, name, &steps));
+    let is_name = id.is_some_and(|id| id.read.is_some_and(|one| one.shape == Shape::Integer));
+    if !wanted.keys.is_empty() || schema.shape == Shape::Integer || is_name {
+        let mut row = source.selection(api, name, &steps);
+        let because = format!("responses have this parent at `{}`", row.source());
+        row.note("field.parent", because);
+        table.rows.push(row);
+    }
+}
+
+/// Leaves the name to the path parameter.
+fn free_name(table: &mut Table<'_>, name: &str) {
+    let other = format!("{name}_details");
+    if !table.is_taken(&other)
+        && let [at] = table.select(|row| is_object(table, row, name))[..]
+    {
+        let row = &mut table.rows[at];
+        row.name = other;
+        row.note("field.parent", format!("`{name}` is the path parameter"));
+    }
+}
+
+fn is_object(table: &Table<'_>, row: &super::row::Row, name: &str) -> bool {
+    row.name == name
+        && row.is_response_only()
+        && row
+            .read
+            .as_ref()
+            .is_some_and(|one| !one.properties().is_empty())
+        && !table
+            .site
+            .named
+            .contains(&format!("{name}_in_path").as_str())
+}

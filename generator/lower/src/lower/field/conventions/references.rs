@@ -1,0 +1,171 @@
+//! Objects in requests that only carry the id of another object: `rack: {id}` becomes `rack_id`.
+
+use super::Table;
+use super::row::{self, Row};
+use crate::lower::field::projection::{self, EACH};
+use crate::lower::field::{Occurrence, compatibility};
+use crate::naming;
+use crate::openapi::{Additional, Api, Schema, Shape};
+use crate::source::Tree;
+use std::rc::Rc;
+
+#[derive(Clone, Copy, PartialEq)]
+pub enum Style {
+    Plain,
+    /// A resource identifier object, which must have its `type`.
+    JsonApi,
+}
+
+/// How a request wraps ids.
+#[derive(PartialEq)]
+struct Reference {
+    is_list: bool,
+    /// The property with the id.
+    key: String,
+    /// `type=people`, or empty.
+    constant: String,
+}
+
+pub fn collapse(table: &mut Table<'_>) {
+    let api = table.api;
+    for at in table.select(|row| row.sent.is_some() && !table.is_named(row)) {
+        let Some(reference) = of_requests(api, &table.rows[at], Style::Plain) else {
+            continue;
+        };
+        let name = id_name(&table.rows[at].name, reference.is_list);
+        let twin = table.position(&name).filter(|twin| *twin != at);
+        let twin = twin.filter(|twin| table.is_spare(&table.rows[*twin]));
+        if name != table.rows[at].name && table.is_taken(&name) && twin.is_none() {
+            continue;
+        }
+        to_ids(api, &mut table.rows[at], Style::Plain);
+        if let Some(twin) = twin {
+            let source = table.rows[twin].clone();
+            table.rows[at].read_from(api, &source, &[]);
+            table.rows[twin].is_merged = true;
+        }
+    }
+    table.remove_merged();
+}
+
+/// `owner_id` for `owner`, `tag_ids` for `tags`.
+pub fn id_name(name: &str, is_list: bool) -> String {
+    match is_list {
+        _ if name.ends_with("_id") || name.ends_with("_ids") => name.to_owned(),
+        true => format!("{}_ids", naming::singular(name)),
+        false => format!("{name}_id"),
+    }
+}
+
+/// The steps to the ids in the object or objects of a response, and whether it is a list.
+pub fn id_steps(api: &Api, response: &Rc<Schema>) -> Option<(Vec<String>, bool)> {
+    let (object, is_list) = row::element(api, response);
+    let key = id_property(api, &object)?;
+    let steps = row::steps(&[EACH, &key]);
+    Some((steps[usize::from(!is_list)..].to_vec(), is_list))
+}
+
+fn id_property(api: &Api, object: &Schema) -> Option<String> {
+    let mut found = ["id", "Id", "ID", "_id", "uuid", "pk"]
+        .into_iter()
+        .filter_map(|name| object.property(name));
+    let key = found.find(|one| row::is_key(&api.schema(&one.schema)))?;
+    Some(key.name.clone())
+}
+
+/// Turns the row into that of its ids, if it is a reference.
+pub fn to_ids(api: &Api, row: &mut Row, style: Style) {
+    let expanded = row.read.as_ref().and_then(|read| id_steps(api, read));
+    let is_list = match (of_requests(api, row, style), &expanded) {
+        (Some(reference), _) => {
+            send_ids(api, row, &reference);
+            reference.is_list
+        }
+        (None, Some((_, is_list))) if row.sent.is_none() => *is_list,
+        _ => return,
+    };
+    let is_read_as_id = (row.sent.as_ref().zip(row.read.as_ref()))
+        .is_some_and(|(sent, read)| compatibility::agree(api, sent, read));
+    match expanded {
+        Some((steps, _)) => row.read_from(api, &row.clone(), &steps),
+        None if !is_read_as_id => {
+            row.field.bodies.read = None;
+            row.refresh(api);
+        }
+        None => {}
+    }
+    row.name = id_name(&row.name, is_list);
+    row.note("field.reference", "it refers to other objects by id");
+}
+
+fn send_ids(api: &Api, row: &mut Row, reference: &Reference) {
+    let skipped = usize::from(!reference.is_list);
+    let steps = row::steps(&[EACH, &reference.key]);
+    row.change_requests(api, |whole| {
+        let outer = api.schema(&whole.schema);
+        let ids = projection::follow(api, whole, &steps[skipped..])?;
+        // The id is read-only in its own object, but not as a reference.
+        let id = Schema::clone(&api.schema(&ids.schema));
+        let argument = whole.changed(api, "id", |schema| {
+            *schema = Schema {
+                read_only: outer.read_only,
+                write_only: false,
+                create_only: outer.create_only,
+                nullable: outer.nullable,
+                deprecated: outer.deprecated,
+                default: None,
+                description: outer.description.clone(),
+                ..id
+            };
+        });
+        Some(argument)
+    });
+    let object = format!("{{{}}}", reference.constant);
+    let written = row::steps(&[EACH, &object, &reference.key]);
+    row.sent_at.extend_from_slice(&written[skipped..]);
+}
+
+/// The reference that all requests agree on.
+fn of_requests(api: &Api, row: &Row, style: Style) -> Option<Reference> {
+    row.sent.as_ref()?;
+    let bodies = &row.field.bodies;
+    let requests = bodies.create.iter().chain(&bodies.update);
+    let mut all = requests.map(|one| of_request(api, one, style));
+    let first = all.next()??;
+    all.all(|other| other.as_ref() == Some(&first))
+        .then_some(first)
+}
+
+fn of_request(api: &Api, request: &Occurrence, style: Style) -> Option<Reference> {
+    let (object, is_list) = row::element(api, &api.schema(&request.schema));
+    let key = id_property(api, &object).filter(|_| row::is_plain_object(&object))?;
+    let is_open = matches!(&object.shape, Shape::Object(one) if one.additional == Additional::Any);
+    let mut others = object.properties().iter().filter(|one| match style {
+        Style::JsonApi => one.name == "type",
+        Style::Plain => one.name != key && !api.schema(&one.schema).read_only,
+    });
+    let constant = match (others.next(), others.next()) {
+        (None, _) => String::new(),
+        (Some(only), None) => {
+            let value = only_value(&api.schema(&only.schema), style)?;
+            format!("{}={value}", only.name)
+        }
+        _ => return None,
+    };
+    let id = object.property(&key)?;
+    let is_settable = id.required || request.required || !api.schema(&id.schema).read_only;
+    (style == Style::JsonApi || is_settable && !is_open).then_some(Reference {
+        is_list,
+        key,
+        constant,
+    })
+}
+
+fn only_value(schema: &Schema, style: Style) -> Option<String> {
+    let value = match &schema.values[..] {
+        [only] => Some(only),
+        [] if style == Style::JsonApi => schema.default.as_ref().or(schema.example.as_ref()),
+        _ => None,
+    };
+    value.and_then(Tree::as_str).map(str::to_owned)
+}

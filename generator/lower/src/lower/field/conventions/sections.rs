@@ -1,0 +1,196 @@
+//! Fields that one direction has at the root of the object and the other in a section such as `settings`.
+
+use super::row::{self, Row};
+use super::{Table, references, spelling};
+use crate::lower::field::Occurrence;
+use crate::openapi::Api;
+
+/// Names of objects that group fields, and are no objects of their own.
+const SECTIONS: [&str; 18] = [
+    "attributes",
+    "config",
+    "configuration",
+    "data",
+    "detail",
+    "details",
+    "fields",
+    "info",
+    "meta",
+    "metadata",
+    "options",
+    "params",
+    "preferences",
+    "profile",
+    "properties",
+    "settings",
+    "spec",
+    "summary",
+];
+
+/// A property in a section of the response.
+struct Member {
+    /// The position of the row that contains it.
+    owner: usize,
+    steps: Vec<String>,
+    /// The name of the object that has it.
+    section: String,
+    /// Whether that object may be another one, which this one only refers to.
+    is_foreign: bool,
+    row: Row,
+}
+
+/// HAL: the members of `_embedded` are fields like those beside it.
+pub fn lift_embedded(table: &mut Table<'_>) {
+    let is_embedded = |row: &Row| {
+        row.read_at == ["_embedded"] && table.is_spare(row) && row.is_plain_object(table.api)
+    };
+    let Some(at) = table.rows.iter().position(is_embedded) else {
+        return;
+    };
+    for mut member in table.rows.remove(at).members(table.api) {
+        let twin = table.position(&member.name).map(|at| &table.rows[at]);
+        if table.is_taken(&member.name) && !twin.is_some_and(Row::is_request_only) {
+            member.name = format!("embedded_{}", member.name);
+        } else if twin.is_some() {
+            member.name = format!("{}_details", member.name);
+        }
+        member.note("field.embedded", "it is embedded in the HAL response");
+        table.rows.push(member);
+    }
+}
+
+/// Lifts the members of a request's object if responses have most of them at their root.
+pub fn unwrap_requests(table: &mut Table<'_>) {
+    let api = table.api;
+    let is_wrapper =
+        |row: &Row| row.is_request_only() && !table.is_named(row) && row.is_plain_object(api);
+    for at in table.select(is_wrapper) {
+        let wrapper = table.rows[at].clone();
+        let mut members = wrapper.members(api);
+        members.retain(|one| one.sent.is_some());
+        let partner = |member: &Row| {
+            table.rows.iter().position(|other| {
+                other.is_response_only()
+                    && spelling::is_respelled(member, other)
+                    && spelling::fits(api, member, other)
+            })
+        };
+        let partners: Vec<_> = members.iter().map(partner).collect();
+        let mut pairs = members.iter().zip(&partners);
+        let collides = pairs.any(|(one, partner)| partner.is_none() && table.is_taken(&one.name));
+        let is_section = SECTIONS.contains(&wrapper.name.as_str())
+            || table.select(|row| row.sent.is_some()).len() == 1;
+        let paired = partners.iter().flatten().count();
+        let is_reference = references::id_steps(api, &api.schema(&schema_of(&wrapper))).is_some();
+        if collides || 2 * paired <= members.len() || !is_section && (paired < 2 || is_reference) {
+            continue;
+        }
+        table.rows[at].is_merged = true;
+        for (mut member, partner) in members.into_iter().zip(partners) {
+            require_with(&mut member, &wrapper, is_section);
+            if let Some(partner) = partner {
+                member.read_from(api, &table.rows[partner], &[]);
+                table.rows[partner].is_merged = true;
+            }
+            let because = format!("only requests have it inside `{}`", wrapper.source());
+            member.note("field.section", because);
+            table.rows.push(member);
+        }
+    }
+    table.remove_merged();
+}
+
+fn schema_of(row: &Row) -> crate::source::Position {
+    let first = row.field.bodies.first();
+    first.map(|one| one.schema.clone()).unwrap_or_default()
+}
+
+/// A member of an optional object is optional.
+fn require_with(member: &mut Row, wrapper: &Row, is_section: bool) {
+    let outer = wrapper.field.bodies.create.as_ref();
+    if let (Some(own), Some(outer)) = (&mut member.field.bodies.create, outer) {
+        own.required &= outer.required || is_section && !SECTIONS.contains(&wrapper.name.as_str());
+    }
+}
+
+/// Reads flat request fields from the sections of the response, which lose them.
+pub fn read_from_sections(table: &mut Table<'_>) {
+    let (api, unread) = (table.api, table.select(Row::is_request_only));
+    if unread.is_empty() {
+        return;
+    }
+    let mut members = Vec::new();
+    for at in table.select(|row| table.is_spare(row)) {
+        collect(api, (at, &table.rows[at]), &[], &mut members);
+    }
+    let has = |member: &Member, at: usize| {
+        let own = &table.rows[at];
+        spelling::is_respelled(own, &member.row) && spelling::fits(api, own, &member.row)
+    };
+    // One equal name in an object of any name may be a coincidence.
+    let is_section = |member: &Member| {
+        let siblings = members.iter().filter(|one| one.section == member.section);
+        let repeated = siblings.filter(|one| unread.iter().any(|at| has(one, *at)));
+        SECTIONS.contains(&member.section.as_str()) || !member.is_foreign && repeated.count() > 1
+    };
+    let is_prefixed = |member: &Member, at: usize| {
+        let own = &table.rows[at];
+        let rest = own.name.strip_prefix(&member.section);
+        rest.and_then(|rest| rest.strip_prefix('_')) == Some(&member.row.name)
+            && spelling::fits(api, own, &member.row)
+    };
+    let found = unread.iter().filter_map(|&at| {
+        let mut all = members
+            .iter()
+            .filter(|one| has(one, at) && is_section(one) || is_prefixed(one, at));
+        Some((at, all.next().filter(|_| all.next().is_none())?))
+    });
+    for (at, member) in found.collect::<Vec<_>>() {
+        let row = &mut table.rows[at];
+        row.read_from(api, &member.row, &[]);
+        let because = format!("responses have it at `{}`", row.source());
+        row.note("field.section", because);
+        remove(api, &mut table.rows[member.owner], &member.steps);
+    }
+    table.remove_merged();
+}
+
+/// The members of `section`, two levels deep.
+fn collect(api: &Api, (owner, section): (usize, &Row), steps: &[String], all: &mut Vec<Member>) {
+    let Some(object) = section
+        .read
+        .as_ref()
+        .filter(|one| row::is_plain_object(one))
+    else {
+        return;
+    };
+    let is_foreign = references::id_steps(api, object).is_some();
+    let is_searched = steps.is_empty() && SECTIONS.contains(&section.name.as_str());
+    for property in object.properties() {
+        let row = section.member(api, &property.name);
+        let steps = [steps, std::slice::from_ref(&property.name)].concat();
+        if is_searched {
+            collect(api, (owner, &row), &steps, all);
+        }
+        all.push(Member {
+            owner,
+            steps,
+            section: section.name.clone(),
+            is_foreign,
+            row,
+        });
+    }
+}
+
+fn remove(api: &Api, section: &mut Row, steps: &[String]) {
+    let without = |one: &Occurrence| {
+        let rest = api.without(&api.schema(&one.schema), steps);
+        one.changed(api, &format!("without {steps:?}"), |schema| *schema = rest)
+    };
+    let bodies = &mut section.field.bodies;
+    bodies.read = bodies.read.as_ref().map(without);
+    bodies.created = bodies.created.as_ref().map(without);
+    section.refresh(api);
+    let rest = section.read.as_ref();
+    section.is_merged = rest.is_some_and(|one| one.properties().is_empty());
+}

@@ -1,0 +1,144 @@
+//! Properties that a request schema has only because responses share it.
+
+use super::row::Row;
+use super::{Table, noise};
+use crate::lower::field::Occurrence;
+use crate::openapi::{Api, Schema, Shape};
+use crate::source::Tree;
+
+/// The rule of an attribute that every update sends, also unchanged or computed.
+pub const REPEATED: &str = "sent.repeated";
+/// The rule of a computed attribute that an update sends back if it replaces the whole object.
+pub const ECHOED: &str = "sent.echoed";
+
+const CREATION: [&str; 9] = [
+    "created_at",
+    "created_by",
+    "created_date",
+    "created_on",
+    "created_time",
+    "create_time",
+    "creation_date",
+    "creation_time",
+    "date_created",
+];
+const MODIFICATION: [&str; 13] = [
+    "date_modified",
+    "date_updated",
+    "last_modified",
+    "last_modified_at",
+    "last_modified_by",
+    "last_modified_date",
+    "last_updated",
+    "modified_at",
+    "modified_by",
+    "update_time",
+    "updated_at",
+    "updated_by",
+    "updated_on",
+];
+const OBJECT_META: [&str; 7] = [
+    "creation_timestamp",
+    "deletion_grace_period_seconds",
+    "deletion_timestamp",
+    "generation",
+    "managed_fields",
+    "self_link",
+    "uid",
+];
+
+pub(super) fn withhold(table: &mut Table<'_>) {
+    let (api, shapes) = (table.api, table.shapes);
+    let has = |names: &[&str]| names.iter().all(|name| table.position(name).is_some());
+    let is_kubernetes = has(&["api_version", "kind", "metadata"]);
+    let is_object_meta = has(&["resource_version", "managed_fields"]);
+    let is_shared = (shapes.request().zip(shapes.read.as_ref()))
+        .is_some_and(|(request, response)| request.position == response.position);
+    let is_audited = is_shared && table.site.is_root;
+    for at in table.select(|row| row.sent.is_some() && row.read.is_some() && !table.is_named(row)) {
+        let row = &mut table.rows[at];
+        let name = row.name.as_str();
+        let (rule, because) = match name {
+            _ if is_required(row) => continue,
+            "status" if is_kubernetes => ("field.server_owned", "it is the observed state"),
+            _ if is_object_meta && OBJECT_META.contains(&name) => {
+                ("field.server_owned", "the server maintains this metadata")
+            }
+            _ if row.read_at == ["_embedded"] || noise::own_link(api, row).is_some() => (
+                "field.server_owned",
+                "the server adds links and related objects",
+            ),
+            _ if is_audited && MODIFICATION.contains(&name) => {
+                ("field.server_owned", "the server records each change")
+            }
+            _ if is_audited && CREATION.contains(&name) => {
+                (ECHOED, "the server records the creation")
+            }
+            _ if is_filled_by_server(api, row) => {
+                ("field.server_owned", "all its properties are read-only")
+            }
+            _ => continue,
+        };
+        row.change_requests(api, |_| None);
+        row.note(rule, because);
+    }
+    if is_kubernetes && table.site.is_root {
+        fix_type(table);
+    }
+}
+
+fn is_required(row: &Row) -> bool {
+    let bodies = &row.field.bodies;
+    let mut requests = bodies.create.iter().chain(&bodies.update);
+    requests.any(|one| one.required)
+}
+
+/// Whether a request can set nothing in it. One that requires its id is a reference.
+fn is_filled_by_server(api: &Api, row: &Row) -> bool {
+    let is_filled = |sent: &Schema| {
+        let mut properties = sent.properties().iter();
+        super::row::is_plain_object(sent)
+            && properties
+                .all(|one| api.schema(&one.schema).read_only && !(one.required && one.name == "id"))
+    };
+    let bodies = &row.field.bodies;
+    let mut requests = bodies.create.iter().chain(&bodies.update);
+    requests.all(|one| is_filled(&super::row::element(api, &api.schema(&one.schema)).0))
+}
+
+/// `apiVersion` and `kind` are constants where the schema states its group, version and kind.
+fn fix_type(table: &mut Table<'_>) {
+    let api = table.api;
+    let stated = table
+        .shapes
+        .request()
+        .map(|request| api.keyword(&request.position, "x-kubernetes-group-version-kind"));
+    let Some([only]) = stated.iter().flatten().next().map(Tree::elements) else {
+        return;
+    };
+    let text = |name| only.get(name).and_then(Tree::as_str).unwrap_or_default();
+    let version = format!("{}/{}", text("group"), text("version"));
+    for (name, value) in [
+        ("api_version", version.trim_start_matches('/')),
+        ("kind", text("kind")),
+    ] {
+        let found = table.position(name).filter(|_| !value.is_empty());
+        let Some(at) = found.filter(|at| !table.is_named(&table.rows[*at])) else {
+            continue;
+        };
+        table.rows[at].change_requests(api, |one| {
+            let constant = one.changed(api, value, |schema| {
+                schema.shape = Shape::String;
+                schema.values = vec![Tree::String(value.into())];
+            });
+            Some(Occurrence {
+                required: true,
+                ..constant
+            })
+        });
+        table.rows[at].note(
+            "field.constant",
+            "the schema states its group, version and kind",
+        );
+    }
+}

@@ -1,0 +1,43 @@
+//! Property paths that may lead through each element of an array: `roles.*.id`.
+
+use super::Occurrence;
+use crate::infer;
+use crate::openapi::{Api, Schema, Shape};
+
+/// The step for each element of an array.
+pub const EACH: &str = "*";
+
+/// What `path` selects in the object `body`.
+pub fn in_body(api: &Api, body: &Schema, path: &[String]) -> Option<Occurrence> {
+    let (first, rest) = path.split_first()?;
+    follow(api, &body.property(first)?.into(), rest)
+}
+
+/// What `steps` select in `whole`. It is required if everything on the way is.
+pub fn follow(api: &Api, whole: &Occurrence, steps: &[String]) -> Option<Occurrence> {
+    let Some((step, rest)) = steps.split_first() else {
+        return Some(whole.clone());
+    };
+    let outer = api.schema(&whole.schema);
+    let Shape::Array(Some(element)) = &outer.shape else {
+        let object = infer::flat(api, &whole.schema);
+        let mut inner = follow(api, &object.property(step)?.into(), rest)?;
+        inner.required &= whole.required && !outer.nullable;
+        return Some(inner);
+    };
+    let element = Occurrence {
+        required: true,
+        schema: element.clone(),
+    };
+    let selected = follow(api, &element, rest).filter(|_| step == EACH)?;
+    Some(whole.changed(api, &format!("{steps:?}"), |list| {
+        list.shape = Shape::Array(Some(selected.schema));
+        (list.example, list.default) = (None, None);
+    }))
+}
+
+/// The path of the array whose elements `path` goes through, or all of it.
+pub fn before_each(path: &[String]) -> &[String] {
+    let each = path.iter().skip(1).position(|step| step == EACH);
+    &path[..each.map_or(path.len(), |at| at + 1)]
+}
