@@ -5,10 +5,12 @@ mod answers;
 mod calls;
 mod changes;
 mod choices;
+mod conventions;
 mod endings;
 mod envelopes;
 mod identity;
 mod parts;
+mod rules;
 mod unknown;
 
 use generator::declared;

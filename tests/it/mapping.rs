@@ -310,7 +310,7 @@ fn the_schema_and_the_reader_refuse_wrong_mappings() {
         "provider: {specs: [{prefix: /a}]}",
         "generate: {tests: true}",
         "rules: [{ignore: true}]",
-        "rules: [{match: 'a:b', rename: c}]",
+        "rules: [{match: 'a:b', at: c}]",
         "resources: {a: {timeouts: {create: soon}}}",
         "resources: {a: {then: [{call: b, wen: create}]}}",
         "resources: {a: {attributes: {b: {sensitive: yes}}}}",

@@ -210,7 +210,7 @@ blocks! {
         "arrays": COLLECTION => "Arrays without `uniqueItems`. Default: `list`.";
         "unique": COLLECTION => "Arrays with `uniqueItems`. Default: `set`.";
     }
-    RULE + SETTINGS ["match"]: "Settings for all attributes that match. A setting skips the attributes that it does not fit." {
+    RULE + ATTRIBUTE + SETTINGS ["match"]: "Settings for all attributes that match. A setting skips the attributes that it does not fit." {
         "match": Text => "`RESOURCE:ATTRIBUTE`, in quotes. `*` matches within a name, `**` any number of nesting levels, `{a,b}` either.";
         "where": Map(&Any) => "Schema keywords or vendor extensions that the property must all have: `{format: password}`. `false` also matches an absent one.";
     }
@@ -251,10 +251,10 @@ blocks! {
         "upgrades": Map(&Object(&UPGRADE)) => "How to upgrade a state, by its old version in quotes.";
         "moved_from": TEXTS => "Earlier names of the resource, for `moved` blocks.";
     }
-    ATTRIBUTE + SETTINGS: "One attribute." {
+    ATTRIBUTE + SETTINGS: "One attribute. Rules take these keys too." {
         "rename": Text => "Its new name.";
         "rename_from": Text => "The API property that gets this entry's name.";
-        "from": Text => "Its property in responses: API names with dots, or a JSON pointer.";
+        "from": Text => "Its property in responses: API names with dots, or a JSON pointer. `*` is each element of a list: `roles.*.id`.";
         "to": Text => "Its property in requests.";
         "extra": Flag => "Adds an attribute that the API does not have, for hooks and fixed bodies. It is an optional string unless you say otherwise.";
         "version": Value::Name => "Adds a number attribute of this name that tracks changes of a write-only value.";
@@ -262,7 +262,7 @@ blocks! {
         "variants": Words(&["nested", "flat"]) => "A `oneOf` becomes an attribute per variant (the default), or one flat object.";
         "max_depth": Whole(1, 10) => "How often a recursive schema is expanded before it becomes JSON text.";
     }
-    SETTINGS: "What both an attribute's entry and a rule can set." {
+    SETTINGS: "Further keys of an attribute's entry and of a rule." {
         "ignore": Flag => "Leaves the attribute out. `false` undoes a rule.";
         "required": Flag => "It must be configured.";
         "optional": Flag => "It may be configured.";

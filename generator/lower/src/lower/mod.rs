@@ -94,7 +94,7 @@ pub fn lower_after(
     let undeleted = Undeleted::default();
     let uncalled = Uncalled::default();
     let calls = Calls::new(api);
-    let rules = rules::Rules::new(api, &mapping.rules);
+    let rules = rules::Rules::new(api, mapping);
     let pinned = previous.map(|previous| previous::Pinned::new(api, previous));
     let objects = Rc::new(Objects::new(pinned.unwrap_or_default()));
     let context = Context {

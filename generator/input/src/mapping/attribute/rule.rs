@@ -33,6 +33,19 @@ impl Rule {
             .any(|pattern| glob::segments(pattern, address, '.'))
     }
 
+    /// The attribute patterns without a wildcard, which may name an attribute that does not exist yet.
+    pub fn literal_addresses(&self) -> impl Iterator<Item = &String> {
+        self.attributes.iter().filter(|one| !one.contains('*'))
+    }
+
+    /// Whether a pattern spells out the attribute's own name.
+    pub fn spells_out(&self, address: &str) -> bool {
+        let name = address.rsplit('.').next();
+        self.attributes
+            .iter()
+            .any(|one| one.rsplit('.').next() == name)
+    }
+
     /// The record that this rule set `keys`.
     pub fn reason(&self, keys: &[&str]) -> Reason {
         Reason {
@@ -43,7 +56,8 @@ impl Rule {
 }
 
 /// Keys that decide the same thing: one of them overrides all of them.
-const RIVALS: [&[&str]; 3] = [
+const RIVALS: [&[&str]; 4] = [
+    &["from", "rename_from"],
     &[
         "required", "optional", "computed", "default", "const", "hide",
     ],
@@ -63,9 +77,8 @@ pub fn combine(
         let higher = written.len();
         let mut taken = Vec::new();
         // In the table's order, where `optional` precedes the keys that depend on it.
-        for key in keys::SETTINGS
-            .names()
-            .into_iter()
+        for key in (keys::SETTINGS.own.iter().chain(keys::ATTRIBUTE.own))
+            .map(|key| key.name)
             .filter(|key| keys.contains(key))
         {
             let overridden = written[..higher].iter().any(|(other, _)| {
@@ -117,7 +130,7 @@ impl Reader<'_> {
     fn rule(&mut self, tree: &Tree, position: Position) -> Option<Rule> {
         let known = self.members(tree, &position, &keys::RULE).len();
         let settings = self.attribute(
-            &crate::mapping::read::shape::part(tree, &keys::SETTINGS),
+            &crate::mapping::read::shape::part(tree, &keys::ATTRIBUTE),
             &position,
         );
         let Some(pattern) = tree.get("match").filter(|_| !settings.written.is_empty()) else {

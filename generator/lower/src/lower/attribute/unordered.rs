@@ -31,18 +31,21 @@ const MEMBERSHIPS: [&str; 17] = [
 ];
 
 /// The same, of scalars only.
-const SCALARS: [&str; 24] = [
+const SCALARS: [&str; 29] = [
     "allowlist",
     "audiences",
+    "blacklist",
     "blocklist",
     "capabilities",
     "categories",
     "cidrs",
     "countries",
+    "denylist",
     "emails",
     "events",
     "features",
     "ids",
+    "ips",
     "keywords",
     "methods",
     "origins",
@@ -53,24 +56,36 @@ const SCALARS: [&str; 24] = [
     "topics",
     "types",
     "units",
+    "uris",
     "usernames",
     "uuids",
+    "whitelist",
     "words",
 ];
 
 /// Words of sequences.
-const ORDERED: [&str; 20] = [
+const ORDERED: [&str; 31] = [
+    "algorithms",
     "args",
+    "backends",
     "chain",
+    "ciphers",
     "columns",
     "command",
+    "dns",
     "fallback",
+    "fields",
+    "hints",
+    "languages",
+    "locales",
+    "nameserver",
     "order",
     "ordered",
     "path",
     "pipeline",
     "preferred",
     "priority",
+    "protocols",
     "ranking",
     "rule",
     "rules",
@@ -80,6 +95,7 @@ const ORDERED: [&str; 20] = [
     "stages",
     "step",
     "steps",
+    "suites",
 ];
 
 /// Why the argument `name` is unordered, if it is.

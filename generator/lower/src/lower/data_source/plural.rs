@@ -136,6 +136,10 @@ fn elements(
     let shapes = Shapes::read_only(schema.clone());
     // Elements are nested in the list, where Terraform reserves no names.
     let scope = context.scope(vec![schema.position.clone(); 2], &proposal.noun, own);
+    let settings = context
+        .rules
+        .of(Owner::DataSource, &[&proposal.name, name], &shapes, own);
+    let scope = settings.reshape(&shapes, scope);
     let AttributeTree {
         mut attributes,
         scope,
@@ -147,9 +151,6 @@ fn elements(
         }
         false => AttributeTree::lower(context.api, &shapes, scope, &proposal.name, sink),
     };
-    let settings = context
-        .rules
-        .of(Owner::DataSource, &[&proposal.name, name], &shapes, own);
     // The resource's entries know `provider` as `bed_provider`; inside a list, the name is free.
     let aliases = attributes
         .keys()

@@ -44,8 +44,9 @@ pub fn add(
     }
     let shapes = Shapes::read_only(schema.clone());
     let scope = context.scope(vec![schema.position.clone()], noun, own);
-    let mut tree = AttributeTree::lower(api, &shapes, scope, name, sink);
     let settings = context.rules.of(Owner::DataSource, &[name], &shapes, own);
+    let scope = settings.reshape(&shapes, scope);
+    let mut tree = AttributeTree::lower(api, &shapes, scope, name, sink);
     settings.settle_secrets(&tree.attributes, &tree.scope);
     settings.apply(&mut tree.attributes, sink);
     tree::record_dropped(provider, &type_name, &tree.take_dropped());

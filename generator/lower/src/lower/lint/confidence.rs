@@ -124,7 +124,8 @@ fn mostly_unread(resource: &Resource) -> Option<Vec<&str>> {
     });
     let (unread, read): (Vec<_>, Vec<_>) =
         arguments.partition(|(_, one)| one.returned == Returned::Never);
-    (unread.len() > read.len()).then(|| unread.iter().map(|(name, _)| name.as_str()).collect())
+    (unread.len() > read.len().max(1))
+        .then(|| unread.iter().map(|(name, _)| name.as_str()).collect())
 }
 
 /// Optional parameters are left out, which leaves little of a create that has no body.

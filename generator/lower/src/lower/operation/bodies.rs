@@ -98,7 +98,10 @@ impl<'a> Bodies<'a> {
             bare_list: None,
         };
         bodies.shapes = bodies.schemas(subject, crud);
-        if subject.context.mapping.follows(Rule::BareLists) && proposal.form != infer::Form::Item {
+        if subject.context.mapping.follows(Rule::BareLists)
+            && crud.reading.listed.is_none()
+            && !read.path.ends_with('}')
+        {
             bodies.bare_list =
                 BareList::wrap(api, &mut bodies.shapes, &bodies.position, &proposal.noun);
             if let (Some(_), Some(object)) = (&bodies.bare_list, &bodies.shapes.read) {

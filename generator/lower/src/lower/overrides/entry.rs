@@ -307,7 +307,18 @@ fn at(
             }
             relations::follow(attributes, name, still.then_some(called));
             relations::follow_value(attributes, name, Some(called));
-            if attributes.contains_key(called) {
+            if let Some(other) = attributes.get(called) {
+                // Two path parameters then share one attribute.
+                let is_required = |one: &Attribute| {
+                    one.presence == Presence::Required && address::is_id_kind(&one.kind)
+                };
+                if attribute.sent == Sent::Never
+                    && is_required(&attribute)
+                    && is_required(other)
+                    && other.replaces
+                {
+                    return Ok(());
+                }
                 return Err(Refusal::Taken(called.to_owned()));
             }
             attributes.insert(called.to_owned(), attribute);

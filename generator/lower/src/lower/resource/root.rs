@@ -32,6 +32,14 @@ impl<'a> Root<'a> {
         let mut scope = subject.scope(&bodies.object.position, updatable);
         scope.only = variant.map(str::to_owned);
         scope.parameters = PathParameters::of(context.api, crud.create, crud.reading.named).into();
+        // Rules also match a split variant by the name of its entry.
+        let entry = variant
+            .and(own)
+            .map_or(name.clone(), |own| own.position.pointer.last());
+        let settings = context
+            .rules
+            .of(Owner::Resource, &[name, &entry], &bodies.shapes, own);
+        let scope = settings.reshape(&bodies.shapes, scope);
         let mut tree = AttributeTree::lower(context.api, &bodies.shapes, scope, name, sink);
         let mut reasons = proposal.reasons.clone();
         reasons.extend(tree.prune_resource(name, own, sink)?);
@@ -42,13 +50,6 @@ impl<'a> Root<'a> {
             scope,
         } = tree;
         max_depth::report(&scope, &attributes, name, own, sink);
-        // Rules also match a split variant by the name of its entry.
-        let entry = variant
-            .and(own)
-            .map_or(name.clone(), |own| own.position.pointer.last());
-        let settings = context
-            .rules
-            .of(Owner::Resource, &[name, &entry], &bodies.shapes, own);
         let named = settings.named(&attributes);
         reasons.extend(noise::leave_out(&mut attributes, &scope, &|address| {
             named.contains(address)

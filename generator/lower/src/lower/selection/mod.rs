@@ -1,5 +1,6 @@
 //! Which proposals become part of the provider, and under which names: the mapping decides.
 
+mod bare_list;
 pub mod entities;
 pub mod extent;
 pub mod former_names;
@@ -9,6 +10,7 @@ use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, Proposal};
 use crate::lower::body::envelope;
 use crate::lower::reference::{lookup, methods};
+use crate::mapping::version::Rule;
 use crate::mapping::{Mapping, Placed, ResourceMapping, Step};
 use crate::openapi::{self, Api};
 use crate::source::glob;
@@ -54,6 +56,9 @@ pub fn select(
         }
         let proposal = &mut proposals[index];
         rename(proposal, name, resource);
+        if mapping.follows(Rule::BareLists) {
+            bare_list::make_singleton(api, proposal, resource);
+        }
         replace_operations(api, proposal, resource, decided, sink);
         refuse_deleting_then(api, proposal, resource, sink);
         for step in &resource.skip {

@@ -102,6 +102,12 @@ fn keys_of(word: &str) -> Option<&'static [&'static str]> {
     found.map(|(_, keys)| *keys)
 }
 
+/// `owner` for `owner_details`.
+pub fn twin_of(name: &str) -> Option<&str> {
+    let (stem, end) = name.rsplit_once('_')?;
+    TWINS.contains(&end).then_some(stem)
+}
+
 fn split_key(name: &str) -> (&str, &'static [&'static str]) {
     let split = name.rsplit_once('_');
     let keyed = split.and_then(|(stem, word)| Some((stem, keys_of(word)?)));
@@ -133,9 +139,7 @@ impl<'a> Wanted<'a> {
     }
 
     fn is_about(&self, row: &Row) -> bool {
-        let twin = row.name.rsplit_once('_');
-        let twin = twin.filter(|(_, end)| TWINS.contains(end));
-        let stem = twin.map_or(split_key(&row.name).0, |(stem, _)| stem);
+        let stem = twin_of(&row.name).unwrap_or(split_key(&row.name).0);
         is_same_noun(self.stem, stem)
     }
 
@@ -144,7 +148,7 @@ impl<'a> Wanted<'a> {
         let keys = split_key(&row.name).1;
         let is_id = |keys: &[&str]| keys.contains(&"id");
         match (self.keys, keys) {
-            ([], []) => self.is_list && !TWINS.iter().any(|end| row.name.ends_with(end)),
+            ([], []) => self.is_list && twin_of(&row.name).is_none(),
             ([], other) => is_id(other) || self.hints().any(|hint| other.contains(&hint)),
             (own, []) => is_id(own) && self.scalar.shape != Shape::String || is_name(own),
             (own, other) => own == other,
@@ -202,6 +206,8 @@ impl<'a> Wanted<'a> {
         let scalars: Vec<_> = properties
             .map(|one| (snake(&one.name), &one.name, api.schema(&one.schema)))
             .filter(|(_, _, schema)| row::is_key(schema) && !schema.write_only)
+            // With "ID or name", the value may be one that this key lacks.
+            .filter(|(_, _, schema)| !schema.nullable || !self.description.contains(" or "))
             .collect();
         let own = naming::singular(self.stem);
         // In a row of a join table, `team_id` is the team and `id` is the row.
@@ -220,7 +226,10 @@ impl<'a> Wanted<'a> {
         let example = self.scalar.example.as_ref();
         let by_example = || {
             let shows = |schema: &Schema| example.is_some() && schema.example.as_ref() == example;
-            let shown: Vec<_> = scalars.iter().filter(|one| shows(&one.2)).collect();
+            let shown: Vec<_> = scalars
+                .iter()
+                .filter(|one| keys_of(&one.0).is_some() && shows(&one.2))
+                .collect();
             (shown.len() == 1).then(|| shown[0].1.clone())
         };
         let is_content = CONTENTS.contains(&self.stem.rsplit('_').next().unwrap_or_default());

@@ -3,7 +3,7 @@
 //! `attribute::noise` removes the marked attributes once it is known which of them the mapping names.
 
 use super::row::{self, Row};
-use super::{Table, references};
+use super::{Table, expanded, references};
 use crate::lower::field::secrets;
 use crate::naming;
 use crate::openapi::{Api, Schema, Shape};
@@ -65,7 +65,8 @@ pub(super) fn mark(table: &mut Table<'_>) {
         } else if row.name == "managed_fields" && table.position("resource_version").is_some() {
             "it is the server's record of field managers"
         } else if let Some(ids) = ids_of_copy(table, &row) {
-            keep(table, &row, Some(ids));
+            let has_twin = expanded::twin_of(&row.name).is_some_and(|name| table.is_taken(name));
+            keep(table, &row, Some(ids).filter(|_| !has_twin));
             "it is a copy of another object"
         } else {
             continue;
@@ -117,7 +118,7 @@ fn ids_of_copy(table: &Table<'_>, row: &Row) -> Option<(String, Vec<String>)> {
     let read = row.read.as_ref().filter(|_| site.is_root)?;
     let (steps, is_list) = references::id_steps(api, read)?;
     let object = row::element(api, read).0;
-    let name = row.name.trim_end_matches("_details");
+    let name = expanded::twin_of(&row.name).unwrap_or(&row.name);
     let noun = naming::singular(name);
     let schema = object.name().and_then(|name| naming::attribute(&name).ok());
     let is_elsewhere = |name: &str| {
@@ -125,6 +126,7 @@ fn ids_of_copy(table: &Table<'_>, row: &Row) -> Option<(String, Vec<String>)> {
         ends.any(|end| site.collections.contains(end) || ROLES.contains(&end))
     };
     let is_copy = name != row.name
+        && (table.is_taken(name) || site.parameters.item.iter().any(|one| one == name))
         || row.read_at[0] == "_embedded"
         || is_elsewhere(&noun)
         || schema.is_some_and(|name| is_elsewhere(&name));

@@ -2,25 +2,46 @@
 //! be an error in an attribute's own entry is skipped here.
 
 use super::Owner;
+use crate::lower::attribute::relocated;
 use crate::lower::overrides::constraints::{self, innermost};
-use crate::lower::overrides::retype;
-use crate::mapping::{AttributeMapping, Order};
+use crate::lower::overrides::retype::{self, Around};
+use crate::mapping::{AttributeMapping, Container, Order, Typed};
 use crate::model::{Attribute, Clear, Equality, Form, Kind, Presence, Sent};
+
+/// What has the attribute.
+#[derive(Clone, Copy)]
+pub struct Target {
+    pub owner: Owner,
+    pub around: Around,
+    /// Whether `type: set` fits every list.
+    pub is_strict: bool,
+    /// Whether `rename`, `own` and `version` reach the passes that need them.
+    pub is_followed: bool,
+}
 
 /// The keys of `rule` that fit. `outcome` is the attribute with its final type and presence; without
 /// it, only keys that do not depend on them are returned.
 pub fn keys<'r>(
     rule: &'r AttributeMapping,
-    owner: Owner,
+    target: Target,
     attribute: &Attribute,
     outcome: Option<&Attribute>,
 ) -> Vec<&'r str> {
+    let owner = target.owner;
+    let is_tracked = target.is_followed && target.around == Around::Object;
     let is_input = owner != Owner::DataSource && attribute.presence != Presence::Computed;
     let is_path = attribute.presence == Presence::Required && attribute.sent == Sent::Never;
     let fits = |key: &&str| match *key {
         "ignore" => true,
         _ if attribute.presence == Presence::Constant => false,
         "sensitive" | "description" | "deprecated" => true,
+        "from" | "rename_from" | "to" => relocated::unmet(rule, Some(attribute)).is_none(),
+        "variants" | "max_depth" => attribute.kind.object().is_some() && owner != Owner::Call,
+        "extra" => false,
+        "rename" => target.is_followed || owner == Owner::DataSource,
+        "version" => is_tracked && outcome.is_some_and(|one| one.write_only),
+        "own" => is_tracked && is_input && outcome.is_some_and(has_distinct_elements),
+        "type" if target.is_strict && is_set_of_list(rule, attribute) => true,
         "type" => rule.of.is_some_and(|of| retype::fits(attribute, of)),
         "read" => owner != Owner::Call,
         "write_only" => {
@@ -43,6 +64,46 @@ pub fn keys<'r>(
         .map(|(key, _)| &**key)
         .filter(fits)
         .collect()
+}
+
+fn has_distinct_elements(attribute: &Attribute) -> bool {
+    let is_keyed = matches!(
+        attribute.equality,
+        Equality::KeyedBy(_) | Equality::MatchedBy(_)
+    );
+    match &attribute.kind {
+        Kind::List(element) | Kind::Set(element) => element.object().is_none() || is_keyed,
+        kind => matches!(kind, Kind::Map(_)),
+    }
+}
+
+/// Whether `type` leaves the attributes of the elements as they are.
+pub fn keeps_elements(rule: &AttributeMapping) -> bool {
+    matches!(rule.of, Some(Typed::Many(_, None)))
+}
+
+fn is_set_of_list(entry: &AttributeMapping, attribute: &Attribute) -> bool {
+    entry.of == Some(Typed::Many(Container::Set, None)) && matches!(attribute.kind, Kind::List(_))
+}
+
+/// Terraform's sets cannot have computed members, so a rule's `type: set` makes such a list unordered.
+pub fn relax_set(entry: &mut AttributeMapping, attribute: &Attribute) {
+    let is_set = entry.typed_by_rule && is_set_of_list(entry, attribute);
+    if is_set
+        && entry
+            .of
+            .take_if(|of| !retype::fits(attribute, *of))
+            .is_some()
+    {
+        entry.order.get_or_insert(match &attribute.equality {
+            Equality::KeyedBy(key) | Equality::MatchedBy(key) => Order::Key(key.clone()),
+            _ => Order::Ignored,
+        });
+        let because = "the API completes its elements, so `type: set` gives a list in any order";
+        entry
+            .reasons
+            .push(crate::infer::reason("collection.computed_members", because));
+    }
 }
 
 fn fits_in_plans(key: &str, rule: &AttributeMapping, attribute: &Attribute) -> bool {

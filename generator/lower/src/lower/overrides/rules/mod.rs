@@ -5,17 +5,19 @@
 
 mod condition;
 mod fit;
+mod structure;
 
+use super::retype::Around;
 use super::{constraints, entry};
 use crate::diagnostic::{Code, Diagnostic, Sink, nearest};
 use crate::lower::attribute::address;
 use crate::lower::attribute::scope::Scope;
 use crate::lower::field::per_body::Shapes;
-use crate::mapping::{AttributeMapping, ResourceMapping, Rule, combine};
-use crate::model::{Attribute, AttributeMap, Provider, Reason};
+use crate::mapping::{AttributeMapping, Mapping, ResourceMapping, Rule, combine, version};
+use crate::model::{Attribute, AttributeMap, Kind, Provider, Reason};
 use crate::openapi::{Api, Schema};
 use crate::source::Position;
-use std::cell::Cell;
+use std::cell::{Cell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
@@ -44,9 +46,39 @@ enum Reach {
 struct Tracked<'a> {
     rule: &'a Rule,
     reach: Cell<Reach>,
+    /// The keys that have fitted some attribute.
+    fitted: RefCell<BTreeSet<String>>,
 }
 
 impl Tracked<'_> {
+    fn keys(&self) -> impl Iterator<Item = &str> {
+        self.rule.settings.written.iter().map(|(key, _)| &**key)
+    }
+
+    fn record(&self, keys: &[&str]) {
+        self.fitted
+            .borrow_mut()
+            .extend(keys.iter().map(|key| (*key).to_owned()));
+    }
+
+    /// Warns of the keys that fit nowhere in a rule whose other keys do.
+    fn report_keys(&self, sink: &mut Sink) {
+        for key in self
+            .keys()
+            .filter(|key| !self.fitted.borrow().contains(*key))
+        {
+            let message = format!(
+                "`{key}` of the rule `{}` applies to none of the attributes that it matches",
+                self.rule.selector
+            );
+            sink.push(
+                Diagnostic::warning(Code::RuleUnmatched, message)
+                    .at(&self.rule.position.child(key), "")
+                    .help("remove it, or write it under `attributes` of one resource to see why"),
+            );
+        }
+    }
+
     fn passes(&self, stage: Reach, holds: bool) -> bool {
         if holds {
             self.reach.set(self.reach.get().max(stage));
@@ -59,17 +91,21 @@ impl Tracked<'_> {
 pub struct Rules<'a> {
     api: &'a Api,
     all: Vec<Tracked<'a>>,
+    /// See [`version::Rule::CompleteRules`].
+    is_strict: bool,
 }
 
 impl<'a> Rules<'a> {
-    pub fn new(api: &'a Api, rules: &'a [Rule]) -> Self {
+    pub fn new(api: &'a Api, mapping: &'a Mapping) -> Self {
         let tracked = |rule| Tracked {
             rule,
             reach: Cell::new(Reach::Nothing),
+            fitted: RefCell::default(),
         };
         Self {
             api,
-            all: rules.iter().map(tracked).collect(),
+            all: mapping.rules.iter().map(tracked).collect(),
+            is_strict: mapping.follows(version::Rule::CompleteRules),
         }
     }
 
@@ -96,6 +132,9 @@ impl<'a> Rules<'a> {
             schemas: shapes.all().filter(|_| conditional).cloned().collect(),
             own,
             rules,
+            is_strict: self.is_strict,
+            is_followed: false,
+            skipped: RefCell::default(),
         }
     }
 
@@ -117,10 +156,15 @@ impl<'a> Rules<'a> {
                 format!("did you mean `{name}`?")
             })
         };
-        for Tracked { rule, reach } in &self.all {
+        for tracked @ Tracked { rule, reach, .. } in &self.all {
             let (resource, attribute) = rule.selector.split_once(':').unwrap_or_default();
             let (key, what, help) = match reach.get() {
-                Reach::Effect => continue,
+                Reach::Effect => {
+                    if self.is_strict {
+                        tracked.report_keys(sink);
+                    }
+                    continue;
+                }
                 Reach::Nothing => {
                     let names = all.clone().map(|(name, _)| name.to_owned());
                     (
@@ -175,6 +219,11 @@ pub struct Settings<'a> {
     schemas: Vec<Rc<Schema>>,
     own: Option<&'a ResourceMapping>,
     rules: Vec<&'a Tracked<'a>>,
+    is_strict: bool,
+    /// Whether the later passes get [`Settings::completed`].
+    pub is_followed: bool,
+    /// Keys that do not fit an attribute which their rule spells out.
+    skipped: RefCell<BTreeSet<String>>,
 }
 
 impl Settings<'_> {
@@ -206,7 +255,10 @@ impl Settings<'_> {
                 because: format!("`{address}` is left out: {}", reason.because),
             })
         });
-        reasons.collect()
+        let skipped = self.skipped.take().into_iter();
+        reasons
+            .chain(skipped.map(|because| crate::infer::reason("mapping.rule_skipped", because)))
+            .collect()
     }
 
     /// Forgets the likely secrets that the mapping decides, also by hiding what is around them.
@@ -245,7 +297,14 @@ impl Settings<'_> {
             .map(|own| own.attributes.clone())
             .unwrap_or_default();
         if !self.rules.is_empty() {
-            self.walk(attributes, "", &self.schemas, &mut entries);
+            self.skipped.take();
+            self.walk(
+                attributes,
+                ("", Around::Object),
+                &self.schemas,
+                &mut entries,
+            );
+            self.add_extras(attributes, &mut entries);
         }
         entries
     }
@@ -253,7 +312,7 @@ impl Settings<'_> {
     fn walk(
         &self,
         attributes: &AttributeMap,
-        prefix: &str,
+        (prefix, around): (&str, Around),
         schemas: &[Rc<Schema>],
         entries: &mut Entries,
     ) {
@@ -261,13 +320,17 @@ impl Settings<'_> {
         for (name, attribute) in attributes {
             let address = format!("{prefix}{name}");
             let places = condition::places(self.api, &objects, attribute);
-            let mut entry = self.combined(&address, attribute, &places);
+            let mut entry = self.combined(&address, (attribute, around), &places);
             if let Some(nested) = attribute.kind.object() {
                 let inner = match attribute.inline {
                     true => objects.clone(),
                     false => places.iter().map(|place| self.api.schema(place)).collect(),
                 };
-                self.walk(nested, &format!("{address}."), &inner, entries);
+                let around = match attribute.kind {
+                    Kind::Object(_) => around,
+                    _ => Around::Collection,
+                };
+                self.walk(nested, (&format!("{address}."), around), &inner, entries);
                 // An object that loses all its members goes with them.
                 let ignored = |name| {
                     entries
@@ -300,11 +363,24 @@ impl Settings<'_> {
         self.entry(address).is_some() || self.has_entry_inside(address)
     }
 
+    fn note_skipped(&self, address: &str, layers: &[(&Rule, Vec<&str>)]) {
+        for (rule, fitting) in layers.iter().filter(|(rule, _)| rule.spells_out(address)) {
+            let keys = rule.settings.written.iter().map(|(key, _)| &**key);
+            for key in keys.filter(|key| *key != "ignore" && !fitting.contains(key)) {
+                let because = format!(
+                    "in the rule `{}`, `{key}` does not apply to `{address}`",
+                    rule.selector
+                );
+                self.skipped.borrow_mut().insert(because);
+            }
+        }
+    }
+
     /// The entry that results for one attribute, if a rule applies to it.
     fn combined(
         &self,
         address: &str,
-        attribute: &Attribute,
+        (attribute, around): (&Attribute, Around),
         places: &[Position],
     ) -> Option<AttributeMapping> {
         let matching = self.rules.iter().filter(|one| {
@@ -316,13 +392,23 @@ impl Settings<'_> {
         });
         let matching: Vec<_> = matching.collect();
         let own = self.entry(address);
+        let target = fit::Target {
+            owner: self.owner,
+            around,
+            is_strict: self.is_strict,
+            is_followed: self.is_followed,
+        };
         let layers = |outcome: Option<&Attribute>| -> Vec<(&Rule, Vec<&str>)> {
             let all = matching.iter().map(|one| {
-                let mut keys = fit::keys(&one.rule.settings, self.owner, attribute, outcome);
+                let mut keys = fit::keys(&one.rule.settings, target, attribute, outcome);
+                one.record(&keys);
                 one.passes(Reach::Effect, !keys.is_empty());
                 keys.retain(|key| match *key {
                     "ignore" => !one.rule.settings.ignore,
-                    "type" => !self.has_entry_inside(address),
+                    "type" => {
+                        !self.has_entry_inside(address)
+                            || self.is_strict && fit::keeps_elements(&one.rule.settings)
+                    }
                     _ => true,
                 });
                 (one.rule, keys)
@@ -337,6 +423,12 @@ impl Settings<'_> {
         let second = entry::preview(attribute, combined.as_ref().or(own));
         if second.presence != first.presence || second.reset != first.reset {
             combined = combine(own, &layers(Some(&second)));
+        }
+        if self.is_strict && self.owner == Owner::Resource {
+            self.note_skipped(address, &layers(Some(&second)));
+            if let Some(entry) = &mut combined {
+                fit::relax_set(entry, attribute);
+            }
         }
         let states_ignore = |rule: &&Rule| {
             rule.settings

@@ -1,0 +1,105 @@
+//! Keys of rules that act before attributes exist (`from`, `to`, `variants`, `max_depth`), add one (`extra`), or
+//! concern the whole resource (`rename`, `own`, `version`).
+
+use super::{Entries, Owner, Reach, Settings};
+use crate::diagnostic::Sink;
+use crate::lower::attribute::address;
+use crate::lower::attribute::scope::{Scope, TreeOverrides};
+use crate::lower::attribute::tree::AttributeTree;
+use crate::lower::field::per_body::Shapes;
+use crate::mapping::{AttributeMapping, ResourceMapping, combine};
+use crate::model::AttributeMap;
+
+fn shapes_the_tree(entry: &AttributeMapping) -> bool {
+    let is_moved = entry.from.is_some() || entry.to.is_some();
+    is_moved || entry.variants.is_some() || entry.max_depth.is_some()
+}
+
+fn concerns_the_resource(entry: &AttributeMapping) -> bool {
+    entry.rename.is_some() || entry.own_listed || entry.version.is_some()
+}
+
+impl Settings<'_> {
+    /// `scope` with the keys that shape the tree. Patterns are matched against the tree as it is without them.
+    pub fn reshape(&self, shapes: &Shapes, mut scope: Scope) -> Scope {
+        let rules = self.rules.iter().map(|one| one.rule);
+        let rules: Vec<_> = rules.filter(|one| shapes_the_tree(&one.settings)).collect();
+        if rules.is_empty() {
+            return scope;
+        }
+        let plain = AttributeTree::lower(self.api, shapes, scope.clone(), "", &mut Sink::default());
+        let known = address::all(&plain.attributes);
+        let mut wishes = TreeOverrides::clone(&scope.wishes);
+        for rule in rules {
+            let matched = known.iter().filter(|one| rule.matches_attribute(one));
+            let matched = matched.filter(|one| self.holds_at(rule, &plain.attributes, one));
+            let new = rule.literal_addresses().filter(|one| !known.contains(one));
+            for address in matched.chain(new) {
+                wishes.add(address, &rule.settings);
+            }
+        }
+        for (address, entry) in self.own.iter().flat_map(|own| &own.attributes) {
+            wishes.add(address, entry);
+        }
+        scope.wishes = wishes.into();
+        scope
+    }
+
+    /// Whether the conditions of `rule` hold for the attribute at `address`.
+    fn holds_at(
+        &self,
+        rule: &crate::mapping::Rule,
+        attributes: &AttributeMap,
+        address: &str,
+    ) -> bool {
+        let (mut schemas, mut places) = (self.schemas.clone(), Vec::new());
+        let mut object = Some(attributes);
+        for name in address.split('.') {
+            let Some(attribute) = object.and_then(|all| all.get(name)) else {
+                return false;
+            };
+            let objects = super::condition::objects(self.api, &schemas);
+            places = super::condition::places(self.api, &objects, attribute);
+            schemas = match attribute.inline {
+                true => objects,
+                false => places.iter().map(|place| self.api.schema(place)).collect(),
+            };
+            object = attribute.kind.object().map(|all| &**all);
+        }
+        super::condition::holds(self.api, rule, &places)
+    }
+
+    /// Adds the entries of attributes that only a rule's `extra` creates.
+    pub(super) fn add_extras(&self, attributes: &AttributeMap, entries: &mut Entries) {
+        let rules = self.rules.iter().filter(|one| one.rule.settings.extra);
+        for tracked in rules.filter(|_| self.owner == Owner::Resource) {
+            let is_free = |address: &&String| {
+                let outer = address
+                    .rsplit_once('.')
+                    .map(|(outer, _)| address::find(attributes, outer));
+                address::find(attributes, address).is_none()
+                    && outer
+                        .is_none_or(|outer| outer.is_some_and(|one| one.kind.object().is_some()))
+            };
+            for address in tracked.rule.literal_addresses().filter(is_free) {
+                let keys: Vec<_> = tracked.keys().collect();
+                tracked.passes(Reach::Effect, true);
+                tracked.record(&keys);
+                let entry = combine(self.entry(address), &[(tracked.rule, keys)]);
+                entries.extend(entry.map(|entry| (address.clone(), entry)));
+            }
+        }
+    }
+
+    /// The resource's entry with what rules add for the later passes; `None` if they add nothing.
+    pub fn completed(&self, attributes: &AttributeMap) -> Option<ResourceMapping> {
+        let mut rules = self.rules.iter().map(|one| one.rule);
+        let first = rules.find(|one| concerns_the_resource(&one.settings))?;
+        let empty = || ResourceMapping::at(&first.position);
+        let mut own = self.own.cloned().unwrap_or_else(empty);
+        let entries = self.entries(attributes).into_iter();
+        own.attributes
+            .extend(entries.filter(|(_, entry)| concerns_the_resource(entry)));
+        Some(own)
+    }
+}
