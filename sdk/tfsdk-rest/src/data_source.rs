@@ -19,7 +19,6 @@ use tfsdk::data_source::{
     DataSource, DataSourceType, ReadDataSourceRequest, ReadDataSourceResponse,
 };
 use tfsdk::schema::{AttributeKind, NestingMode, Schema};
-use tfsdk::value::json::Json;
 use tfsdk::{AttributePath, Value};
 
 /// One kind of data source, as declared.
@@ -227,7 +226,7 @@ impl RestDataSource {
                     accepted.call
                 )))
             }
-            Some(object @ Json::Object(_)) => {
+            Some(object) if crate::projection::is_object(declaration.attributes, object) => {
                 let base = pointer::of(read.unwraps);
                 let decoded = exchange.decoded(declaration.attributes, object, &base)?;
                 if is_disguised(declaration.attributes, &decoded, &accepted.answer.body) {

@@ -363,7 +363,7 @@ impl<'a> Exchange<'a> {
         json: &Json,
     ) -> Result<Decoded, Failure> {
         match response::unwrap(json, operation.unwraps) {
-            Some(object @ Json::Object(_)) => {
+            Some(object) if crate::projection::is_object(self.attributes, object) => {
                 let base = crate::pointer::of(operation.unwraps);
                 // A hook may already unwrap it.
                 match response::undocumented_envelope(self.attributes, object)

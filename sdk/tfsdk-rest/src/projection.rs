@@ -34,6 +34,16 @@ fn next(steps: &str) -> Option<(&str, &str)> {
     Some(rest.split_at(rest.find('/').unwrap_or(rest.len())))
 }
 
+/// Whether `json` can be the object: a JSON object, or the array that an attribute is all of.
+pub(crate) fn is_object(attributes: &[Attribute], json: &Json) -> bool {
+    let is_whole =
+        |one: &Attribute| matches!(split(one.wire.in_response()), ("", steps) if !steps.is_empty());
+    match json {
+        Json::Array(_) => attributes.iter().any(is_whole),
+        other => other.as_object().is_some(),
+    }
+}
+
 /// The value of `attribute` in the response `object`.
 pub(crate) fn read<'a>(attribute: &Attribute, object: &'a Json) -> Option<Cow<'a, Json>> {
     let place = pointer::of_attribute(attribute);

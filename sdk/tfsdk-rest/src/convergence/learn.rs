@@ -151,6 +151,7 @@ impl Learner<'_> {
                 for name in names {
                     let entry = Node {
                         in_collection: true,
+                        secret: node.secret || crate::redaction::is_telling(name),
                         ..node.member(name, |key| entry_key(key, name))
                     };
                     self.value(attribute, element, &entry);

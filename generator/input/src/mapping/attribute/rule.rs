@@ -129,10 +129,9 @@ impl Reader<'_> {
 
     fn rule(&mut self, tree: &Tree, position: Position) -> Option<Rule> {
         let known = self.members(tree, &position, &keys::RULE).len();
-        let settings = self.attribute(
-            &crate::mapping::read::shape::part(tree, &keys::ATTRIBUTE),
-            &position,
-        );
+        let takes = |key: &str| keys::ATTRIBUTE.keys().any(|one| one.name == key);
+        let written = tree.members().iter().filter(|(key, _)| takes(key));
+        let settings = self.attribute(&Tree::Object(written.cloned().collect()), &position);
         let Some(pattern) = tree.get("match").filter(|_| !settings.written.is_empty()) else {
             if known == tree.members().len() {
                 self.wrong(

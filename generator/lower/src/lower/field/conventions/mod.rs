@@ -56,7 +56,7 @@ pub fn apply(api: &Api, shapes: &Shapes, site: &Site<'_>) -> (Fields, Vec<(Strin
         return (fields, Vec::new());
     }
     let rows = fields.0.into_iter().map(|field| Row::new(api, field));
-    let (chosen, rows) = rows.partition(|row| site.chosen.contains(&row.field.wire.as_str()));
+    let (chosen, rows) = rows.partition(|row| site.chosen.contains(&row.source().as_str()));
     let mut table = Table {
         api,
         site,
