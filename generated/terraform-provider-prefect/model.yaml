@@ -447,7 +447,7 @@ resources:
       tags:
         wire: tags
         kind:
-          list: string
+          set: string
         presence: optional
         plan: as_configured
         sent: always
@@ -458,6 +458,8 @@ resources:
         reasons:
         - rule: removal.clears
           because: it is empty unless it is configured, so removing it clears it
+        - rule: collection.unordered
+          because: servers keep collections of this name in an order of their own
       updated:
         wire: updated
         kind: string

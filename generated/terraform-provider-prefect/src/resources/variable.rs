@@ -21,7 +21,7 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .required()
         .validate(&[length_at_most(255), pattern("^[a-z0-9_]+$")])
         .doc("Lower-case letters, digits and underscores."),
-    list("tags", &STRING)
+    set("tags", &STRING)
         .optional()
         .resets()
         .doc("Labels for filtering."),
