@@ -15,6 +15,14 @@ const UNUSED: &[(&str, &str)] = &[
         "Attribute::resets_to",
         "of mapping version 2, which Prefect's crate has",
     ),
+    (
+        "Form::DnsName",
+        "inferred by mapping version 2; see `awkward::conventions`",
+    ),
+    (
+        "Form::Quantity",
+        "inferred by mapping version 2; see `awkward::conventions`",
+    ),
     ("Body::ByMethod", "the default, which is left out"),
     ("Equality::Exact", "the default, which is left out"),
     (

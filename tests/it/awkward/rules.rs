@@ -1,6 +1,6 @@
 //! Every key of an attribute's entry also works in `rules`, and none is skipped silently.
 
-use super::conventions::{document, model, outline, widget};
+use super::widgets::{document, model, outline, widget};
 use generator::model::{Equality, Kind};
 use serde_json::{Value as Json, json};
 

@@ -287,7 +287,11 @@ fn run_sequences(seed: u64, cases: u32) {
                 tasks,
                 ..Behaviour::default()
             });
-            RefCell::new(runtime.block_on(attach(&document, "", &api.url)))
+            RefCell::new(runtime.block_on(attach(
+                &document,
+                "rules: [{match: '*:tags', type: list}]",
+                &api.url,
+            )))
         })
     });
     let config = Config {

@@ -59,9 +59,9 @@ fn type_check(repository: &Repository, code: i32) -> String {
     )
 }
 
-const HOOK: &str = "use tfsdk_rest::hooks::{Maybe, Outcome, Planning};
+const HOOK: &str = "use tfsdk_rest::hooks::{Maybe, Outcome, Planning, Set};
 pub fn plan(planning: &mut Planning<'_>) -> Outcome {
-    let _: Maybe<Vec<String>> = planning.plan().get(crate::keys::variable::TAGS);
+    let _: Maybe<Set<String>> = planning.plan().get(crate::keys::variable::TAGS);
     Ok(())
 }
 ";

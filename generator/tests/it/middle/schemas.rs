@@ -290,14 +290,14 @@ fn an_answer_of_another_type_is_not_read() {
         "        id: {type: integer, readOnly: true}\n",
         "        id: {type: integer, readOnly: true}\n        members: {type: array, items: {type: string}}\n",
     );
-    let answer = "    Answer: {type: object, properties: {id: {type: integer}, must: {type: string}, members: {type: array, items: {type: object, properties: {name: {type: string}}}}}}\n";
+    let answer = "    Answer: {type: object, properties: {id: {type: integer}, must: {type: string}, members: {type: array, items: {type: object, properties: {since: {type: string}}}}}}\n";
     let document = document.replace(
         "    get:\n      responses: {'200': {description: ok, content: {application/json: {schema: {$ref: '#/components/schemas/Widget'}}}}}",
         "    get:\n      responses: {'200': {description: ok, content: {application/json: {schema: {$ref: '#/components/schemas/Answer'}}}}}",
     ) + answer;
     let provider = model(&document);
     let members = &attributes(&provider)["members"];
-    assert_eq!(members.kind, list(Kind::String));
+    assert_eq!(members.kind, Kind::Set(Box::new(Kind::String)));
     assert_eq!(
         (members.returned, members.sent),
         (Returned::Never, Sent::Always)
