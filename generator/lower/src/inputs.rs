@@ -51,7 +51,14 @@ pub fn load(
     };
     infer::pin_versions(&mut api, mapping.provider.parameters.keys());
     api.envelope = lower::default_envelope(&api, &mapping, sink);
-    let name = lower::name(&api, &mapping, &inputs.fallback_name, &mut Sink::default());
+    let name_in = |version| {
+        let fallback = &inputs.fallback_name;
+        lower::name_in(version, &api, &mapping, fallback, &mut Sink::default())
+    };
+    // An existing crate may be in a folder that has the name of version 1.
+    let name = Some(name_in(mapping::version::Version::One))
+        .filter(|former| inputs.lock.mapping_version(former).is_some())
+        .unwrap_or_else(|| name_in(mapping.version.unwrap_or_default()));
     let previous = inputs.lock.open(&name, &api.sources, sink);
     if let Some(previous) = previous {
         mapping

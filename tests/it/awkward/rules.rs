@@ -39,3 +39,15 @@ fn skipped_keys_are_reported() {
     let mut reasons = provider.resources["acme_widget"].reasons.iter();
     assert!(reasons.any(|one| one.because.ends_with("`equal` does not apply to `pin`")));
 }
+
+#[test]
+fn rules_rename_own_and_version_attributes() {
+    let rules = "rules:
+      - {match: '*:id', rename: number}
+      - {match: '*:**', own: listed}
+      - {match: '*:pin', write_only: true, version: pin_version}";
+    let resource = widget(fields(), fields(), rules);
+    assert_eq!(resource.import, ["number"]);
+    assert_eq!(resource.owns_listed, ["hosts", "parts"]);
+    assert_eq!(resource.versions["pin"], "pin_version");
+}

@@ -63,6 +63,7 @@ impl<'a> Bodies<'a> {
             .listed
             .clone()
             .unwrap_or_else(|| envelope::answer(api, crud.response, &inside, own_read));
+        let (read_pointer, position) = crud.keep_own_field(subject, read_pointer, position);
         let (create, batch_pointer) = create_request(subject, crud.create, &inside, &position);
         let (update, json_patch) = crud
             .update
@@ -201,6 +202,7 @@ fn create_request(
 ) -> (RequestBody, Option<String>) {
     let (api, own) = (subject.context.api, subject.step(|own| &own.create));
     let (wrap, schema) = envelope::request(api, create, inside, own);
+    let schema = schema.map(|schema| super::crud::single_variant(subject, schema));
     let batch = |body: Option<&Position>| responses::batch(api, body?, object);
     if wrap.is_empty()
         && own.is_none()

@@ -65,6 +65,11 @@ fn from_crud<'a>(
     soft_delete::decide(subject, &bodies.shapes, &mut resource, sink);
     id_source::decide(subject, &crud, &fields, &identity, &mut resource, sink);
     secrets::mark_in_context(subject, create, &mut resource);
+    let completed = root.settings.completed(&resource.attributes);
+    let subject = Subject {
+        own: completed.as_ref().or(subject.own),
+        ..subject
+    };
     apply_overrides(subject, &root.settings, &mut resource, sink);
     secrets::mark_copies(subject, &mut resource);
     lifecycle::decide(subject, &crud, &bodies, &fields, &mut resource, sink);

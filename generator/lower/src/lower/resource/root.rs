@@ -36,9 +36,10 @@ impl<'a> Root<'a> {
         let entry = variant
             .and(own)
             .map_or(name.clone(), |own| own.position.pointer.last());
-        let settings = context
+        let mut settings = context
             .rules
             .of(Owner::Resource, &[name, &entry], &bodies.shapes, own);
+        settings.is_followed = true;
         let scope = settings.reshape(&bodies.shapes, scope);
         let mut tree = AttributeTree::lower(context.api, &bodies.shapes, scope, name, sink);
         let mut reasons = proposal.reasons.clone();
