@@ -93,9 +93,14 @@ fn load(input: &InputArguments) -> Option<(Value, String)> {
     let (sources, inputs) = input::open(input, input::mapping_path(input), &mut Vec::new())?;
     let mut sink = Sink::default();
     let loaded = crate::load(sources.clone(), &inputs, &mut sink);
-    let document = loaded
-        .ok()
-        .map(|(api, _)| (crate::openapi::bundle(&api), base_path(&api)));
+    let document = loaded.ok().map(|(api, mapping)| {
+        // A document that gives no provider can still be mocked.
+        let (model, _) = crate::lower::lower(&api, &mapping, "api", &mut Sink::default());
+        (
+            crate::mock_moves::add(crate::openapi::bundle(&api), &model),
+            base_path(&api),
+        )
+    });
     report::hosts(&sources, input);
     report::diagnostics(&sink, &sources, input);
     document.filter(|_| !sink.has_errors())

@@ -71,6 +71,7 @@ fn once(
     let default = || Path::new(regenerate::GENERATED).join(view::package(&model.name));
     let folder = arguments.out.clone().unwrap_or_else(default);
     read.push(folder.join(files::HANDWRITTEN));
+    document = document.map(|text| crate::mock_moves::add_to_text(text, &model));
     if let (Some(path), true) = (&arguments.model, model.tests) {
         document = regenerate::test_document(path, &folder);
     }

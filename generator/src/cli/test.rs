@@ -96,8 +96,11 @@ pub fn run(arguments: &Arguments) -> u8 {
 
 fn test(arguments: &Arguments, analysis: Analysis) -> Result<Outcomes, Problem> {
     let cases = cases(arguments, &analysis)?;
-    let document = Document::new(openapi::bundle(&analysis.api))
-        .map_err(|error| Problem::bug(&error.to_string()))?;
+    let document = Document::new(crate::mock_moves::add(
+        openapi::bundle(&analysis.api),
+        &analysis.model,
+    ))
+    .map_err(|error| Problem::bug(&error.to_string()))?;
     let style = ProgressStyle::with_template("{bar:30} {pos}/{len} ({elapsed}) {wide_msg}");
     let bar = ProgressBar::new(cases.resources.len() as u64)
         .with_style(style.unwrap_or_else(|_| ProgressStyle::default_bar()));

@@ -8,6 +8,7 @@ pub mod codec;
 mod document;
 mod envelope;
 mod faults;
+mod moves;
 mod page;
 pub mod patch;
 mod read;

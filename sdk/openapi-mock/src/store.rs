@@ -18,6 +18,8 @@ pub struct Entry {
     pub collection: String,
     /// Transitional status fields as a merge patch, and how many reads still see them.
     pub pending: Option<(Value, u64)>,
+    /// See [`crate::moves`].
+    pub moves: Vec<Value>,
 }
 
 impl Entry {
@@ -30,6 +32,7 @@ impl Entry {
     /// The object as a client sees it now.
     pub fn visible(&self) -> Value {
         let mut value = self.value.clone();
+        crate::moves::apply(&mut value, &self.moves);
         if let Some((fields, _)) = &self.pending {
             crate::patch::merge(&mut value, fields);
         }

@@ -7,7 +7,7 @@ use crate::sample::{self, Sampler};
 use crate::schema::{Schema, elements, members};
 use crate::store::{Entry, Store};
 use crate::words::{self, among, fold};
-use crate::{codec, envelope, patch};
+use crate::{codec, envelope, moves, patch};
 use serde_json::{Map, Value, json};
 
 pub fn write(request: &Request, store: &mut Store) -> Reply {
@@ -223,6 +223,7 @@ fn create(request: &Request, store: &mut Store, item: Option<&Route>, object: &S
         return respond::error(request, 409, "already exists");
     }
     complete(request, &mut entry, object);
+    moves::attach(request, &mut entry);
     store.write(&key, entry.clone(), request.faults.stale_reads);
     finish(request, store, &key, &entry, object, true)
 }
@@ -314,6 +315,7 @@ fn update(
     } else if !is_action {
         Sampler::new(entry.serial).fill(object, &mut entry.value);
     }
+    moves::attach(request, &mut entry);
     if !(is_action && created) {
         store.write(&key, entry.clone(), request.faults.stale_reads);
     }

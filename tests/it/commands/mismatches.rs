@@ -265,3 +265,14 @@ fn a_union_beside_a_string_does_not_admit_an_object() {
     document["paths"][ITEM]["get"] = read(&json!({"allOf": parts}));
     assert_has(&project(&document).text("test"), &["1 passed"]);
 }
+
+#[test]
+fn responses_expand_and_respell_request_fields() {
+    let team = json!({"properties": {"id": of("integer"), "slug": of("string")}});
+    let request = json!({"required": ["admin", "lead_id", "teams"], "properties":
+        {"admin": of("boolean"), "lead_id": of("integer"), "teams": list(&of("string"))}});
+    let response = json!({"required": ["is_admin", "lead"], "properties":
+        {"id": of("string"), "is_admin": of("boolean"), "lead": team, "teams": list(&team)}});
+    let project = passes(&garden(&request, ("put", &request), &response));
+    assert_has(&project.text("explain bed.teams"), &["teams.*.slug"]);
+}

@@ -21,7 +21,12 @@ const CRATES: [(&str, &[&[&str]]); 5] = [
     ("generator/emit/src/", &[&["view"], &["files"], &["render"]]),
     (
         "generator/src/",
-        &[&["declared"], &["draft", "lifecycle"], &["adopt"], &["cli"]],
+        &[
+            &["declared", "mock_moves"],
+            &["draft", "lifecycle"],
+            &["adopt"],
+            &["cli"],
+        ],
     ),
 ];
 

@@ -1,0 +1,96 @@
+//! `x-mock-moves`: tells the mock which request values its responses must have elsewhere.
+//!
+//! A document does not say that `admin` comes back as `is_admin`, so the mock follows the model in this.
+
+use crate::model::{Attribute, AttributeMap, Presence, Provider, Resource, Sent};
+use serde_json::{Map, Value, json};
+
+const KEY: &str = "x-mock-moves";
+
+/// Adds the moves of `model` to a bundled document.
+pub fn add(mut document: Value, model: &Provider) -> Value {
+    let moves = by_operation(model);
+    if !moves.is_empty() {
+        document[KEY] = moves.into();
+    }
+    document
+}
+
+/// The same for the text of `tests/openapi.json`.
+pub fn add_to_text(document: String, model: &Provider) -> String {
+    let moves = by_operation(model);
+    let lines = moves
+        .iter()
+        .map(|(call, moves)| crate::source::visible_json(&format!("{}:{moves}", json!(call))));
+    let lines = lines.collect::<Vec<_>>().join(",\n");
+    match document.strip_suffix("\n}\n") {
+        Some(open) if !moves.is_empty() => format!("{open},\n\"{KEY}\":{{{lines}}}\n}}\n"),
+        _ => document,
+    }
+}
+
+fn by_operation(model: &Provider) -> Map<String, Value> {
+    let mut all = Map::new();
+    for resource in model.resources.values() {
+        let moves = [of_parameters(resource), of_object(&resource.attributes)].concat();
+        let create = &resource.operations.create;
+        if !moves.is_empty() {
+            all.insert(
+                format!("{} {}", create.method.as_str(), create.path),
+                moves.into(),
+            );
+        }
+    }
+    all
+}
+
+fn of_parameters(resource: &Resource) -> Vec<Value> {
+    let parameters = resource.operations.create.path_parameters.iter();
+    let moves = parameters.filter_map(|(parameter, name)| {
+        let attribute = resource.attributes.get(name).filter(|one| is_paired(one))?;
+        (attribute.sent == Sent::Never)
+            .then(|| json!({"parameter": parameter, "read": pointer(&attribute.wire)}))
+    });
+    moves.collect()
+}
+
+fn of_object(attributes: &AttributeMap) -> Vec<Value> {
+    let mut moves = Vec::new();
+    let is_sent = |one: &&Attribute| one.presence != Presence::Computed && one.sent != Sent::Never;
+    for attribute in attributes.values().filter(is_sent) {
+        let inside = attribute.kind.object().map(|members| of_object(members));
+        let inside = inside.unwrap_or_default();
+        if attribute.inline {
+            moves.extend(inside);
+            continue;
+        }
+        let read = pointer(&attribute.wire);
+        let sent = match attribute.sent_at.as_str() {
+            "" => read.clone(),
+            other => pointer(other),
+        };
+        // The mock itself converts a list that is a whole body.
+        let is_moved = is_paired(attribute) && read != sent && !read.starts_with("/*");
+        if is_moved || !inside.is_empty() {
+            moves.push(json!({"sent": sent, "read": read, "inside": inside}));
+        }
+    }
+    moves
+}
+
+/// Whether a convention or a projection decides where it is read.
+fn is_paired(attribute: &Attribute) -> bool {
+    let mut reasons = attribute.reasons.iter();
+    attribute.wire.contains("/*/") || reasons.any(|reason| reason.rule.starts_with("field."))
+}
+
+/// A JSON Pointer without the steps that only describe the shape of a request.
+fn pointer(wire: &str) -> String {
+    if !wire.starts_with('/') {
+        return crate::source::Pointer::root().child(wire).to_string();
+    }
+    let steps = wire
+        .split('/')
+        .filter(|step| !(step.starts_with('{') && step.ends_with('}')));
+    steps.collect::<Vec<_>>().join("/")
+}

@@ -1,0 +1,83 @@
+//! Values that responses have elsewhere than requests, as the document's `x-mock-moves` lists them by operation.
+//!
+//! A move has the JSON Pointers `sent` and `read`, in which `*` is each element of an array, or a path `parameter`
+//! instead of `sent`. Its `inside` has the moves of the objects at `sent`.
+
+use crate::request::Request;
+use crate::schema::elements;
+use crate::store::Entry;
+use serde_json::{Value, json};
+
+/// Gives an object the moves of the operation that writes it.
+pub fn attach(request: &Request, entry: &mut Entry) {
+    let route = request.route;
+    let operation = format!("{} {}", route.method.to_uppercase(), route.template);
+    let moves = elements(&request.document.root["x-mock-moves"][operation]);
+    if !entry.moves.is_empty() {
+        return;
+    }
+    for one in moves {
+        let value = one["parameter"]
+            .as_str()
+            .and_then(|name| request.argument(name));
+        if let Some(value) = value {
+            place(&mut entry.value, &steps(&one["read"]), json!(value));
+        }
+    }
+    entry.moves = moves.to_vec();
+}
+
+/// Copies the values of a stored object to where responses have them.
+pub fn apply(object: &mut Value, moves: &[Value]) {
+    if let Value::Array(all) = object {
+        return all.iter_mut().for_each(|one| apply(one, moves));
+    }
+    for one in moves {
+        let Some(sent) = one["sent"].as_str() else {
+            continue;
+        };
+        if let Some(inner) = object.pointer_mut(sent) {
+            apply(inner, elements(&one["inside"]));
+        }
+        if let Some(value) = select(object, &steps(&one["sent"])).filter(|value| !value.is_null()) {
+            place(object, &steps(&one["read"]), value);
+        }
+    }
+}
+
+fn steps(pointer: &Value) -> Vec<String> {
+    let steps = pointer.as_str().unwrap_or_default().split('/').skip(1);
+    steps
+        .map(|step| step.replace("~1", "/").replace("~0", "~"))
+        .collect()
+}
+
+fn select(value: &Value, steps: &[String]) -> Option<Value> {
+    match (steps, value) {
+        ([], _) => Some(value.clone()),
+        ([step, rest @ ..], Value::Array(all)) if step == "*" => {
+            all.iter().map(|one| select(one, rest)).collect()
+        }
+        ([step, rest @ ..], _) => select(value.get(step)?, rest),
+    }
+}
+
+fn place(target: &mut Value, steps: &[String], value: Value) {
+    match (steps, value) {
+        ([], value) => *target = value,
+        ([step, rest @ ..], Value::Array(all)) if step == "*" => {
+            let placed = all.into_iter().map(|one| {
+                let mut element = Value::Null;
+                place(&mut element, rest, one);
+                element
+            });
+            *target = placed.collect();
+        }
+        ([step, rest @ ..], value) => {
+            if !target.is_object() {
+                *target = json!({});
+            }
+            place(&mut target[step], rest, value);
+        }
+    }
+}
