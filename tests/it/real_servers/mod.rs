@@ -2,6 +2,7 @@
 
 mod airflow;
 mod alertmanager;
+mod core_objects;
 mod lxd;
 mod powerdns;
 mod powerdns_import;

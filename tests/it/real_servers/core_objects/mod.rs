@@ -1,0 +1,162 @@
+//! The core objects of four servers through `gen preview` and Terraform, with only authentication mapped and
+//! with a short mapping. `docs/servers.md` defines when an object is clean.
+//!
+//! `SERVER.yaml` has the objects and which of them are not clean; `SERVER.mapping.yaml` is the short mapping.
+
+mod lifecycle;
+mod suite;
+mod terraform;
+
+use self::suite::Suite;
+use serde_json::{Value as Json, json};
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use tests::build;
+use tests::preview::Preview;
+use tests::real_server::RealServer;
+use tfsdk_testing::terraform::Workspace;
+
+fn file(name: &str) -> PathBuf {
+    build::root()
+        .join("tests/it/real_servers/core_objects")
+        .join(name)
+}
+
+fn read<T: serde::de::DeserializeOwned>(name: &str) -> T {
+    let text = std::fs::read_to_string(file(name)).expect(name);
+    serde_yaml::from_str(&text).expect(name)
+}
+
+fn generator(command: &str, document: &Path, mapping: &Json) -> Command {
+    let file = document.with_file_name("core.yaml");
+    std::fs::write(&file, mapping.to_string()).expect("a mapping");
+    let mut generator = Command::new(build::program("gen"));
+    generator
+        .args([command, "--spec"])
+        .arg(document)
+        .arg("--mapping")
+        .arg(file);
+    generator
+}
+
+fn document(server: &RealServer, suite: &Suite) -> PathBuf {
+    let text = match &suite.document {
+        Some(file) => std::fs::read_to_string(build::shared(file)).expect("the corpus"),
+        None => {
+            let path = server.setting("OPENAPI_URL").replace(&server.url(), "");
+            server
+                .call("GET", &path, &[&server.setting("AUTH_HEADER")], "")
+                .1
+        }
+    };
+    let file = server.folder().join("document.json");
+    std::fs::write(&file, text).expect("a document");
+    file
+}
+
+/// Listing a resource would also confirm a candidate, so this shows that none is one.
+fn assert_inferred(suite: &Suite, document: &Path, mapping: &Json) {
+    let mut model = generator("model", document, mapping);
+    let output = model.args(["--format", "json"]).output().expect("gen runs");
+    assert!(
+        output.status.success(),
+        "{}",
+        String::from_utf8_lossy(&output.stderr)
+    );
+    let model: Json = serde_json::from_slice(&output.stdout).expect("a model");
+    for name in suite.objects.keys() {
+        let resource = &model["resources"][format!("{}_{name}", suite.name)];
+        assert!(resource.is_object(), "`{name}` is not inferred");
+    }
+}
+
+/// The faults of each object. Only the objects' types are served, because large schemas slow every command.
+fn measure(name: &str, is_mapped: bool) {
+    let suite: Suite = read(&format!("{name}.yaml"));
+    let server = RealServer::start(name, &[]);
+    let document = document(&server, &suite);
+    let mut mapping = match is_mapped {
+        true => read(&format!("{name}.mapping.yaml")),
+        false => json!({}),
+    };
+    mapping["provider"] = suite.authentication.clone();
+    mapping["generate"] = json!({"data_sources": "none"});
+    if !is_mapped {
+        assert_inferred(&suite, &document, &mapping);
+    }
+    mapping["generate"]["resources"] = json!("listed");
+    for name in suite.objects.keys() {
+        let entry = &mut mapping["resources"][name];
+        if entry.is_null() {
+            *entry = json!({});
+        }
+    }
+    let preview = Preview::start(&mut generator("preview", &document, &mapping));
+    let mut workspace = Workspace::new();
+    preview.attach(&mut workspace);
+    let faults = lifecycle::run(&suite, &server, &workspace);
+    let expected = if is_mapped {
+        &suite.not_clean.mapped
+    } else {
+        &suite.not_clean.inferred
+    };
+    report(&suite, &faults);
+    assert_eq!(
+        Vec::from_iter(faults.keys()),
+        Vec::from_iter(expected.keys()),
+        "the objects that are not clean"
+    );
+}
+
+fn report(suite: &Suite, faults: &BTreeMap<String, Vec<String>>) {
+    for name in suite.objects.keys() {
+        match faults.get(name) {
+            None => println!("{}_{name}: clean", suite.name),
+            Some(all) => println!("{}_{name}: not clean\n  {}", suite.name, all.join("\n  ")),
+        }
+    }
+}
+
+macro_rules! servers {
+    ($($server:ident: $reason:literal),*) => {$(
+        mod $server {
+            #[test]
+            #[ignore = $reason]
+            fn with_only_authentication_mapped() {
+                super::measure(stringify!($server), false);
+            }
+
+            #[test]
+            #[ignore = $reason]
+            fn with_a_short_mapping() {
+                super::measure(stringify!($server), true);
+            }
+        }
+    )*};
+}
+
+servers!(
+    gitea: "needs Terraform and Gitea",
+    kubernetes: "needs Terraform and Kubernetes",
+    meilisearch: "needs Terraform, Meilisearch and the corpus",
+    vault: "needs Terraform and Vault"
+);
+
+#[test]
+fn the_short_mappings_have_at_most_50_lines_together() {
+    let lines = ["gitea", "kubernetes", "meilisearch", "vault"].map(|name| {
+        let text = std::fs::read_to_string(file(&format!("{name}.mapping.yaml"))).expect(name);
+        let suite: Suite = read(&format!("{name}.yaml"));
+        let authentication = suite
+            .authentication
+            .as_object()
+            .map_or(0, |keys| keys.len() + 1);
+        authentication
+            + text
+                .lines()
+                .filter(|line| !line.trim().starts_with('#'))
+                .count()
+    });
+    assert!(lines.iter().sum::<usize>() <= 50, "{lines:?}");
+}
