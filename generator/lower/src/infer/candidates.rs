@@ -1,11 +1,12 @@
 //! Proposals that can be created but are not what practitioners manage: events, jobs and second views of
 //! a resource. They get a doubt of low confidence, so the mapping has to list them.
 
+use super::paths::Paths;
 use super::request_fields::Taken;
 use super::{Form, Proposal, bulk, create, key, names, path, path_template, wording};
 use crate::model::{Confidence, Doubt};
 use crate::naming;
-use crate::openapi::Api;
+use crate::openapi::{Api, Method};
 use std::collections::BTreeMap;
 
 /// Nouns for something that happened or that a user did, even where it can be edited.
@@ -58,12 +59,13 @@ const ESTABLISHED: usize = 8;
 
 struct Document<'a> {
     api: &'a Api,
+    paths: &'a Paths<'a>,
     /// Proposals with a create, by the key of their path.
     creatable: BTreeMap<String, &'a Proposal>,
     is_established: bool,
 }
 
-pub fn doubt(api: &Api, proposals: &mut [Proposal]) {
+pub fn doubt(api: &Api, paths: &Paths<'_>, proposals: &mut [Proposal]) {
     let creatable = proposals.iter().filter(|one| one.create.is_some());
     let is_current = |index: usize| !api.operations[index].deprecated;
     let complete = creatable
@@ -71,6 +73,7 @@ pub fn doubt(api: &Api, proposals: &mut [Proposal]) {
         .filter(|one| one.delete.is_some_and(is_current));
     let document = Document {
         api,
+        paths,
         is_established: complete.count() >= ESTABLISHED,
         creatable: creatable.map(|one| (key(path(api, one)), one)).collect(),
     };
@@ -127,8 +130,9 @@ impl Document<'_> {
             names.any(|name| ["status", "state", "phase", "timestamp"].contains(&name.as_str()))
         };
         let is_final = proposal.update.is_none() && (proposal.delete.is_none() || has_progress());
+        let is_conversation = self.is_established && noun == "comment";
         proposal.form == Form::Item
-            && (OCCURRENCES.contains(&noun) || JOBS.contains(&noun) && is_final)
+            && (is_conversation || OCCURRENCES.contains(&noun) || JOBS.contains(&noun) && is_final)
     }
 
     fn is_action(&self, proposal: &Proposal, create: usize) -> bool {
@@ -142,7 +146,11 @@ impl Document<'_> {
 
     fn is_record(&self, proposal: &Proposal) -> bool {
         let is_final = proposal.update.is_none() && proposal.delete.is_none();
-        self.is_established && is_final && proposal.form == Form::Item
+        let item = self.paths.key(path(self.api, proposal));
+        let is_written = [Method::Put, Method::Patch]
+            .iter()
+            .any(|method| self.paths.at(&item, *method).is_some());
+        self.is_established && is_final && !is_written && proposal.form == Form::Item
     }
 
     /// A singleton without a delete, whose fields the update of the resource above it takes too.

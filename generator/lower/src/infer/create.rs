@@ -50,7 +50,7 @@ pub fn ranked(api: &Api, item: &Group, around: Around) -> Vec<Scored> {
     };
     let replaces_bulk = search.replaces_bulk();
     if replaces_bulk {
-        search.around.post = None;
+        (search.around.post, search.around.create_verb) = (None, None);
     }
     let mut all = search.usual();
     if let Some(index) = association(api, item).filter(|_| all.is_empty()) {
@@ -103,7 +103,9 @@ impl Search<'_> {
     /// Whether the collection's POST creates several objects, and the item has a create for one.
     fn replaces_bulk(&self) -> bool {
         let is_bulk = |post: usize| bulk::is_bulk(self.api, &self.api.operations[post]);
-        self.creating_on_item().next().is_some() && self.around.post.is_some_and(is_bulk)
+        let posts = [self.around.post, self.around.create_verb];
+        let mut posts = posts.into_iter().flatten().peekable();
+        self.creating_on_item().next().is_some() && posts.peek().is_some() && posts.all(is_bulk)
     }
 
     /// The requests with an object, on the collection or on the item.

@@ -123,7 +123,7 @@ pub(crate) fn propose_by(api: &Api, conventions: Conventions) -> Vec<Proposal> {
     }
     everywhere(api, &mut proposals);
     if conventions.candidates {
-        candidates::doubt(api, &mut proposals);
+        candidates::doubt(api, &paths, &mut proposals);
     }
     names::assign(api, &mut proposals, conventions.names);
     proposals.sort_by(|a, b| a.name.cmp(&b.name));

@@ -23,6 +23,8 @@ objects:
   team:
     path: /teams/$id
     import: $id
+    # With `units`, the server returns `none` whatever it is.
+    unread: [permission]
     always:
       with: "org = \"home\"\nunits = [\"repo.code\", \"repo.issues\", \"repo.wiki\"]\npermission = \"read\""
       has: {/units: [repo.code, repo.issues, repo.wiki]}

@@ -72,7 +72,8 @@ impl<'a> Run<'a> {
     }
 
     fn write(&self, name: &str, object: &Object, stage: &Stage, more: &str) {
-        let (provider, always, own) = (&self.suite.name, &object.always.with, &stage.with);
+        let always = object.always.with.replace("$later", "2099-01-01T00:00:00Z");
+        let (provider, own) = (&self.suite.name, &stage.with);
         let text = format!("resource \"{provider}_{name}\" \"it\" {{\n{always}\n{own}\n}}\n{more}");
         self.terraform.workspace.write(&format!("{name}.tf"), &text);
     }
@@ -232,7 +233,11 @@ fn sorted(value: &Json) -> Json {
     if let Some(elements) = value.as_array_mut() {
         elements.sort_by_key(Json::to_string);
     }
-    if value == json!([]) { Json::Null } else { value }
+    if value == json!([]) {
+        Json::Null
+    } else {
+        value
+    }
 }
 
 /// Waits for an asynchronous change that Terraform did not make.

@@ -19,7 +19,7 @@ objects:
     path: /keys/6062abda-a5aa-4414-ac91-ecd7944c0f8d
     import: 6062abda-a5aa-4414-ac91-ecd7944c0f8d
     always:
-      with: "uid = \"6062abda-a5aa-4414-ac91-ecd7944c0f8d\"\nactions = [\"search\"]\nindexes = [\"one\"]"
+      with: "uid = \"6062abda-a5aa-4414-ac91-ecd7944c0f8d\"\nactions = [\"search\"]\nindexes = [\"one\"]\nexpires_at = \"$later\""
       has: {/actions: [search]}
     create: {with: "name = \"a\"\ndescription = \"a\"", has: {/name: a}}
     update: {with: "name = \"b\"\ndescription = \"a\"", has: {/name: b, /description: a}}

@@ -58,7 +58,7 @@ pub struct Object {
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Stage {
-    /// Arguments in HCL.
+    /// Arguments in HCL. In `always`, `$later` is a time in the future.
     pub with: String,
     #[serde(default)]
     pub has: Values,

@@ -47,7 +47,9 @@ impl Terraform<'_> {
             } else if diagnostic.is_object() {
                 let name = self.object(&diagnostic["address"]);
                 let name = name.or_else(|| self.object(&diagnostic["range"]["filename"]));
-                let detail = diagnostic["detail"].as_str().and_then(|text| text.lines().next());
+                let detail = diagnostic["detail"]
+                    .as_str()
+                    .and_then(|text| text.lines().next());
                 let text = format!("{} {}", event["@message"], detail.unwrap_or_default());
                 // Terraform attributes the failure of an import to no resource, but names it.
                 let named = || {
@@ -107,9 +109,7 @@ impl Terraform<'_> {
         let changes = changes.filter(|one| one["change"]["actions"][0] != "no-op");
         let differences = changes.filter_map(|one| {
             let change = &one["change"];
-            let after = change["after"].as_object()?.iter();
-            let changed = after.filter(|(name, value)| change["before"][name] != **value);
-            let names = changed.map(|(name, _)| name.clone()).collect();
+            let names = changed(&change["before"], &change["after"], "");
             Some((
                 self.object(&one["address"])?,
                 change["actions"].clone(),
@@ -117,5 +117,31 @@ impl Terraform<'_> {
             ))
         });
         differences.collect()
+    }
+}
+
+/// The addresses of the known values in `after` that `before` does not have.
+fn changed(before: &Json, after: &Json, address: &str) -> Vec<String> {
+    let below = |name: &str, before: &Json, after: &Json| {
+        changed(
+            before,
+            after,
+            format!("{address}.{name}").trim_start_matches('.'),
+        )
+    };
+    match (before, after) {
+        (Json::Object(_), Json::Object(members)) => {
+            let members = members.iter();
+            members
+                .flat_map(|(name, value)| below(name, &before[name], value))
+                .collect()
+        }
+        (Json::Array(before), Json::Array(after)) if before.len() == after.len() => {
+            let pairs = before.iter().zip(after);
+            pairs
+                .flat_map(|(before, after)| below("*", before, after))
+                .collect()
+        }
+        _ => Vec::from_iter((before != after).then(|| address.to_owned())),
     }
 }

@@ -123,7 +123,7 @@ pub fn assign(api: &Api, proposals: &mut [Proposal], is_conventional: bool) {
             conventional::refine(draft, proposal, &setting);
         }
     }
-    while widen(&mut drafts) {}
+    while widen(&mut drafts, is_conventional) {}
     let groups = by_name(&drafts);
     let mut taken: BTreeSet<String> = groups.keys().cloned().collect();
     for (name, same) in groups {
@@ -260,7 +260,7 @@ fn by_name(drafts: &[Draft]) -> BTreeMap<String, Vec<usize>> {
 }
 
 /// Adds one word to names that collide. Whether any grew.
-fn widen(drafts: &mut [Draft]) -> bool {
+fn widen(drafts: &mut [Draft], is_conventional: bool) -> bool {
     let mut growing = Vec::new();
     for same in by_name(drafts).into_values() {
         let first = &drafts[same[0]];
@@ -268,9 +268,13 @@ fn widen(drafts: &mut [Draft]) -> bool {
         let (twins, others): (Vec<usize>, Vec<usize>) = same
             .iter()
             .partition(|index| drafts[**index].singulars().eq(first.singulars()));
+        // A resource keeps its name even from a data source that has no longer one.
+        let yields = |index: &usize| {
+            can_grow(index) || is_conventional && first.rank == 0 && drafts[*index].rank > 0
+        };
         if !others
             .iter()
-            .all(|index| can_grow(index) && first.precedes(&drafts[*index]))
+            .all(|index| yields(index) && first.precedes(&drafts[*index]))
         {
             growing.extend(twins.into_iter().filter(can_grow));
         }

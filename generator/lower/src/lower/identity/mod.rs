@@ -10,6 +10,7 @@ pub mod id_source;
 pub mod list_match;
 mod mapped_id;
 pub mod missing_id;
+mod parent_in_response;
 mod path_example;
 pub mod path_parameters;
 mod previous_id;

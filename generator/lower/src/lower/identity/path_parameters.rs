@@ -1,6 +1,6 @@
 //! How the parameters of a resource's path become attributes, or are filled from those it has.
 
-use super::{Identity, id_attribute, id_evidence, path_example};
+use super::{Identity, id_attribute, id_evidence, parent_in_response, path_example};
 use crate::diagnostic::Sink;
 use crate::infer::{self, Form};
 use crate::lower::attribute::{address, construct, extensions};
@@ -70,6 +70,7 @@ impl Paths<'_> {
             ) {
                 if let Some(attribute) = attributes.get_mut(&name) {
                     path_example::suit(api, self.create, &parameter, attribute);
+                    parent_in_response::read_back(self, &parameter, attribute);
                 }
                 let key = match is_namesake {
                     true => scoped(self.create, &parameter),

@@ -59,6 +59,40 @@ pub fn send_changes_below(proposal: &infer::Proposal, operations: &mut Operation
     }
 }
 
+/// An upsert has one schema for both steps, so only descriptions tell what an update must not have.
+pub fn keep_create_only(operations: &Operations, attributes: &mut AttributeMap) {
+    const PHRASES: [&str; 4] = [
+        "only be set during the creation",
+        "only be set during creation",
+        "only be set at creation",
+        "only be set on creation",
+    ];
+    let create = &operations.create;
+    if operations
+        .update
+        .as_ref()
+        .is_none_or(|one| (one.method, &one.path) != (create.method, &create.path))
+    {
+        return;
+    }
+    for attribute in attributes.values_mut() {
+        let is_described = PHRASES
+            .iter()
+            .any(|phrase| attribute.description.contains(phrase));
+        if is_described
+            && attribute.sent == Sent::Always
+            && attribute.presence != Presence::Required
+        {
+            attribute.keep_when_removed();
+            (attribute.sent, attribute.replaces) = (Sent::OnCreate, true);
+            let because = "its description allows it only in a create";
+            attribute
+                .reasons
+                .push(infer::reason("sent.described", because));
+        }
+    }
+}
+
 /// Sends required properties with every partial body: servers that validate would refuse it otherwise.
 pub fn send_required(shapes: &Shapes, operations: &mut Operations, attributes: &AttributeMap) {
     if let Some(call) = &mut operations.update {

@@ -16,13 +16,14 @@ use crate::lower::attribute::extensions;
 use crate::lower::context::Subject;
 use crate::lower::field::Fields;
 use crate::lower::identity::{Identity, id_source};
-use crate::lower::lifecycle::{self, soft_delete};
+use crate::lower::lifecycle::{self, soft_delete, update};
 use crate::lower::lint;
 use crate::lower::operation::bodies::Bodies;
 use crate::lower::operation::crud::Crud;
 use crate::lower::overrides::renaming;
 use crate::lower::overrides::rules::Settings;
 use crate::lower::schema::description;
+use crate::mapping::version::Rule;
 use crate::model::{AttributeMap, OnConflict, OnDestroy, Operations, Reason, Resource, Waiting};
 use crate::openapi::{Api, Operation};
 use std::collections::BTreeMap;
@@ -64,6 +65,13 @@ fn from_crud<'a>(
     let mut resource = binder.resource(root.attributes, root.reasons, sink)?;
     soft_delete::decide(subject, &bodies.shapes, &mut resource, sink);
     id_source::decide(subject, &crud, &fields, &identity, &mut resource, sink);
+    if subject
+        .context
+        .mapping
+        .follows(Rule::ConventionalOperations)
+    {
+        update::keep_create_only(&resource.operations, &mut resource.attributes);
+    }
     secrets::mark_in_context(subject, create, &mut resource);
     let completed = root.settings.completed(&resource.attributes);
     let subject = Subject {

@@ -1,0 +1,51 @@
+//! A parent that only the create's path has, and that responses expand: an import finds it there.
+
+use super::path_parameters::Paths;
+use crate::infer::{self, json_pointer};
+use crate::model::{Attribute, Returned, Sent};
+use crate::naming;
+
+/// Reads the attribute for `{org}` in `POST /orgs/{org}/teams` from `organization.name`. The parameter's name or
+/// description has to say which key it is, because a wrong one would replace the object.
+pub fn read_back(paths: &Paths<'_>, parameter: &str, attribute: &mut Attribute) {
+    let is_unread = (attribute.sent, attribute.returned) == (Sent::Never, Returned::Never);
+    if let Some(pointer) = (paths.is_conventional() && is_unread)
+        .then(|| find(paths, parameter))
+        .flatten()
+    {
+        let because = format!("responses have the parent at `{pointer}`");
+        attribute
+            .reasons
+            .push(infer::reason("parent.expanded", because));
+        (attribute.wire, attribute.returned) = (pointer, Returned::Always);
+    }
+}
+
+fn find(paths: &Paths<'_>, parameter: &str) -> Option<String> {
+    let (api, create) = (paths.subject.context.api, paths.create);
+    let declared = create.parameters.iter().find(|one| one.name == parameter)?;
+    let description = declared.description.to_lowercase();
+    let description = description.trim_start_matches("the ");
+    let name = naming::attribute(parameter).ok()?;
+    let is_stated = |key: &&str| {
+        name.rsplit('_').next() == Some(key) || description.starts_with(&format!("{key} of "))
+    };
+    let key = ["id", "uuid", "slug", "name"].into_iter().find(is_stated);
+    let key = key.filter(|_| !name.contains("_or_") && !description.contains(" or "))?;
+    let (collection, _) = create.path.split_once(&format!("/{{{parameter}}}"))?;
+    let noun = naming::singular(&naming::attribute(collection.rsplit('/').next()?).ok()?);
+    let is_parent = |wire: &str| {
+        naming::attribute(wire).is_ok_and(|wire| {
+            wire == noun
+                || matches!(
+                    (noun.as_str(), wire.as_str()),
+                    ("org", "organization") | ("repo", "repository")
+                )
+        })
+    };
+    let field = paths.fields.iter().find(|field| is_parent(&field.wire))?;
+    let parent = api.schema(&field.bodies.read.as_ref()?.schema);
+    parent
+        .property(key)
+        .map(|_| json_pointer::of(&[field.wire.as_str(), key]))
+}
