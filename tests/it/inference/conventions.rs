@@ -269,6 +269,30 @@ fn a_free_form_field_called_data_is_no_envelope() {
 }
 
 #[test]
+fn descriptions_tell_what_only_a_create_takes_and_where_its_parent_is_read() {
+    let mut document = document(
+        "post /pots/{name} kind,size - Write
+         get /pots/{name} - kind,size
+         post /orgs/{org}/teams name Team=id,name,organization{}
+         get /teams/{id} - Team=id,name,organization{}
+         delete /teams/{id} - -",
+    );
+    let request = &mut document["paths"]["/pots/{name}"]["post"]["requestBody"];
+    let kind = &mut request["content"]["application/json"]["schema"]["properties"]["kind"];
+    kind["description"] = json!("It can only be set during pot creation.");
+    let organization = &mut document["components"]["schemas"]["Team"]["properties"]["organization"];
+    organization["properties"] = json!({"name": {"type": "string"}});
+    document["paths"]["/orgs/{org}/teams"]["post"]["parameters"] = json!([{"name": "org", "in": "path", "description": "Name of the organization", "schema": {"type": "string"}}]);
+    let provider = provider_of(document, "Garden", None);
+    let pot = &provider.resources["garden_pot"].attributes;
+    assert!(pot["kind"].replaces && !pot["size"].replaces);
+    assert_eq!(
+        provider.resources["garden_team"].attributes["org"].wire,
+        "/organization/name"
+    );
+}
+
+#[test]
 fn the_id_follows_the_parameter() {
     for (parameter, id) in [("index", "number"), ("name", "rule_name")] {
         let provider = inferred(&format!(

@@ -15,7 +15,7 @@ objects:
   repository:
     path: /repos/home/beta
     import: home/beta
-    always: {with: "org = \"home\"\nname = \"beta\"\nprivate = true", has: {/private: true}}
+    always: {with: "owner = \"home\"\nname = \"beta\"\nprivate = true", has: {/private: true}}
     create: {with: "description = \"a\"\nwebsite = \"https://a.example\"", has: {/description: a, /website: "https://a.example"}}
     update: {with: "description = \"b\"\nwebsite = \"https://a.example\"", has: {/description: b}}
     remove: {with: description = "b", has: {/description: b, /website: ""}}

@@ -1,6 +1,7 @@
 name: kubernetes
 authentication: {auth: {token: {scheme: BearerToken, prefix: "Bearer "}}, tls: [ca_certificate]}
 provider: ca_certificate = file("$CA_FILE")
+unrelated: ["/apis/*.io/**", "/apis/autoscaling/**", "/apis/batch/**", "*pod*", "*_set*", "*replication*", "*watch*", "*volume*"]
 setup:
   - POST /api/v1/namespaces {"metadata":{"name":"home"}}
 objects:

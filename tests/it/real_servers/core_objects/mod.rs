@@ -82,6 +82,7 @@ fn measure(name: &str, is_mapped: bool) {
     };
     mapping["provider"] = suite.authentication.clone();
     mapping["generate"] = json!({"data_sources": "none"});
+    mapping["ignore"] = json!(suite.unrelated);
     if !is_mapped {
         assert_inferred(&suite, &document, &mapping);
     }

@@ -16,6 +16,9 @@ pub struct Suite {
     /// Arguments of the provider block beside `endpoint` and `token`. `$CA_FILE` is the server's setting.
     #[serde(default)]
     pub provider: String,
+    /// Entries for `ignore`, which only save the time of lowering other types.
+    #[serde(default)]
+    pub unrelated: Vec<String>,
     /// Requests that create the parents, so that no object depends on another.
     #[serde(default)]
     pub setup: Vec<String>,

@@ -61,12 +61,6 @@ pub fn send_changes_below(proposal: &infer::Proposal, operations: &mut Operation
 
 /// An upsert has one schema for both steps, so only descriptions tell what an update must not have.
 pub fn keep_create_only(operations: &Operations, attributes: &mut AttributeMap) {
-    const PHRASES: [&str; 4] = [
-        "only be set during the creation",
-        "only be set during creation",
-        "only be set at creation",
-        "only be set on creation",
-    ];
     let create = &operations.create;
     if operations
         .update
@@ -76,9 +70,7 @@ pub fn keep_create_only(operations: &Operations, attributes: &mut AttributeMap) 
         return;
     }
     for attribute in attributes.values_mut() {
-        let is_described = PHRASES
-            .iter()
-            .any(|phrase| attribute.description.contains(phrase));
+        let is_described = is_create_only(&attribute.description);
         if is_described
             && attribute.sent == Sent::Always
             && attribute.presence != Presence::Required
@@ -91,6 +83,17 @@ pub fn keep_create_only(operations: &Operations, attributes: &mut AttributeMap) 
                 .push(infer::reason("sent.described", because));
         }
     }
+}
+
+/// "This can only be set during role creation."
+fn is_create_only(description: &str) -> bool {
+    let after = description
+        .split_once("only be set ")
+        .map_or("", |(_, after)| after);
+    after
+        .split(' ')
+        .take(4)
+        .any(|word| word.starts_with("creat"))
 }
 
 /// Sends required properties with every partial body: servers that validate would refuse it otherwise.

@@ -5,7 +5,7 @@ use crate::lower::body::{list_response, unsupported};
 use crate::lower::context::Subject;
 use crate::mapping::ResourceMapping;
 use crate::mapping::version::Rule;
-use crate::openapi::{Api, MediaType, Operation};
+use crate::openapi::{Api, Envelope, MediaType, Operation};
 use crate::source::Position;
 
 /// The document's operations for one resource.
@@ -55,8 +55,12 @@ impl<'a> Crud<'a> {
         object: Position,
     ) -> (String, Position) {
         let (api, mapping) = (subject.context.api, subject.context.mapping);
-        let is_inferred = api.envelope.is_none()
-            && self.reading.listed.is_none()
+        let outer = match &api.envelope {
+            Some(Envelope::Undocumented(outer)) => outer.as_str(),
+            Some(Envelope::Documented(_)) => return (pointer, object),
+            None => "",
+        };
+        let is_inferred = self.reading.listed.is_none()
             && subject
                 .step(|own| &own.read)
                 .is_none_or(|own| own.unwrap.is_none());
@@ -67,10 +71,12 @@ impl<'a> Crud<'a> {
         };
         let is_field = mapping.follows(Rule::ConventionalOperations)
             && is_inferred
-            && pointer.strip_prefix('/').is_some_and(is_taken)
+            && pointer
+                .strip_prefix(&format!("{outer}/"))
+                .is_some_and(is_taken)
             && infer::flat(api, &object).properties().is_empty();
         match is_field {
-            true => (String::new(), self.response.clone()),
+            true => (outer.to_owned(), self.response.clone()),
             false => (pointer, object),
         }
     }
