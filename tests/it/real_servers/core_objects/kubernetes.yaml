@@ -66,5 +66,11 @@ objects:
       has: {/spec/replicas: 2, /spec/template/spec/containers/0/env: null}
     drift: PUT /apis/apps/v1/namespaces/home/deployments/zeta/scale {"metadata":{"name":"zeta","namespace":"home"},"spec":{"replicas":5}}
 not_clean:
-  inferred: {}
+  inferred:
+    config_map: the server fills in defaults that the document does not state, so an import plans to remove them
+    deployment: the server fills in defaults that the document does not state, so an import plans to remove them
+    namespace: the server fills in defaults that the document does not state, so an import plans to remove them
+    secret: the server fills in defaults that the document does not state, so an import plans to remove them
+    service: the server fills in defaults that the document does not state, so an import plans to remove them
+    service_account: the server fills in defaults that the document does not state, so an import plans to remove them
   mapped: {}

@@ -53,5 +53,7 @@ objects:
     drift: PATCH /indexes/three/settings/typo-tolerance {"disableOnWords":["x"]}
     reset: {/disableOnWords: []}
 not_clean:
-  inferred: {}
+  inferred:
+    index_settings: the server fills in defaults that the document does not state, so an import plans to remove them
+    typo_tolerance: the server fills in defaults that the document does not state, so an import plans to remove them
   mapped: {}

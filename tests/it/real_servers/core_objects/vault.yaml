@@ -50,5 +50,8 @@ objects:
     remove: {with: name = "b", has: {/data/name: b, /data/policies: []}}
     drift: POST /identity/group/id/$id {"name":"x"}
 not_clean:
-  inferred: {}
+  inferred:
+    auth: a missing one returns 400, and an import plans to remove `options`
+    data: the undocumented envelope has the name of the field `data`
+    mount: a missing one returns 400, and an import plans to remove `options`
   mapped: {}
