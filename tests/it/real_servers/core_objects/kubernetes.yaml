@@ -67,10 +67,8 @@ objects:
     drift: PUT /apis/apps/v1/namespaces/home/deployments/zeta/scale {"metadata":{"name":"zeta","namespace":"home"},"spec":{"replicas":5}}
 not_clean:
   inferred:
-    config_map: the server fills in defaults that the document does not state, so an import plans to remove them
-    deployment: the server fills in defaults that the document does not state, so an import plans to remove them
+    deployment: the controller adds an annotation after the create
     namespace: the server fills in defaults that the document does not state, so an import plans to remove them
     secret: the server fills in defaults that the document does not state, so an import plans to remove them
-    service: the server fills in defaults that the document does not state, so an import plans to remove them
-    service_account: the server fills in defaults that the document does not state, so an import plans to remove them
-  mapped: {}
+  mapped:
+    namespace: with `own` on labels, an import plans an update of them
