@@ -55,6 +55,4 @@ not_clean:
     auth_app_role: the server fills in defaults that the document does not state, so an import plans to remove them
     data: the undocumented envelope has the name of the field `data`
     mount: a missing one returns 400, and an import plans to remove `options`
-  mapped:
-    auth_app_role: the server fills in defaults that the document does not state, so an import plans to remove them
-    data: `metadata` changes with every update, which causes a warning
+  mapped: {}
