@@ -268,7 +268,8 @@ impl<'a> Exchange<'a> {
     /// Classifies the response to `request`.
     pub(crate) fn reply(&self, request: &Request, answer: Answer) -> Reply {
         self.note_not_found(request, &answer);
-        let gone = response::says_gone(request.gone, &answer);
+        let gone = response::says_gone(request.gone, &answer)
+            || self.names_missing_object(request, &answer);
         if answer.is_success() && !gone {
             Reply::Accepted(Box::new(Accepted {
                 answer,

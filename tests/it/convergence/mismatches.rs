@@ -7,14 +7,19 @@ use tests::scripted::Scripted;
 use tfsdk_rest::findings::{Finding, Mismatch};
 use tfsdk_testing::{Action, Core};
 
-struct Widget {
-    core: Core,
+pub(super) struct Widget {
+    pub(super) core: Core,
     api: Scripted,
     stored: Arc<Mutex<Json>>,
 }
 
 /// One widget with these properties, whose `update` merges. `write` has the last word on the stored object.
-async fn widget(update: &str, mut properties: Json, mapping: &str, write: fn(&mut Json)) -> Widget {
+pub(super) async fn widget(
+    update: &str,
+    mut properties: Json,
+    mapping: &str,
+    write: fn(&mut Json),
+) -> Widget {
     properties["id"] = json!({"type": "string", "readOnly": true});
     let body = json!({"description": "", "content": {"application/json": {"schema": {"type": "object", "properties": properties}}}});
     let operation = json!({"requestBody": body, "responses": {"200": body}});
@@ -48,23 +53,23 @@ async fn widget(update: &str, mut properties: Json, mapping: &str, write: fn(&mu
 
 impl Widget {
     /// The warnings.
-    async fn apply(&mut self, config: &Json) -> String {
+    pub(super) async fn apply(&mut self, config: &Json) -> String {
         let plan = self.core.plan(WIDGET, config.clone()).await.unwrap();
         let warnings = self.core.apply_plan(&plan, config.clone()).await.unwrap();
         warnings.iter().map(|one| one.detail.as_str()).collect()
     }
 
-    async fn next(&mut self, config: &Json) -> Action {
+    pub(super) async fn next(&mut self, config: &Json) -> Action {
         self.core.refresh(WIDGET).await.unwrap();
         self.core.plan(WIDGET, config.clone()).await.unwrap().action
     }
 
-    async fn converges(&mut self, config: Json) {
+    pub(super) async fn converges(&mut self, config: Json) {
         assert_eq!(self.apply(&config).await, "");
         assert_eq!(self.next(&config).await, Action::NoOp, "{config}");
     }
 
-    fn on_server(&self) -> std::sync::MutexGuard<'_, Json> {
+    pub(super) fn on_server(&self) -> std::sync::MutexGuard<'_, Json> {
         self.stored.lock().unwrap()
     }
 
@@ -76,7 +81,7 @@ impl Widget {
         tfsdk::PrivateState::decode(&self.core.state(WIDGET).unwrap().private).unwrap()
     }
 
-    fn last_write(&self) -> Json {
+    pub(super) fn last_write(&self) -> Json {
         self.api
             .take()
             .into_iter()
@@ -86,7 +91,7 @@ impl Widget {
     }
 }
 
-fn text() -> Json {
+pub(super) fn text() -> Json {
     json!({"type": "string"})
 }
 

@@ -1,6 +1,6 @@
 //! Makes the state of an imported object a valid configuration, which `-generate-config-out` copies.
 
-use super::memory::Memory;
+use super::memory::{Fact, Memory};
 use super::tolerance::is_zero;
 use super::visit::{Beside, attribute_key, elements, member, visit};
 use crate::declaration::{Attribute, Kind, Presence, Resource, Validator};
@@ -59,7 +59,58 @@ pub(crate) fn make_configurable(resource: &Resource, memory: &mut Memory, state:
     );
 }
 
-/// The same for the values of an adopted object that `plan` lacks: a plan to create it did not show their removal.
+/// Takes the imported value for the default of each flag that servers often turn on by themselves, and of every
+/// flag in a setting. Plans would otherwise turn off what the configuration does not mention.
+pub(crate) fn presume_defaults(
+    resource: &Resource,
+    is_setting: bool,
+    memory: &mut Memory,
+    state: &Value,
+) {
+    visit(
+        resource.attributes,
+        &mut state.clone(),
+        &Beside::root(state, &Value::Null),
+        &mut |attribute, value, beside| {
+            if matches!(value, Value::Bool(_))
+                && attribute.is_reset()
+                && attribute.presence == Presence::OptionalComputed
+                && attribute.server_default().is_none()
+                && (is_setting || is_often_on(attribute))
+                && !memory.has(&beside.key, Fact::Default)
+            {
+                memory.set(&beside.key, Fact::Default, value);
+            }
+            attribute.is_argument()
+        },
+    );
+}
+
+/// Whether the name of a flag suggests that its default may be true.
+pub(super) fn is_often_on(flag: &Attribute) -> bool {
+    const WORDS: [&str; 17] = [
+        "active",
+        "allow",
+        "allowed",
+        "auto",
+        "can",
+        "enable",
+        "enabled",
+        "has",
+        "include",
+        "notify",
+        "send",
+        "show",
+        "use",
+        "validate",
+        "verification",
+        "verify",
+        "visible",
+    ];
+    flag.name.split('_').any(|word| WORDS.contains(&word))
+}
+
+/// Like [`make_configurable`], for the values of an adopted object that `plan` lacks: a plan to create it did not show their removal.
 pub(crate) fn hide_unconfigured(
     attributes: &'static [Attribute],
     plan: &Value,

@@ -4,14 +4,15 @@ use super::memory::{Fact, Memory};
 use super::pairing::{pair, unpaired};
 use super::tolerance::{Write, includes, is_zero};
 use super::visit::{NEW, attribute_key, elements, entry_key, member};
-use crate::declaration::{Attribute, Equality, Kind, Presence};
+use crate::declaration::{Attribute, Clear, Equality, Kind, Presence};
 use crate::equality::{View, equal, is_empty, of_elements};
 use crate::reconcile::holds_secrets;
 use crate::request::configured;
 use std::collections::BTreeSet;
 use tfsdk::Value;
 
-/// How to judge a string in a map or a list element that the server keeps although the plan removed it.
+/// How to judge a value that the server keeps although the plan removed it: a nullable one, or a string in a
+/// map or a list element.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Survivors {
     Refused,
@@ -252,9 +253,8 @@ impl Learner<'_> {
             return true;
         }
         if self.survivors == Survivors::Filled
-            && node.in_collection
             && sent.is_null()
-            && stored.as_str().is_some()
+            && (node.in_collection && stored.as_str().is_some() || attribute.clear == Clear::Null)
         {
             return true;
         }

@@ -14,7 +14,7 @@ mod secrets;
 mod tolerance;
 mod visit;
 
-pub(crate) use import::{hide_unconfigured, make_configurable};
+pub(crate) use import::{hide_unconfigured, make_configurable, presume_defaults};
 pub(crate) use learn::{Survivors, learn};
 pub(crate) use memory::Memory;
 pub(crate) use pairing::pair;

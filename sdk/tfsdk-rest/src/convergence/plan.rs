@@ -3,7 +3,7 @@
 use super::memory::{Fact, Memory};
 use super::tolerance::is_zero;
 use super::visit::{Beside, any_attribute, member, visit};
-use crate::declaration::{Attribute, Kind, Presence, Resource};
+use crate::declaration::{Attribute, Clear, Kind, Presence, Resource};
 use crate::request::{changed, look_up, parameter_attribute, path};
 use crate::resource::identity;
 use tfsdk::Value;
@@ -63,7 +63,7 @@ fn reset_value(attribute: &Attribute, memory: &Memory, beside: &Beside<'_>) -> O
         (Some(default), prior) if !changed(attribute, &default, prior) => None,
         (Some(default), prior) if !was_configured && super::is_respelled(&default, prior) => None,
         (Some(default), _) if !any_attribute(&attribute.kind, |_| true) => Some(default),
-        (_, Value::Bool(true)) => Some(Value::Bool(false)),
+        (_, Value::Bool(true)) if attribute.clear != Clear::Null => Some(Value::Bool(false)),
         _ => was_configured.then(Value::unknown),
     }
 }

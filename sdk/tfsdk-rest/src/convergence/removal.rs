@@ -3,6 +3,7 @@
 //! Documents rarely say how a value is cleared. So the first request uses the likeliest way, and a second one the
 //! other way if the server rejects the first or keeps the value.
 
+use super::import::is_often_on;
 use super::memory::{Fact, Memory};
 use super::tolerance::is_zero;
 use super::visit::{Beside, member, visit};
@@ -29,6 +30,33 @@ pub(crate) fn mark(
             memory.covers(&beside.key)
         },
     );
+}
+
+/// `plan` without the zero values that nobody configured. Some servers return such a value and then reject it.
+pub(crate) fn without_echoed_zeros(
+    attributes: &'static [Attribute],
+    [config, prior]: [&Value; 2],
+    plan: &Value,
+) -> [Value; 2] {
+    let mut objects = [plan.clone(), prior.clone()];
+    for attribute in attributes
+        .iter()
+        .filter(|one| one.presence == Presence::OptionalComputed)
+    {
+        let name = attribute.name;
+        let is_echoed = member(config, name).is_null()
+            && member(plan, name) == member(prior, name)
+            && is_zero(member(plan, name))
+            && attribute.default.is_none();
+        for members in objects
+            .iter_mut()
+            .filter(|_| is_echoed)
+            .filter_map(Value::as_object_mut)
+        {
+            members.insert(name.to_owned(), Value::Null);
+        }
+    }
+    objects
 }
 
 /// The removals of one update request.
@@ -81,6 +109,14 @@ impl Removal<'_> {
         let was_null = attribute.clear == Clear::Null || is_top && self.is_partial();
         let is_nullable = attribute.clear == Clear::Null && attribute.is_reset();
         match (first, attribute.kind) {
+            // After null, true may well be the default.
+            (None, Kind::Boolean)
+                if is_nullable
+                    && (is_often_on(attribute)
+                        || attribute.presence == Presence::OptionalComputed) =>
+            {
+                None
+            }
             // The empty list of a nullable property is a value of its own.
             (None, Kind::String | Kind::Boolean) if is_nullable => zero(attribute, beside.other),
             (first, _) if attribute.clear != Clear::ByBody => first,

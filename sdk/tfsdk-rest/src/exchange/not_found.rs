@@ -1,7 +1,9 @@
-//! The last 404, kept so that its origin can be checked before an object leaves the state.
+//! Responses for a missing object: the last 404, whose origin is checked before an object leaves the state, and
+//! the 400 that some APIs return instead.
 
 use super::Exchange;
 use crate::client::Answer;
+use crate::declaration::Method;
 use crate::request::Request;
 use crate::response::says_gone;
 
@@ -14,8 +16,69 @@ impl Exchange<'_> {
         }
     }
 
+    /// Whether a read was rejected with a message that names its id and says that there is no such thing.
+    pub(super) fn names_missing_object(&self, request: &Request, response: &Answer) -> bool {
+        let read = self
+            .object
+            .as_ref()
+            .and_then(|(binding, _)| binding.read.as_ref());
+        let is_read = request.method == Method::Get
+            && request.gone.is_empty()
+            && read.is_some_and(|read| read.path.ends_with('}'));
+        if !is_read || !matches!(response.status, 400 | 422) {
+            return false;
+        }
+        let id = request.path.rsplit('/').next().unwrap_or_default();
+        let id = percent_encoding::percent_decode_str(id).decode_utf8_lossy();
+        self.message(response)
+            .is_some_and(|message| says_missing(message.as_str(), &id))
+    }
+
     /// The last request and its response, if that was a 404 whose body the mapping does not identify.
     pub(crate) fn take_not_found(&self) -> Option<(Request, Answer)> {
         self.not_found.lock().ok()?.take()
+    }
+}
+
+fn says_missing(message: &str, id: &str) -> bool {
+    const PHRASES: [&str; 5] = [
+        "not found",
+        "not exist",
+        "doesn't exist",
+        "no such",
+        "could not find",
+    ];
+    const OF_THE_CALLER: [&str; 5] = ["token", "credential", "permission", "header", "parameter"];
+    let (message, id) = (message.to_lowercase(), id.to_lowercase());
+    let is_part = |one: char| one.is_alphanumeric() || matches!(one, '-' | '_');
+    let names_id = message.match_indices(&id).any(|(start, id)| {
+        !message[..start].ends_with(is_part) && !message[start + id.len()..].starts_with(is_part)
+    });
+    let is_absent = PHRASES.iter().any(|phrase| message.contains(phrase))
+        || message.starts_with("no ") && message.contains(&format!(" at {id}"));
+    !id.is_empty()
+        && names_id
+        && is_absent
+        && !OF_THE_CALLER.iter().any(|word| message.contains(word))
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn a_message_must_name_the_id_and_its_absence() {
+        for (message, is_missing) in [
+            ("No secret engine mount at beta/", true),
+            ("Widget 'beta' does not exist", true),
+            ("Widget 'beta-2' does not exist", false),
+            ("Tenant not found", false),
+            ("Token of beta not found", false),
+            ("beta is not a valid id", false),
+        ] {
+            assert_eq!(
+                super::says_missing(message, "beta"),
+                is_missing,
+                "{message}"
+            );
+        }
     }
 }

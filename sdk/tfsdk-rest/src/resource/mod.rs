@@ -35,7 +35,7 @@ pub(crate) use identity::identity;
 pub(crate) use import::typed;
 
 use crate::client::Client;
-use crate::convergence::{Memory, make_configurable, plan};
+use crate::convergence::{Memory, make_configurable, plan, presume_defaults};
 use crate::declaration;
 use crate::failure::Failure;
 use crate::hooks::{self, Known};
@@ -202,6 +202,7 @@ impl Resource for RestResource {
         {
             let mut memory = Memory::clone(&self.memory());
             make_configurable(self.declaration, &mut memory, state);
+            presume_defaults(self.declaration, !self.is_keyed(), &mut memory, state);
             memory.save(&mut response.private);
         }
         self.tag

@@ -137,10 +137,22 @@ pub(crate) fn undocumented_envelope<'a>(
         let named = attributes.iter().filter(|one| !one.inline);
         named.filter(move |one| projection::read(one, json).is_some())
     };
-    if attributes.iter().any(|one| one.inline)
-        || present(json).any(Attribute::is_argument)
-        || reports_error(json)
+    if attributes.iter().any(|one| one.inline) || reports_error(json) {
+        return None;
+    }
+    // The envelope may have the name of an attribute, as in `{"data": {"data": …, "metadata": …}}`.
+    if let [only] = present(json).collect::<Vec<_>>()[..]
+        && let Some((name, inner)) = json
+            .as_object()?
+            .iter()
+            .find(|(name, _)| pointer::of(name) == pointer::of_attribute(only))
+        && json.as_object()?.len() > 2
+        && projection::read(only, inner).is_some()
+        && present(inner).count() > 1
     {
+        return Some((name, inner));
+    }
+    if present(json).any(Attribute::is_argument) {
         return None;
     }
     let is_attribute = |name: &str| {

@@ -25,6 +25,7 @@ pub mod required_in_tests;
 mod schema_warnings;
 pub mod scope;
 mod server_default;
+pub mod settings;
 pub mod tree;
 pub mod undescribed;
 pub mod unordered;

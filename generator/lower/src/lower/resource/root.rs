@@ -1,9 +1,12 @@
 //! The attributes of a resource's bodies, before parameters and overrides.
 
 use crate::diagnostic::Sink;
+use crate::infer::Form;
 use crate::lower::attribute::scope::Updatable;
 use crate::lower::attribute::tree::AttributeTree;
-use crate::lower::attribute::{likely_secrets, max_depth, noise};
+use crate::lower::attribute::{
+    likely_secrets, max_depth, noise, settings::leave_defaults_to_server,
+};
 use crate::lower::context::Subject;
 use crate::lower::field::conventions::PathParameters;
 use crate::lower::operation::bodies::Bodies;
@@ -55,6 +58,13 @@ impl<'a> Root<'a> {
         reasons.extend(noise::leave_out(&mut attributes, &scope, &|address| {
             named.contains(address)
         }));
+        let is_setting = proposal.form != Form::Item
+            && crud
+                .update
+                .is_some_and(|update| std::ptr::eq(update, crud.create));
+        if is_setting {
+            leave_defaults_to_server(&mut attributes);
+        }
         bodies.place_bare_list(&mut attributes);
         settings.settle_secrets(&attributes, &scope);
         likely_secrets::report(&scope, name, own, sink);

@@ -2,10 +2,10 @@
 
 use crate::convergence::removal::{self, Removal};
 use crate::convergence::{Memory, member, plan::echo_versions, restore_filled};
-use crate::declaration::Operation;
+use crate::declaration::{Body, Operation};
 use crate::exchange::{Accepted, Exchange, Refusal, Reply};
 use crate::failure::Failure;
-use crate::request::Content;
+use crate::request::{Content, kind};
 use crate::resource::RestResource;
 use crate::resource::identity::put;
 use tfsdk::Value;
@@ -60,27 +60,36 @@ impl RestResource {
             }
         }
         let removal = self.removal(update, &memory, content.prior);
-        let (first, others) = (removal.first(&plan), removal.after_rejection(&plan));
-        let send = |plan| {
+        let first = [removal.first(&plan), prior.clone()];
+        let mut others: Vec<_> = removal
+            .after_rejection(&plan)
+            .into_iter()
+            .map(|plan| [plan, prior.clone()])
+            .collect();
+        let lean = removal::without_echoed_zeros(attributes, [content.config, &prior], &first[0]);
+        if lean != first && kind(update) == Body::Full {
+            others.push(lean);
+        }
+        let send = |plan, prior| {
             self.send_update(
                 exchange,
                 update,
                 arguments,
                 Content {
                     plan,
-                    prior: &prior,
+                    prior,
                     ..content
                 },
             )
         };
-        match send(&first).await? {
+        match send(&first[0], &first[1]).await? {
             Reply::Gone(failure) => {
                 Err(failure
                     .and("The object does not exist any more. Plan again to have it made anew."))
             }
             Reply::Refused(failure, Refusal::Other) if !others.is_empty() => {
-                for other in &others {
-                    match send(other).await? {
+                for [plan, prior] in &others {
+                    match send(plan, prior).await? {
                         Reply::Refused(_, Refusal::Other) => {}
                         reply => return reply.carried_out(),
                     }

@@ -131,6 +131,7 @@ fn is_plain_value(facts: &Facts) -> bool {
         Kind::String => {
             schema.values.is_empty()
                 && !facts.name.ends_with("_id")
+                && !is_choice(facts.name)
                 && !["uuid", "date-time"].contains(&&*schema.format)
         }
         Kind::Json | Kind::Dynamic => true,
@@ -147,4 +148,33 @@ fn is_plain_value(facts: &Facts) -> bool {
     is_plain
         && (has_empty_default
             || facts.read_back != ReadBack::Always && !prose::has_default(&schema.description))
+}
+
+/// Names of enums whose members the document omits. The server always has one of them.
+fn is_choice(name: &str) -> bool {
+    const NOUNS: [&str; 20] = [
+        "algorithm",
+        "branch",
+        "class",
+        "format",
+        "language",
+        "level",
+        "locale",
+        "method",
+        "mode",
+        "model",
+        "permission",
+        "policy",
+        "protocol",
+        "role",
+        "strategy",
+        "style",
+        "timezone",
+        "ttl",
+        "type",
+        "visibility",
+    ];
+    name.rsplit('_')
+        .next()
+        .is_some_and(|noun| NOUNS.contains(&noun))
 }
