@@ -5,8 +5,11 @@ use anyhow::{Result, ensure};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-/// Builds a committed provider in the `dist` profile and returns its binary.
+/// Builds a committed provider in the `dist` profile and returns its binary, unless the folder `PROGRAMS` has it.
 pub fn provider(root: &Path, package: &str) -> Result<PathBuf> {
+    if let Some(folder) = std::env::var_os("PROGRAMS") {
+        return Ok(Path::new(&folder).join(package));
+    }
     ensure!(
         Command::new("cargo")
             .args(["build", "--profile=dist", "--quiet", "--package", package])

@@ -1,37 +1,37 @@
-//! Whether work grows with the document and no faster: each kind of document once, and with four times as
-//! much in it, in one run. Four times the work is a ratio of 4; what grows with the square, 16.
+//! Whether work grows with the document and no faster: each kind of document once, and with ten times as
+//! much in it, in one run. Linear work has a ratio of 10, and quadratic work 100.
 
 use crate::process::measure as run;
 use anyhow::{Result, ensure};
 use serde_json::{Map, Value as Json, json};
 use std::path::Path;
 
-const TIMES: usize = 4;
-/// More than four times as much, for what is sorted and for what a fuller memory costs.
-const MOST: f64 = 8.0;
+const TIMES: usize = 10;
+/// More than ten times as much, for what is sorted and for what a fuller memory costs.
+const MOST: f64 = 20.0;
 
 type Make = fn(usize) -> Json;
 
 const KINDS: [(&str, usize, Make); 9] = [
-    ("resources alike", 1_000, |count| {
+    ("resources alike", 400, |count| {
         resources(count, |_| thing(0))
     }),
-    ("resources that differ", 1_000, |count| {
+    ("resources that differ", 400, |count| {
         resources(count, thing)
     }),
-    ("paths that can only be read", 3_000, only_read),
-    ("properties of one object", 5_000, |count| {
+    ("paths that can only be read", 1_200, only_read),
+    ("properties of one object", 2_000, |count| {
         one(object(count))
     }),
-    ("values of one `enum`", 20_000, |count| one(listed(count))),
-    ("members of one `allOf`", 500, |count| one(members(count))),
-    ("members alike of one `allOf`", 200, |count| {
+    ("values of one `enum`", 8_000, |count| one(listed(count))),
+    ("members of one `allOf`", 200, |count| one(members(count))),
+    ("members alike of one `allOf`", 80, |count| {
         one(alike(count))
     }),
-    ("signs in one description", 50_000, |count| {
+    ("signs in one description", 20_000, |count| {
         one(signs(count))
     }),
-    ("references that lead nowhere", 500, |count| {
+    ("references that lead nowhere", 200, |count| {
         one(nowhere(count))
     }),
 ];

@@ -14,17 +14,17 @@ const OBJECTS: usize = 1000;
 const LATENCY: Duration = Duration::from_millis(5);
 
 /// A step of all objects: what Terraform is told, and what the API has to be asked for it.
-struct Step {
-    name: &'static str,
-    command: &'static [&'static str],
+pub struct Step {
+    pub name: &'static str,
+    pub command: &'static [&'static str],
     requests: &'static [&'static str],
 }
 
-const STEPS: [Step; 3] = [
+pub const STEPS: [Step; 3] = [
     Step {
         name: "create",
         command: &["terraform", "apply", "-auto-approve", "-input=false"],
-        requests: &["POST"],
+        requests: &["POST", "GET"],
     },
     Step {
         name: "refresh",

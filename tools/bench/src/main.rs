@@ -5,6 +5,7 @@
 //! says so on one line.
 
 mod api;
+mod baseline;
 mod build;
 mod corpus;
 mod crate_of;
@@ -57,6 +58,12 @@ fn bench() -> Result<()> {
             };
             for part in parts {
                 match part {
+                    "generation" if let Some(other) = baseline::folder() => {
+                        baseline::generation(&root, &other)?
+                    }
+                    "lifecycle" if let Some(other) = baseline::folder() => {
+                        baseline::lifecycle(&root, &other)?
+                    }
                     "generation" => generation::measure(&root)?,
                     "growth" => growth::measure(&root)?,
                     "start" => start::measure(&root)?,

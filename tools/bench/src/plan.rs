@@ -17,7 +17,10 @@ pub struct Ground {
 
 impl Ground {
     pub fn new(root: &Path) -> Result<Self> {
-        let binary = crate::build::provider(root, "terraform-provider-powerdns")?;
+        Self::of(crate::build::provider(root, "terraform-provider-powerdns")?)
+    }
+
+    pub fn of(binary: PathBuf) -> Result<Self> {
         let scratch = tempfile::tempdir()?;
         Ok(Self {
             stand_in: StandIn::new(&binary, scratch.path())?,

@@ -36,11 +36,15 @@ pub fn measure(
         );
         costs.push(ran.cost);
     }
-    Ok(Cost {
-        wall: median(&costs, |cost| cost.wall),
-        cpu: median(&costs, |cost| cost.cpu),
-        memory: median(&costs, |cost| cost.memory),
-    })
+    Ok(medians(&costs))
+}
+
+pub fn medians(costs: &[Cost]) -> Cost {
+    Cost {
+        wall: median(costs, |cost| cost.wall),
+        cpu: median(costs, |cost| cost.cpu),
+        memory: median(costs, |cost| cost.memory),
+    }
 }
 
 /// One run, however it ended.

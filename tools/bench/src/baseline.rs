@@ -1,0 +1,82 @@
+//! This build beside another one, whose programs are in the folder `BASELINE`. Runs of the two alternate.
+
+use crate::api::Api;
+use crate::lifecycle::STEPS;
+use crate::plan::{Ground, ours};
+use crate::process::{Cost, measure as run, medians};
+use anyhow::{Context, Result};
+use std::path::{Path, PathBuf};
+
+const DOCUMENTS: [&str; 4] = ["cloudflare", "github", "kubernetes-swagger2", "stripe"];
+const PROVIDER: &str = "terraform-provider-powerdns";
+const RUNS: usize = 5;
+const OBJECTS: usize = 200;
+
+pub fn folder() -> Option<PathBuf> {
+    std::env::var_os("BASELINE").map(PathBuf::from)
+}
+
+/// `gen provider` into a new folder, and again with the lock that it wrote.
+pub fn generation(root: &Path, baseline: &Path) -> Result<()> {
+    let documents = crate::corpus::documents(root).context("../shared/specs is missing")?;
+    let programs = [baseline.join("gen"), crate::build::generator(root)?];
+    // Nothing is deleted between runs: ext4 is slow to reuse inodes that were just freed.
+    let scratch = tempfile::tempdir()?;
+    println!("| Document | Baseline | This build | Ratio | With the lock | Ratio |");
+    println!("| --- | ---: | ---: | ---: | ---: | ---: |");
+    for (api, document) in documents
+        .iter()
+        .filter(|(api, _)| DOCUMENTS.contains(&api.as_str()))
+    {
+        let mut costs: [Vec<Cost>; 3] = Default::default();
+        for round in 0..RUNS {
+            for (costs, program) in costs.iter_mut().zip([0, 1, 1]) {
+                let out = scratch.path().join(format!("{api}-{round}-{program}"));
+                let [program, document, out] =
+                    [&programs[program], document, &out].map(|path| path.to_string_lossy());
+                let command = [
+                    &*program, "provider", "--spec", &document, "--sdk", "0.1", "--out", &out,
+                ];
+                costs.push(run(1, root, &[], &command)?);
+            }
+        }
+        let [old, new, locked] = costs.map(|costs| medians(&costs));
+        let cell = |cost: Cost| format!("{:.2} s, {:.0} MB", cost.wall, cost.memory);
+        println!(
+            "| {api} | {} | {} | {:.2} | {} | {:.2} |",
+            cell(old),
+            cell(new),
+            new.wall / old.wall,
+            cell(locked),
+            locked.wall / new.wall
+        );
+    }
+    Ok(())
+}
+
+/// The provider's processor time and requests in each step.
+pub fn lifecycle(root: &Path, baseline: &Path) -> Result<()> {
+    let providers = [
+        (Ground::of(baseline.join(PROVIDER))?, Api::start()?),
+        (Ground::new(root)?, Api::start()?),
+    ];
+    println!("| Step of {OBJECTS} objects | Baseline | This build | Ratio |");
+    println!("| --- | ---: | ---: | ---: |");
+    for step in STEPS {
+        let measure = |(ground, api): &(Ground, Api)| -> Result<(f64, usize)> {
+            let text = ours(&api.endpoint()).replace("= 1000", &format!("= {OBJECTS}"));
+            let (_, share) = ground.shared(1, "objects", &text, step.command)?;
+            Ok((share.provider, api.calls().values().sum()))
+        };
+        let (old, new) = (measure(&providers[0])?, measure(&providers[1])?);
+        let cell = |(cpu, requests): (f64, usize)| format!("{cpu:.3} s, {requests} requests");
+        println!(
+            "| {} | {} | {} | {:.2} |",
+            step.name,
+            cell(old),
+            cell(new),
+            new.0 / old.0
+        );
+    }
+    Ok(())
+}
