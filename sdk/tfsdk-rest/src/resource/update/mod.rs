@@ -8,8 +8,8 @@ use super::identity::fill;
 use super::settle::Written;
 use super::then::Main;
 use super::{RestResource, versions};
-use crate::convergence::keep_secrets;
-use crate::declaration::{Argument, Attribute, Clear, Operation, Step, When};
+use crate::convergence::{keep_secrets, member};
+use crate::declaration::{Argument, Attribute, Clear, Operation, Presence, Sent, Step, When};
 use crate::exchange::{Accepted, Exchange, fitting, other_forms};
 use crate::failure::Failure;
 use crate::hooks::Known;
@@ -241,7 +241,19 @@ impl RestResource {
         returned: Option<Decoded>,
         main: Main,
     ) -> Result<Option<Decoded>, Failure> {
-        if returned.as_ref().is_some_and(|one| one.lacks.is_empty())
+        // The response to an update may leave out the parents that a read expands.
+        let blanks_parent = |returned: &Decoded| {
+            self.declaration.attributes.iter().any(|one| {
+                one.returned
+                    && one.presence == Presence::Required
+                    && one.sent == Sent::Never
+                    && !self.identity().contains(&one.name)
+                    && member(&returned.value, one.name).is_null()
+            })
+        };
+        if returned
+            .as_ref()
+            .is_some_and(|one| one.lacks.is_empty() && !blanks_parent(one))
             || self.declaration.binding.read.is_none()
         {
             return Ok(returned);
