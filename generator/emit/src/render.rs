@@ -1,11 +1,12 @@
-//! view + templates → files, one after the other. Templates are part of the binary, so `gen` works
-//! anywhere.
+//! view + templates → files. Templates are part of the binary, so `gen` works anywhere.
 
 mod coverage;
 mod handwritten;
 mod lifecycle;
 mod publishing;
+mod types;
 mod unrecorded;
+mod workers;
 
 pub use coverage::coverage_page;
 pub use unrecorded::paths_of_model;
@@ -72,100 +73,26 @@ pub fn render(
     handwritten: &Handwritten,
     destination: &mut impl Destination,
 ) -> Result<Vec<Problem>, Problem> {
-    let mut printer = Printer::new(destination, handwritten, model.docs)?;
-    // First: the longest text comes while there is no other.
-    printer.print_model(model)?;
-    let whole = Crate::new(model, sdk);
-    let provider = whole.provider();
-    printer.print("Cargo.toml".to_owned(), "Cargo.toml", &provider.manifest)?;
-    for (path, template) in [
-        ("README.md", "README.md"),
-        (".gitignore", "gitignore"),
-        ("src/main.rs", "src/main.rs"),
-        ("src/provider.rs", "src/provider.rs"),
-        ("src/resources/mod.rs", "src/resources/mod.rs"),
-        ("src/data_sources/mod.rs", "src/data_sources/mod.rs"),
-    ] {
-        printer.print(path.to_owned(), template, &provider)?;
-    }
-    for list in &provider.object_lists {
-        printer.print("src/objects/mod.rs".to_owned(), "src/objects/mod.rs", list)?;
-    }
-    if model.docs {
-        for mut example in whole.examples() {
-            printer.inclusion.example(&mut example);
-            printer.print(example.path.clone(), "examples/example.tf", &example)?;
-        }
-    }
-    printer.print("docs/index.md".to_owned(), "docs/index.md", &provider.index)?;
-    printer.print_publishing(model)?;
-    for list in &provider.action_lists {
-        printer.print("src/actions/mod.rs".to_owned(), "src/actions/mod.rs", list)?;
-    }
-    for list in &provider.ephemeral_lists {
-        let template = "src/ephemeral_resources/mod.rs";
-        printer.print(template.to_owned(), template, list)?;
-    }
-    for list in &provider.custom_lists {
-        printer.print("src/custom/mod.rs".to_owned(), "src/custom/mod.rs", list)?;
-    }
-    for stub in whole.custom() {
-        let text = printer.text(&stub.template, &stub)?;
-        printer.inclusion.module(&stub.path);
-        printer.destination.put_once(stub.path, text)?;
-    }
-    for list in &provider.hook_lists {
-        printer.print("src/hooks/mod.rs".to_owned(), "src/hooks/mod.rs", list)?;
-        printer.print("src/keys/mod.rs".to_owned(), "src/keys/mod.rs", list)?;
-    }
-    for hook in whole.hooks() {
-        let text = printer.text("src/hooks/stub.rs", &hook)?;
-        let path = format!("src/hooks/{}.rs", hook.module);
-        printer.inclusion.hooks(&path, &hook);
-        printer.destination.put_once(path, text)?;
-    }
-    for keys in whole.keys() {
-        let path = format!("src/keys/{}.rs", keys.module);
-        printer.print(path, "src/keys/keys.rs", &keys)?;
-    }
-    if model.tests {
-        printer.print_tests(model)?;
-    }
-    for object in whole.shared() {
-        let path = format!("src/objects/{}.rs", object.module);
-        printer.print(path, "src/objects/object.rs", &object)?;
-    }
-    for resource in whole.resources() {
-        let path = format!("src/resources/{}.rs", resource.module);
-        printer.print(path, "src/resources/resource.rs", &resource)?;
-        let path = page_path("resources", &resource.page);
-        printer.print(path, "docs/page.md", &resource.page)?;
-    }
-    for source in whole.data_sources() {
-        let path = format!("src/data_sources/{}.rs", source.module);
-        printer.print(path, "src/data_sources/data_source.rs", &source)?;
-        let path = page_path("data-sources", &source.page);
-        printer.print(path, "docs/page.md", &source.page)?;
-    }
-    for page in whole.lists() {
-        printer.print(page_path("list-resources", &page), "docs/page.md", &page)?;
-    }
-    for action in whole.actions() {
-        let path = format!("src/actions/{}.rs", action.module);
-        printer.print(path, "src/actions/action.rs", &action)?;
-        printer.print(
-            page_path("actions", &action.page),
-            "docs/page.md",
-            &action.page,
-        )?;
-    }
-    for one in whole.ephemeral() {
-        let path = format!("src/ephemeral_resources/{}.rs", one.module);
-        let template = "src/ephemeral_resources/ephemeral_resource.rs";
-        printer.print(path, template, &one)?;
-        let path = page_path("ephemeral-resources", &one.page);
-        printer.print(path, "docs/page.md", &one.page)?;
-    }
+    let mut printer = Printer {
+        destination,
+        inclusion: Inclusion::new(handwritten),
+        docs: model.docs,
+    };
+    std::thread::scope(|scope| {
+        let recorded = workers::spawn(scope, || model_text(model))?;
+        let tests = workers::spawn(scope, || model.tests.then(|| lifecycle::files(model)))?;
+        let whole = Crate::new(model, sdk);
+        // Hand-written examples are included before the pages that show them.
+        printer.print_examples(&whole)?;
+        printer.print_provider(&whole)?;
+        printer.print_publishing(model)?;
+        printer.print_stubs(&whole)?;
+        printer.put("model.yaml".to_owned(), workers::join(recorded)?)?;
+        printer.print_types(model, &whole)?;
+        printer.print_invocations(&whole)?;
+        let mut tests = workers::join(tests).transpose()?.into_iter().flatten();
+        tests.try_for_each(|(path, text)| printer.put(path, text))
+    })?;
     Ok(printer.inclusion.finish())
 }
 
@@ -186,58 +113,134 @@ static COMPILED: LazyLock<Result<Handlebars<'static>, Problem>> = LazyLock::new(
     Ok(templates)
 });
 
+fn text<View: Serialize>(template: &str, view: &View) -> Result<String, Problem> {
+    let templates = COMPILED.as_ref().map_err(Problem::clone)?;
+    // The error names the template, the line and the column.
+    templates
+        .render(template, view)
+        .map_err(|error| Problem::bug(&error.to_string()))
+}
+
+/// The template is only the head: what it prints would be copied four times.
+fn model_text(model: &Provider) -> Result<String, Problem> {
+    let mut text = text("model.yaml", &())?;
+    source::write_yaml(model, &mut text).map_err(|error| Problem::bug(&error))?;
+    text.push('\n');
+    Ok(text)
+}
+
 struct Printer<'a, To> {
-    templates: &'static Handlebars<'static>,
     destination: &'a mut To,
     inclusion: Inclusion<'a>,
     /// Whether pages and examples are printed.
     docs: bool,
 }
 
-impl<'a, To: Destination> Printer<'a, To> {
-    fn new(
-        destination: &'a mut To,
-        handwritten: &'a Handwritten,
-        docs: bool,
-    ) -> Result<Self, Problem> {
-        let templates = COMPILED.as_ref().map_err(Problem::clone)?;
-        Ok(Self {
-            templates,
-            destination,
-            inclusion: Inclusion::new(handwritten),
-            docs,
-        })
-    }
-
-    fn text<View: Serialize>(&self, template: &str, view: &View) -> Result<String, Problem> {
-        // The error names the template, the line and the column.
-        self.templates
-            .render(template, view)
-            .map_err(|error| Problem::bug(&error.to_string()))
-    }
-
+impl<To: Destination> Printer<'_, To> {
     fn print<View: Serialize>(
         &mut self,
         path: String,
         template: &str,
         view: &View,
     ) -> Result<(), Problem> {
-        let is_page = path.starts_with("docs/");
-        if is_page && !self.docs {
+        if path.starts_with("docs/") && !self.docs {
             return Ok(());
         }
-        let mut text = self.text(template, view)?;
-        if is_page {
+        self.put(path, text(template, view)?)
+    }
+
+    fn put(&mut self, path: String, mut text: String) -> Result<(), Problem> {
+        if path.starts_with("docs/") {
             text = self.inclusion.page(&path, text)?;
         }
         self.destination.put(path, text)
     }
 
-    /// The template is the head: what it prints would be copied four times.
-    fn print_model(&mut self, model: &Provider) -> Result<(), Problem> {
-        let mut text = self.text("model.yaml", &())?;
-        source::write_yaml(model, &mut text).map_err(|error| Problem::bug(&error))?;
-        text.push('\n');
-        self.destination.put("model.yaml".to_owned(), text)
+    fn print_examples(&mut self, whole: &Crate<'_>) -> Result<(), Problem> {
+        if self.docs {
+            for mut example in whole.examples() {
+                self.inclusion.example(&mut example);
+                self.print(example.path.clone(), "examples/example.tf", &example)?;
+            }
+        }
+        Ok(())
+    }
+
+    /// The files of which a crate has at most one.
+    fn print_provider(&mut self, whole: &Crate<'_>) -> Result<(), Problem> {
+        let provider = whole.provider();
+        self.print_once("Cargo.toml", [&provider.manifest])?;
+        self.print(".gitignore".to_owned(), "gitignore", &provider)?;
+        for path in [
+            "README.md",
+            "src/main.rs",
+            "src/provider.rs",
+            "src/resources/mod.rs",
+            "src/data_sources/mod.rs",
+        ] {
+            self.print_once(path, [&provider])?;
+        }
+        self.print_once("docs/index.md", [&provider.index])?;
+        self.print_once("src/objects/mod.rs", &provider.object_lists)?;
+        self.print_once("src/actions/mod.rs", &provider.action_lists)?;
+        self.print_once("src/ephemeral_resources/mod.rs", &provider.ephemeral_lists)?;
+        self.print_once("src/custom/mod.rs", &provider.custom_lists)?;
+        self.print_once("src/hooks/mod.rs", &provider.hook_lists)?;
+        self.print_once("src/keys/mod.rs", &provider.hook_lists)
+    }
+
+    /// Prints the template of the same name, if there is a view.
+    fn print_once(
+        &mut self,
+        path: &str,
+        views: impl IntoIterator<Item = impl Serialize>,
+    ) -> Result<(), Problem> {
+        let mut views = views.into_iter();
+        views.try_for_each(|view| self.print(path.to_owned(), path, &view))
+    }
+
+    /// Hooks and custom types, which belong to the user once they are written.
+    fn print_stubs(&mut self, whole: &Crate<'_>) -> Result<(), Problem> {
+        for stub in whole.custom() {
+            let text = text(&stub.template, &stub)?;
+            self.inclusion.module(&stub.path);
+            self.destination.put_once(stub.path, text)?;
+        }
+        for hook in whole.hooks() {
+            let path = format!("src/hooks/{}.rs", hook.module);
+            self.inclusion.hooks(&path, &hook);
+            self.destination
+                .put_once(path, text("src/hooks/stub.rs", &hook)?)?;
+        }
+        for keys in whole.keys() {
+            self.print(
+                format!("src/keys/{}.rs", keys.module),
+                "src/keys/keys.rs",
+                &keys,
+            )?;
+        }
+        Ok(())
+    }
+
+    fn print_invocations(&mut self, whole: &Crate<'_>) -> Result<(), Problem> {
+        for action in whole.actions() {
+            let path = format!("src/actions/{}.rs", action.module);
+            self.print(path, "src/actions/action.rs", &action)?;
+            self.print(
+                page_path("actions", &action.page),
+                "docs/page.md",
+                &action.page,
+            )?;
+        }
+        for one in whole.ephemeral() {
+            let path = format!("src/ephemeral_resources/{}.rs", one.module);
+            self.print(path, "src/ephemeral_resources/ephemeral_resource.rs", &one)?;
+            self.print(
+                page_path("ephemeral-resources", &one.page),
+                "docs/page.md",
+                &one.page,
+            )?;
+        }
+        Ok(())
     }
 }

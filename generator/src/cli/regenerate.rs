@@ -31,10 +31,29 @@ pub fn lock(arguments: &ProviderArguments) -> Lock {
         None => Lock::below(Path::new(GENERATED)),
     };
     if arguments.no_lock {
-        lock.ignored()
-    } else {
-        lock
+        return lock.ignored();
     }
+    let name = arguments
+        .input
+        .name
+        .clone()
+        .or_else(only_generated_provider);
+    lock.read_ahead(&name.unwrap_or_default());
+    lock
+}
+
+/// The name of the provider is known only after the document is parsed, but there is usually one crate.
+fn only_generated_provider() -> Option<String> {
+    let mut crates = std::fs::read_dir(GENERATED).ok()?.flatten();
+    let only = crates
+        .next()
+        .filter(|_| crates.next().is_none())?
+        .file_name();
+    Some(
+        only.to_str()?
+            .strip_prefix("terraform-provider-")?
+            .to_owned(),
+    )
 }
 
 /// Opens a model file, or the one in a crate's folder.

@@ -39,7 +39,7 @@ impl<To: Destination> Printer<'_, To> {
         let path = "docs/guides/authentication.md".to_owned();
         self.print(path, "docs/authentication.md", &authentication_guide(model))?;
         for page in custom_pages(model) {
-            let text = self.text("docs/custom.md", &page)?;
+            let text = super::text("docs/custom.md", &page)?;
             self.destination.put_once(page.path, text)?;
         }
         Ok(())

@@ -120,45 +120,56 @@ impl<'a> Crate<'a> {
     }
 
     pub fn resources(&self) -> impl Iterator<Item = ResourceView> {
-        self.model.resources.iter().map(|(name, resource)| {
-            let short = self.short(name);
-            let names = &self.resources;
-            let (module, file) = (&names.modules[short], &names.pages[short]);
-            let mut view =
-                resource::resource(self.model, name, module, file, resource, &self.speller);
-            view.page.show(self.usage.resource(name));
-            view
-        })
+        self.model.resources.keys().map(|name| self.resource(name))
+    }
+
+    pub(crate) fn resource(&self, name: &str) -> ResourceView {
+        let (short, names) = (self.short(name), &self.resources);
+        let (module, file) = (&names.modules[short], &names.pages[short]);
+        let resource = &self.model.resources[name];
+        let mut view = resource::resource(self.model, name, module, file, resource, &self.speller);
+        view.page.show(self.usage.resource(name));
+        view
     }
 
     /// Pages about listing what exists.
     pub fn lists(&self) -> impl Iterator<Item = PageView> {
-        self.model.resources.iter().filter_map(|(name, resource)| {
-            let file = &self.resources.pages[self.short(name)];
-            listed::listed(self.model, name, file, resource)
-        })
+        self.model
+            .resources
+            .keys()
+            .filter_map(|name| self.list(name))
+    }
+
+    pub(crate) fn list(&self, name: &str) -> Option<PageView> {
+        let file = &self.resources.pages[self.short(name)];
+        listed::listed(self.model, name, file, &self.model.resources[name])
     }
 
     pub fn data_sources(&self) -> impl Iterator<Item = DataSourceView> {
-        self.model.data_sources.iter().map(|(name, source)| {
-            let short = self.short(name);
-            let names = &self.data_sources;
-            let place = (names.modules[short].as_str(), names.pages[short].as_str());
-            let owner = source.attributes.shared();
-            let owner = owner.and_then(|owner| self.resources.modules.get(self.short(owner)));
-            let hooked = self.resources.modules.get(self.short(&source.hooks_of));
-            let mut view = data_source::data_source(
-                self.model,
-                name,
-                place,
-                source,
-                owner.map(String::as_str),
-                hooked.map(String::as_str),
-                &self.speller,
-            );
-            view.page.show(self.usage.data_source(name));
-            view
-        })
+        self.model
+            .data_sources
+            .keys()
+            .map(|name| self.data_source(name))
+    }
+
+    pub(crate) fn data_source(&self, name: &str) -> DataSourceView {
+        let (short, names) = (self.short(name), &self.data_sources);
+        let source = &self.model.data_sources[name];
+        let place = (names.modules[short].as_str(), names.pages[short].as_str());
+        let owner = source.attributes.shared();
+        let owner = owner.and_then(|owner| self.resources.modules.get(self.short(owner)));
+        let hooked = self.resources.modules.get(self.short(&source.hooks_of));
+        let mut view = data_source::data_source(
+            self.model,
+            name,
+            place,
+            source,
+            owner.map(String::as_str),
+            hooked.map(String::as_str),
+            &self.speller,
+        );
+        view.page.show(self.usage.data_source(name));
+        view
     }
 
     fn modules<'n>(
@@ -218,15 +229,17 @@ impl<'a> Crate<'a> {
 
     /// Objects that several files have.
     pub fn shared(&self) -> impl Iterator<Item = SharedView> {
-        self.model.objects.iter().map(|(name, attributes)| {
-            let left = "pub static ATTRIBUTES: &[Attribute] =";
-            let tree = self.speller.tree(left, "", attributes);
-            SharedView {
-                module: self.speller.module(name).to_owned(),
-                attributes: tree.attributes,
-                objects: tree.objects,
-            }
-        })
+        self.model.objects.keys().map(|name| self.object(name))
+    }
+
+    pub(crate) fn object(&self, name: &str) -> SharedView {
+        let left = "pub static ATTRIBUTES: &[Attribute] =";
+        let tree = self.speller.tree(left, "", &self.model.objects[name]);
+        SharedView {
+            module: self.speller.module(name).to_owned(),
+            attributes: tree.attributes,
+            objects: tree.objects,
+        }
     }
 
     pub fn examples(&self) -> impl Iterator<Item = ExampleView> {

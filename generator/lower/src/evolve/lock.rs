@@ -8,7 +8,8 @@ use crate::model::Provider;
 use crate::source::Sources;
 use crate::{naming, replay};
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, OnceLock};
+use std::sync::{Arc, Mutex, OnceLock};
+use std::thread::JoinHandle;
 
 /// The way out that messages about the lock offer, unless a newer `gen` wrote it.
 pub const AFRESH: &str = "if the provider is not released yet, `--no-lock` starts afresh";
@@ -21,8 +22,15 @@ pub struct Lock {
     is_ignored: bool,
     version: Option<Version>,
     model: Arc<OnceLock<Option<Provider>>>,
+    ahead: Arc<Mutex<Option<ReadAhead>>>,
     /// Nothing will be generated, so a state that cannot be upgraded is no error.
     pub(super) is_preview: bool,
+}
+
+#[derive(Debug)]
+struct ReadAhead {
+    path: PathBuf,
+    model: JoinHandle<Option<Provider>>,
 }
 
 #[derive(Clone, Debug)]
@@ -68,15 +76,38 @@ impl Lock {
     /// Reads the model of the provider `name`, unless that was done.
     pub fn open(&self, name: &str, sources: &Sources, sink: &mut Sink) -> Option<&Provider> {
         if self.model.get().is_none() {
-            let model = self
-                .file(name)
-                .filter(|_| !self.is_ignored)
-                .map(|path| read(&path, sources, sink));
+            let model = self.file(name).filter(|_| !self.is_ignored).map(|path| {
+                match self.read_earlier(&path) {
+                    Some(model) => Ok(model),
+                    None => read(&path, sources, sink),
+                }
+            });
             // With `--watch` the next run must not take a broken lock for none.
             let model = model.transpose().ok()?;
             self.model.get_or_init(|| model);
         }
         self.previous()
+    }
+
+    /// Starts to read the lock that [`open`](Self::open) would read for `name`, while the document is parsed.
+    pub fn read_ahead(&self, name: &str) {
+        const STACK: usize = 16 << 20;
+        let Some(path) = self.file(name).filter(|_| !self.is_ignored) else {
+            return;
+        };
+        let file = path.clone();
+        let thread = std::thread::Builder::new().stack_size(STACK);
+        if let (Ok(model), Ok(mut ahead)) = (
+            thread.spawn(move || replay::baseline(&file)),
+            self.ahead.lock(),
+        ) {
+            *ahead = Some(ReadAhead { path, model });
+        }
+    }
+
+    fn read_earlier(&self, path: &Path) -> Option<Provider> {
+        let ahead = self.ahead.lock().ok()?.take()?;
+        (ahead.path == path).then(|| ahead.model.join().ok()?)?
     }
 
     /// Starts afresh, but by the rules that the crate was generated with.

@@ -1,0 +1,54 @@
+//! Renders on several threads, while one thread receives the results in a fixed order.
+
+use crate::files::Problem;
+use std::sync::mpsc::sync_channel;
+use std::thread::{self, Scope, ScopedJoinHandle};
+
+/// Bounds the memory of results that wait for their turn.
+const AHEAD: usize = 8;
+/// More threads than this only wait for the receiver.
+const MOST: usize = 4;
+/// Views recurse as deep as attributes nest.
+const STACK: usize = 16 << 20;
+
+pub fn spawn<'scope, T: Send + 'scope>(
+    scope: &'scope Scope<'scope, '_>,
+    work: impl FnOnce() -> T + Send + 'scope,
+) -> Result<ScopedJoinHandle<'scope, T>, Problem> {
+    let started = thread::Builder::new()
+        .stack_size(STACK)
+        .spawn_scoped(scope, work);
+    started.map_err(|error| Problem {
+        sentence: format!("cannot start a thread: {error}"),
+        help: "raise the limit of processes or of memory; nothing was written".to_owned(),
+    })
+}
+
+pub fn join<T>(worker: ScopedJoinHandle<'_, T>) -> T {
+    worker
+        .join()
+        .unwrap_or_else(|panic| std::panic::resume_unwind(panic))
+}
+
+/// Passes the result of each job to `receive`, in the order of `jobs`.
+pub fn in_order<Job: Sync, T: Send>(
+    jobs: &[Job],
+    work: impl Fn(&Job) -> T + Sync,
+    mut receive: impl FnMut(T) -> Result<(), Problem>,
+) -> Result<(), Problem> {
+    let count = thread::available_parallelism().map_or(1, |count| count.get().min(MOST));
+    thread::scope(|scope| {
+        let (mut queues, work) = (Vec::new(), &work);
+        for first in 0..count {
+            let (sender, queue) = sync_channel(AHEAD);
+            let mut own = jobs.iter().skip(first).step_by(count);
+            spawn(scope, move || own.all(|job| sender.send(work(job)).is_ok()))?;
+            queues.push(queue);
+        }
+        // A queue ends early only if its thread panicked, which the scope reports.
+        let turns = queues.iter().cycle().take(jobs.len());
+        turns
+            .map_while(|queue| queue.recv().ok())
+            .try_for_each(&mut receive)
+    })
+}
