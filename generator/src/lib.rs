@@ -8,6 +8,7 @@ pub mod cli;
 pub mod declared;
 pub mod draft;
 pub mod lifecycle;
+mod live;
 pub mod mock_moves;
 mod remote;
 mod vendor;

@@ -12,6 +12,7 @@ mod golden;
 mod hostile_crate;
 mod inference;
 mod lifecycle;
+mod live;
 mod lives;
 mod mapping;
 mod mock;

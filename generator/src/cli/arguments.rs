@@ -37,7 +37,7 @@ pub enum Command {
     Coverage(super::coverage::Arguments),
     /// Compare two generations of a provider and report breaking changes
     Diff(super::diff::DiffArguments),
-    /// Run the lifecycle of every resource against a mock of the API, without compiling
+    /// Run the lifecycle of every resource against a mock of the API or a real server, without compiling
     Test(super::test::Arguments),
     /// Print what the provider would be: every resource, attribute and decision
     Model(ModelArguments),

@@ -96,10 +96,13 @@ fn load(input: &InputArguments) -> Option<(Value, String)> {
     let document = loaded.ok().map(|(api, mapping)| {
         // A document that gives no provider can still be mocked.
         let (model, _) = crate::lower::lower(&api, &mapping, "api", &mut Sink::default());
-        (
-            crate::mock_moves::add(crate::openapi::bundle(&api), &model),
-            base_path(&api),
-        )
+        let mut bundle = crate::mock_moves::add(crate::openapi::bundle(&api), &model);
+        // A mapping that reads a header says that the API sends more than its document.
+        let reads_header = inputs
+            .mapping
+            .is_some_and(|file| sources.file(file).text.contains("header:"));
+        bundle[openapi_mock::STRICT] = (!reads_header).into();
+        (bundle, base_path(&api))
     });
     report::hosts(&sources, input);
     report::diagnostics(&sink, &sources, input);

@@ -1,5 +1,8 @@
 //! `gen test`
 
+mod contradictions;
+mod live;
+
 use super::arguments::{Format, InputArguments};
 use super::{DONE, WRONG, input, report};
 use crate::diagnostic::nearest;
@@ -19,7 +22,11 @@ Examples:
   gen test --spec openapi.yaml
   gen test pet --spec openapi.yaml --verbose    # with every request
   gen test pet --spec openapi.yaml --attributes
-  gen test --spec openapi.yaml --lock generated/terraform-provider-acme --record";
+  gen test --spec openapi.yaml --lock generated/terraform-provider-acme --record
+  ACME_TOKEN=... gen test --spec openapi.yaml --live http://127.0.0.1:3000 --fix";
+
+/// The default time limit for one test against the mock, in seconds.
+const TIMEOUT: u32 = 30;
 
 /// Without a terminal, the time between two lines of progress.
 const SILENCE: Duration = Duration::from_secs(10);
@@ -43,12 +50,15 @@ pub struct Arguments {
     #[arg(long, value_name = "DEPTH", require_equals = true, num_args = 0..=1, default_missing_value = "1", conflicts_with = "record")]
     attributes: Option<u8>,
 
-    /// The time limit for one test
-    #[arg(long, value_name = "SECONDS", default_value_t = 30)]
-    timeout: u32,
+    /// The time limit for one test, or with `--live` for one Terraform command [default: 30; 120 with `--live`]
+    #[arg(long, value_name = "SECONDS")]
+    timeout: Option<u32>,
 
     #[command(flatten)]
     input: InputArguments,
+
+    #[command(flatten)]
+    live: live::LiveArguments,
 }
 
 type Outcomes = BTreeMap<String, Outcome>;
@@ -59,6 +69,10 @@ pub fn run(arguments: &Arguments) -> u8 {
         return WRONG;
     };
     let complete = report::is_complete(&sink, &analysis.model);
+    if let Some(url) = &arguments.live.url {
+        return live::run(arguments, url, analysis, complete)
+            .unwrap_or_else(|problem| report::problem(&problem, input.format));
+    }
     let outcomes = match test(arguments, analysis) {
         Ok(outcomes) => outcomes,
         Err(problem) => return report::problem(&problem, input.format),
@@ -96,19 +110,19 @@ pub fn run(arguments: &Arguments) -> u8 {
 
 fn test(arguments: &Arguments, analysis: Analysis) -> Result<Outcomes, Problem> {
     let cases = cases(arguments, &analysis)?;
-    let document = Document::new(crate::mock_moves::add(
-        openapi::bundle(&analysis.api),
-        &analysis.model,
-    ))
-    .map_err(|error| Problem::bug(&error.to_string()))?;
+    let mut bundle = crate::mock_moves::add(openapi::bundle(&analysis.api), &analysis.model);
+    // Recorded failures are those of the crate's tests, whose mock is lenient.
+    bundle[openapi_mock::STRICT] = (!arguments.record).into();
+    let contradictions = contradictions::of(&arguments.input, &analysis);
+    let document = Document::new(bundle).map_err(|error| Problem::bug(&error.to_string()))?;
     let style = ProgressStyle::with_template("{bar:30} {pos}/{len} ({elapsed}) {wide_msg}");
     let bar = ProgressBar::new(cases.resources.len() as u64)
         .with_style(style.unwrap_or_else(|_| ProgressStyle::default_bar()));
     bar.enable_steady_tick(Duration::from_millis(250));
-    let limit = Duration::from_secs(arguments.timeout.into());
+    let limit = Duration::from_secs(arguments.timeout.unwrap_or(TIMEOUT).into());
     let depth = arguments.attributes.map_or(0, usize::from);
     let reported = Cell::new(Instant::now());
-    let outcomes = lifecycle::run(analysis.model, &cases, &document, limit, depth, |name| {
+    let mut outcomes = lifecycle::run(analysis.model, &cases, &document, limit, depth, |name| {
         bar.set_message(name.to_owned());
         bar.inc(1);
         if bar.is_hidden()
@@ -124,6 +138,9 @@ fn test(arguments: &Arguments, analysis: Analysis) -> Result<Outcomes, Problem> 
         }
     });
     bar.finish_and_clear();
+    if !arguments.record {
+        contradictions::excuse(&mut outcomes, &contradictions);
+    }
     if let (true, Some(folder)) = (arguments.record, &arguments.input.lock) {
         record(&outcomes, &folder.join(KNOWN_FAILURES))?;
     }
@@ -146,18 +163,21 @@ fn record(outcomes: &Outcomes, path: &Path) -> Result<(), Problem> {
     })
 }
 
-fn cases(arguments: &Arguments, analysis: &Analysis) -> Result<Cases, Problem> {
-    let mut cases = view::cases(&analysis.model);
+fn overrides_path(arguments: &Arguments) -> Option<PathBuf> {
     let of_crate = arguments
         .input
         .lock
         .as_ref()
         .map(|folder| folder.join(OVERRIDES));
-    if let Some(path) = arguments
+    arguments
         .overrides
         .clone()
         .or(of_crate.filter(|path| path.exists()))
-    {
+}
+
+fn cases(arguments: &Arguments, analysis: &Analysis) -> Result<Cases, Problem> {
+    let mut cases = view::cases(&analysis.model);
+    if let Some(path) = overrides_path(arguments) {
         let text = std::fs::read_to_string(&path).map_err(|error| error.to_string());
         cases = text
             .and_then(|text| cases.overridden(&text))

@@ -63,6 +63,16 @@ impl Index {
             .find(|route| route.verb == verb && route.shape == shape)
     }
 
+    /// Whether any operation takes `If-Match` or `If-None-Match`, which implies an `ETag`.
+    pub fn has_preconditions(&self) -> bool {
+        let parameters = self
+            .routes
+            .iter()
+            .filter_map(|route| route.operation["parameters"].as_array());
+        let mut names = parameters.flatten().filter_map(|one| one["name"].as_str());
+        names.any(|name| ["if-match", "if-none-match"].contains(&name.to_lowercase().as_str()))
+    }
+
     /// The schema of a route's response, without the envelope.
     pub fn payload<'a>(&'a self, route: &'a Route) -> Schema<'a> {
         let schema = self.body(route.success(false).1);

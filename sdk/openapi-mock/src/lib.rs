@@ -35,3 +35,6 @@ pub enum Error {
     #[error("cannot listen on port {port}: {source}")]
     Listen { port: u16, source: std::io::Error },
 }
+
+/// A key at the document's root. If it is `true`, responses have no `Location` or `ETag` that the document omits.
+pub const STRICT: &str = "x-mock-strict";

@@ -67,6 +67,13 @@ impl<'a> Request<'a> {
         self.head.headers.get(name)?.to_str().ok()
     }
 
+    /// Under `x-mock-strict`, a response has only the headers that the document gives it.
+    pub fn may_send_header(&self, name: &str, created: bool) -> bool {
+        let mut documented = crate::schema::members(&self.route.success(created).1["headers"]);
+        self.document.root[crate::STRICT] != true
+            || documented.any(|(own, _)| own.eq_ignore_ascii_case(name))
+    }
+
     pub fn url(&self, path: &str) -> String {
         format!(
             "http://{}{}{}",

@@ -88,7 +88,10 @@ pub fn object(request: &Request, entry: &Entry, object: &Schema, created: bool) 
             success(request, status, wrap(&schema, &path, payload))
         }
     };
-    reply.with("etag", entry.etag())
+    match request.may_send_header("etag", created) || request.document.has_preconditions() {
+        true => reply.with("etag", entry.etag()),
+        false => reply,
+    }
 }
 
 /// Adds the envelope that the API has although its schemas do not show it.

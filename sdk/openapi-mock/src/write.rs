@@ -430,7 +430,7 @@ fn finish(
     else {
         let reply = respond::object(request, entry, object, created);
         let locates = created || status == 202 && request.route.verb != Verb::Delete;
-        return if locates {
+        return if locates && request.may_send_header("location", created) {
             reply.with("location", request.url(key))
         } else {
             reply
@@ -478,5 +478,11 @@ fn finish(
         false => respond::object(request, &operation, &returned, created),
     };
     store.operations.insert(path.clone(), operation);
-    reply.with(header.unwrap_or("location"), request.url(&path))
+    match header.or(request
+        .may_send_header("location", created)
+        .then_some("location"))
+    {
+        Some(name) => reply.with(name, request.url(&path)),
+        None => reply,
+    }
 }

@@ -28,6 +28,7 @@ pub mod hooks;
 mod message;
 #[cfg(test)]
 mod mock;
+pub mod observe;
 mod parameters;
 mod plain_text;
 mod pointer;

@@ -9,6 +9,7 @@ use crate::connection::{self, connections};
 use crate::data_source::RestDataSourceType;
 use crate::declaration::{self, Authentication, Custom};
 use crate::ephemeral::RestEphemeralType;
+use crate::observe::Observer;
 use crate::parameters::Parameters;
 use crate::resource::{RestResourceType, listing};
 use crate::servers::Servers;
@@ -36,6 +37,7 @@ pub struct RestProvider {
     declaration: &'static declaration::Provider,
     limits: Limits,
     limit: Arc<Limit>,
+    observer: Option<Arc<dyn Observer>>,
 }
 
 impl RestProvider {
@@ -46,7 +48,15 @@ impl RestProvider {
             declaration,
             limits: Limits::default(),
             limit: Arc::new(Limit::new(&connection)),
+            observer: None,
         }
+    }
+
+    /// The same provider, whose requests `observer` sees and may refuse.
+    #[must_use]
+    pub fn observed_by(mut self, observer: Arc<dyn Observer>) -> Self {
+        self.observer = Some(observer);
+        self
     }
 
     #[cfg(test)]
@@ -280,7 +290,7 @@ impl Provider for RestProvider {
                 return None;
             }
         }
-        Some(Arc::new(Client::new(settings)))
+        Some(Client::new(settings).observed_by(self.observer.clone()))
     }
 
     fn resource_types(&self) -> Vec<Box<dyn ResourceType<Client>>> {

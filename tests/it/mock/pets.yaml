@@ -27,6 +27,7 @@ paths:
       responses:
         "201": &one
           description: ""
+          headers: {Location: {schema: {type: string}}, ETag: {schema: {type: string}}}
           content: {application/json: {schema: {properties: {pet: *pet}}}}
   /pets/{id}:
     parameters: &id [{name: id, in: path, required: true, schema: {type: integer}}]

@@ -24,7 +24,7 @@ const CRATES: [(&str, &[&[&str]]); 5] = [
         &[
             &["declared", "mock_moves"],
             &["draft", "lifecycle"],
-            &["adopt"],
+            &["adopt", "live"],
             &["cli"],
         ],
     ),

@@ -24,6 +24,9 @@ pub struct Coverage {
     pub unmarked_secrets: Vec<String>,
     /// The attributes of types and nested objects, which refer to them by index.
     pub schemas: Vec<Vec<Attribute>>,
+    /// The report of `gen test --live`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub live: Option<serde_json::Value>,
 }
 
 #[derive(Clone, Copy, Debug, Default, Serialize)]
@@ -90,6 +93,7 @@ impl Coverage {
             candidates: analysis.model.candidates.clone(),
             unmarked_secrets,
             schemas,
+            live: None,
         }
     }
 }

@@ -5,6 +5,7 @@ mod base_url;
 mod limit;
 mod log;
 mod next;
+mod observed;
 pub(crate) mod rate_limit;
 mod redirect;
 pub(crate) mod retry;
@@ -94,6 +95,7 @@ pub struct Client {
     http: BTreeMap<&'static str, OnceCell<reqwest::Client>>,
     /// The number of successful responses so far.
     successes: AtomicU64,
+    observer: Option<Arc<dyn crate::observe::Observer>>,
 }
 
 const MOST_REDIRECTS: usize = 5;
@@ -109,6 +111,7 @@ impl Client {
             settings,
             http,
             successes: AtomicU64::new(0),
+            observer: None,
         }
     }
 
@@ -129,7 +132,7 @@ impl Client {
 
     /// Sends `request`, repeating it where that is safe, and brings back the API's answer whatever
     /// its status.
-    pub(crate) async fn send(
+    pub(crate) async fn send_with_retries(
         &self,
         context: &Context,
         request: &Request,

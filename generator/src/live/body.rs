@@ -1,0 +1,238 @@
+//! Reading raw JSON bodies without the provider's idea of their shape.
+
+use serde_json::Value as Json;
+
+const MAX_DEPTH: usize = 6;
+
+/// A member of an object.
+#[derive(Clone, Debug)]
+pub struct Member<'a> {
+    pub keys: Vec<&'a str>,
+    pub value: &'a Json,
+}
+
+impl Member<'_> {
+    /// Its own key, [`normalised`].
+    pub fn key(&self) -> String {
+        normalised(self.keys.last().unwrap_or(&""))
+    }
+
+    pub fn pointer(&self) -> String {
+        let escaped = |key: &&str| format!("/{}", key.replace('~', "~0").replace('/', "~1"));
+        self.keys.iter().map(escaped).collect()
+    }
+}
+
+/// All members outside arrays, shallow ones first.
+pub fn members(body: &Json) -> Vec<Member<'_>> {
+    let root = match body.as_array().map(Vec::as_slice) {
+        Some([only]) => only,
+        _ => body,
+    };
+    let mut all = vec![Member {
+        keys: Vec::new(),
+        value: root,
+    }];
+    let mut next = 0;
+    while let Some(parent) = all.get(next).cloned() {
+        let children = parent
+            .value
+            .as_object()
+            .filter(|_| parent.keys.len() < MAX_DEPTH);
+        all.extend(children.into_iter().flatten().map(|(key, value)| Member {
+            keys: [&parent.keys[..], &[key.as_str()]].concat(),
+            value,
+        }));
+        next += 1;
+    }
+    all.split_off(1)
+}
+
+/// The elements of the arrays in a list response.
+pub fn elements(body: &Json) -> Vec<&Json> {
+    match body {
+        Json::Array(all) => all.iter().collect(),
+        _ => {
+            let arrays = members(body)
+                .into_iter()
+                .filter_map(|one| one.value.as_array());
+            arrays.flatten().collect()
+        }
+    }
+}
+
+/// Lower case without separators, so that `fullName` equals `full_name`.
+pub fn normalised(name: &str) -> String {
+    let letters = name.chars().filter(|c| c.is_alphanumeric());
+    letters.flat_map(char::to_lowercase).collect()
+}
+
+/// A string or number as text.
+pub fn text(value: &Json) -> Option<String> {
+    match value {
+        Json::String(text) if !text.is_empty() => Some(text.clone()),
+        Json::Number(number) => Some(number.to_string()),
+        _ => None,
+    }
+}
+
+pub fn is_empty(value: &Json) -> bool {
+    match value {
+        Json::Null | Json::Bool(false) => true,
+        Json::String(text) => text.is_empty(),
+        Json::Number(number) => number.as_f64() == Some(0.0),
+        Json::Array(all) => all.is_empty(),
+        Json::Object(all) => all.is_empty(),
+        Json::Bool(true) => false,
+    }
+}
+
+/// Whether `marker` appears anywhere, in any letter case.
+pub fn mentions(value: &Json, marker: &str) -> bool {
+    value.to_string().to_lowercase().contains(marker)
+}
+
+/// Whether the object itself carries `marker`; a list of its children does not count.
+pub fn is_marked(object: &Json, marker: &str) -> bool {
+    let strings = members(object)
+        .into_iter()
+        .map(|one| one.value)
+        .chain([object]);
+    strings
+        .filter(|one| one.is_string())
+        .any(|one| mentions(one, marker))
+}
+
+/// Whether `stored` represents `sent`, allowing for expansion, order, letter case and added members.
+pub fn covers(stored: &Json, sent: &Json) -> bool {
+    match (stored, sent) {
+        _ if stored == sent || sent.is_null() => true,
+        _ if is_empty(stored) || is_empty(sent) => is_empty(stored) && is_empty(sent),
+        (Json::Array(stored), Json::Array(sent)) => sent
+            .iter()
+            .all(|one| stored.iter().any(|other| covers(other, one))),
+        (Json::Object(stored), Json::Object(sent)) => {
+            let pairs: Vec<_> = sent
+                .iter()
+                .filter_map(|(key, one)| {
+                    let other = stored
+                        .iter()
+                        .find(|(own, _)| normalised(own) == normalised(key))?;
+                    Some((other.1, one))
+                })
+                .collect();
+            !pairs.is_empty() && pairs.into_iter().all(|(other, one)| covers(other, one))
+        }
+        (Json::Object(_) | Json::Array(_), Json::String(text)) if text.starts_with(['{', '[']) => {
+            serde_json::from_str(text).is_ok_and(|parsed| covers(stored, &parsed))
+        }
+        (Json::Object(expanded), _) => expanded.values().any(|one| covers(one, sent)),
+        (Json::Number(stored), Json::Number(sent)) => stored.as_f64() == sent.as_f64(),
+        _ => spelled(stored) == spelled(sent),
+    }
+}
+
+fn spelled(value: &Json) -> String {
+    text(value)
+        .unwrap_or_else(|| value.to_string())
+        .to_lowercase()
+}
+
+/// The value at a path such as `metadata.name`; null if there is none.
+pub fn get<'a>(object: &'a Json, path: &str) -> &'a Json {
+    path.split('.').fold(object, |value, name| &value[name])
+}
+
+/// Sets the value at such a path. Null removes it, and the objects that it leaves empty.
+pub fn set(object: &mut Json, path: &str, value: Json) {
+    if !object.is_object() {
+        *object = Json::Object(serde_json::Map::new());
+    }
+    let (name, rest) = path.split_once('.').unwrap_or((path, ""));
+    let is_removal = value.is_null();
+    match rest {
+        "" => object[name] = value,
+        _ => set(&mut object[name], rest, value),
+    }
+    if is_removal
+        && is_empty(&object[name])
+        && let Some(all) = object.as_object_mut()
+    {
+        all.remove(name);
+    }
+}
+
+/// What a raw response shows of one argument.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub enum Stored {
+    /// A property of the argument's name has this value.
+    Named(Json),
+    /// The value is at these keys, under another name.
+    Elsewhere(Vec<String>, Json),
+    #[default]
+    Absent,
+}
+
+impl Stored {
+    /// Looks for the property `keys`, or else for `sent` if `token` makes that value unique.
+    pub fn find(body: &Json, keys: &[String], sent: &Json, token: &str) -> Self {
+        let all = members(body);
+        let wanted: Vec<_> = keys.iter().map(|key| normalised(key)).collect();
+        let named = |depth: usize| {
+            let end = &wanted[wanted.len().saturating_sub(depth)..];
+            let mut alike = all.iter().filter(|one| {
+                let own: Vec<_> = one.keys.iter().map(|key| normalised(key)).collect();
+                own.ends_with(end)
+            });
+            // An envelope may have the argument's name, as in `data.data`.
+            let first = alike.next()?;
+            let inner = alike.find(|one| one.keys.starts_with(&first.keys));
+            Some(
+                inner
+                    .filter(|_| !covers(first.value, sent))
+                    .unwrap_or(first),
+            )
+        };
+        let named = named(2).or_else(|| named(1));
+        let is_unique = mentions(sent, token);
+        let holds = |one: &&Member| match sent {
+            Json::String(_) => one.value == sent,
+            _ => {
+                !one.value.is_string()
+                    && one.value.is_array() == sent.is_array()
+                    && covers(one.value, sent)
+            }
+        };
+        // Flags are often written as `admin` and returned as `is_admin`.
+        let is_alias = |one: &&Member| {
+            let last = wanted.last().map_or("", String::as_str);
+            ["is", "has"]
+                .iter()
+                .any(|start| one.key() == format!("{start}{last}"))
+        };
+        let elsewhere = match is_unique {
+            true => all.iter().find(holds),
+            false => all.iter().find(is_alias).filter(|_| named.is_none()),
+        };
+        match (named, elsewhere) {
+            (Some(one), None) => Self::Named(one.value.clone()),
+            (Some(one), _) if covers(one.value, sent) => Self::Named(one.value.clone()),
+            (_, Some(one)) => {
+                let keys = one.keys.iter().map(|&key| key.to_owned());
+                Self::Elsewhere(keys.collect(), one.value.clone())
+            }
+            (None, None) => Self::Absent,
+        }
+    }
+
+    pub fn value(&self) -> Option<&Json> {
+        match self {
+            Self::Named(value) | Self::Elsewhere(_, value) => Some(value),
+            Self::Absent => None,
+        }
+    }
+
+    pub fn covers(&self, sent: &Json) -> bool {
+        self.value().is_some_and(|stored| covers(stored, sent))
+    }
+}

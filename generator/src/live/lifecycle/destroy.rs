@@ -1,0 +1,300 @@
+//! The last steps, and removing whatever a test has left.
+
+use super::read::import_id;
+use super::terraform::Terraform;
+use super::{Instance, Lifecycle};
+use crate::live::Context;
+use crate::live::body;
+use crate::live::fix::Fix;
+use crate::live::outcome::{Cause, Checked, Failure, Step};
+use crate::live::report::Leftover;
+use crate::live::server::{Lookup, Object, Stage};
+use crate::model::Provider;
+use serde_json::{Value as Json, json};
+use std::time::Duration;
+use tfsdk_testing::Action;
+use tokio::time::{Instant, sleep};
+
+/// How long an object may outlive its delete before that counts as a failure of another kind.
+const SLOW_DELETE: Duration = Duration::from_secs(10);
+
+impl Lifecycle<'_> {
+    pub(super) async fn destroy(&mut self) {
+        if !self.recipe.can_delete() || self.original.is_some() {
+            for step in [Step::Destroy, Step::Disappears] {
+                self.outcome
+                    .not_applicable(step, "the object cannot be deleted, or existed before");
+            }
+            return;
+        }
+        if !self.applies(Step::Destroy) {
+            return;
+        }
+        let address = self.subject.address.clone();
+        let state = self.terraform.core.state(&address).cloned();
+        let before = self.look().await.found();
+        let result = self.expect_destroyed(before).await;
+        let is_destroyed = self.record(Step::Destroy, "", result).await;
+        if self.recipe.is_singleton() {
+            return self
+                .outcome
+                .not_applicable(Step::Disappears, "the object always exists");
+        }
+        // To an older state, this delete is one that happened outside Terraform.
+        if is_destroyed && self.applies(Step::Disappears) {
+            self.terraform.core.set_state(&address, state);
+            let result = self.plan().await.and_then(|plan| match plan.action {
+                Action::Create => Ok(()),
+                _ => Err(self.unexpected(&plan, "after a deletion on the server")),
+            });
+            self.terraform.core.set_state(&address, None);
+            self.record(Step::Disappears, "", result).await;
+        }
+    }
+
+    async fn expect_destroyed(&mut self, before: Option<Json>) -> Checked {
+        self.terraform.destroy(&self.subject.address).await?;
+        self.expect_task_awaited().await?;
+        let server = &self.context.server;
+        let Some(index) = server.latest(&self.subject.marker) else {
+            return Ok(());
+        };
+        let object = server.object(index);
+        let has_deleted = server
+            .traffic()
+            .iter()
+            .any(|one| one.is_write() && one.is_success());
+        let is_gone = |found: &Lookup| match found {
+            // A delete resets a singleton.
+            Lookup::Found(found) if self.recipe.is_singleton() => {
+                has_deleted && !body::mentions(found, &format!(" {}", self.subject.marker))
+            }
+            Lookup::Found(found) => object.is_soft_deleted(found) && Some(found) != before.as_ref(),
+            Lookup::Missing => true,
+            Lookup::Unknown => has_deleted,
+        };
+        if is_gone(&self.look().await) {
+            server.mark_gone(index).await;
+            return Ok(());
+        }
+        let mut failure = Failure::new(
+            Cause::NotDestroyed,
+            "the object is still there after the destroy",
+        );
+        let deadline = Instant::now() + SLOW_DELETE.min(self.context.options.timeout);
+        while has_deleted && Instant::now() < deadline && server.stopped().is_none() {
+            sleep(Duration::from_millis(400)).await;
+            if is_gone(&self.look().await) {
+                failure = Failure::new(
+                    Cause::NotAwaited,
+                    "the object disappeared only after the destroy had returned",
+                );
+                let evidence = "the object could still be read for a while after its delete";
+                failure
+                    .fixes
+                    .push(Fix::new(&["wait"], json!({"after": ["delete"]}), evidence));
+                break;
+            }
+        }
+        Err(failure)
+    }
+
+    /// Keeps the values of a singleton that does not lie below a test object.
+    pub(super) async fn remember_original(&mut self, instance: &Instance) {
+        let (server, resource) = (&self.context.server, &self.recipe.resource);
+        let read = Object::new("", resource, "").read;
+        let parameters = read.iter().flat_map(|read| read.attributes());
+        let parameters = parameters
+            .filter_map(|name| {
+                Some((
+                    name.to_owned(),
+                    body::text(body::get(&instance.config, name))?,
+                ))
+            })
+            .collect();
+        let Some(request) = read.as_ref().and_then(|read| read.request(&parameters)) else {
+            return;
+        };
+        if self.original.is_some() || server.is_own_path(&request.path) {
+            return;
+        }
+        let address = format!("{}.original", self.recipe.type_name);
+        let found = server
+            .send(&request)
+            .await
+            .ok()
+            .filter(|one| one.is_success() && !body::is_empty(&one.body));
+        if let Some(found) = found {
+            let imported = self
+                .terraform
+                .import(&address, &import_id(resource, &instance.config))
+                .await;
+            self.original = Some((
+                imported
+                    .map(|()| self.terraform.attributes(&address))
+                    .unwrap_or_default(),
+                found.body,
+            ));
+        }
+    }
+
+    /// Writes back every argument that differs from the singleton's original state.
+    async fn restore_original(&mut self) {
+        let server = &self.context.server;
+        let (Some((state, before)), Some(index)) =
+            (self.original.clone(), server.latest(&self.subject.marker))
+        else {
+            return;
+        };
+        let arguments: Vec<_> = self
+            .recipe
+            .resource
+            .attributes
+            .iter()
+            .filter(|(_, one)| {
+                !matches!(
+                    one.presence,
+                    crate::model::Presence::Computed | crate::model::Presence::Constant
+                )
+            })
+            .map(|(name, _)| name)
+            .collect();
+        let now = self.state();
+        for name in arguments
+            .iter()
+            .filter(|name| now[name.as_str()] != state[name.as_str()])
+        {
+            body::set(&mut self.subject.config, name, state[name.as_str()].clone());
+        }
+        let _ = self
+            .terraform
+            .apply(&self.subject.address, &self.subject.config)
+            .await;
+        self.settle(&self.subject).await;
+        let after = self.look().await.found().unwrap_or_default();
+        let is_restored = arguments.iter().all(|name| {
+            let value = |object| {
+                self.stored(object, name, &Json::Null)
+                    .value()
+                    .cloned()
+                    .filter(|one| !body::is_empty(one))
+            };
+            value(&before) == value(&after)
+        });
+        if is_restored {
+            server.update(index, |object| object.stage = Stage::Gone);
+        }
+    }
+
+    /// Destroys an instance through the provider, which knows the API's steps, and checks by raw requests.
+    pub(super) async fn discard(&mut self, instance: &Instance) {
+        let server = &self.context.server;
+        let Some(index) = server.latest(&instance.marker) else {
+            return;
+        };
+        if matches!(
+            server.object(index).stage,
+            Stage::Created | Stage::Uncertain
+        ) {
+            let _ = self.terraform.destroy(&instance.address).await;
+            self.settle(instance).await;
+            let _ = server.remove(index, self.context.options.timeout).await;
+        }
+        self.terraform.core.set_state(&instance.address, None);
+    }
+
+    pub(super) async fn tear_down(&mut self, first_object: usize) {
+        let server = &self.context.server;
+        (self.context.progress)(&format!("{}: cleaning up", self.recipe.type_name));
+        server.set_cleaning(true);
+        self.restore_original().await;
+        // The subject first: it may refer to objects that were created after it.
+        let others = std::mem::take(&mut self.created).into_iter().rev();
+        for instance in [self.subject.clone()].into_iter().chain(others) {
+            server.take_traffic();
+            self.discard(&instance).await;
+        }
+        for index in server
+            .remaining()
+            .into_iter()
+            .filter(|index| *index >= first_object)
+        {
+            // What remains is tried again, and reported, at the end of the run.
+            let _ = server.remove(index, Duration::ZERO).await;
+        }
+        server.set_cleaning(false);
+        server.take_traffic();
+    }
+}
+
+/// Deletes every object in the journal, and returns those that remain.
+///
+/// # Errors
+/// The provider cannot be configured.
+pub async fn clean_up(context: &Context<'_>, model: &Provider) -> Result<Vec<Leftover>, String> {
+    let (server, limit) = (&context.server, context.options.timeout);
+    let objects: Vec<_> = server
+        .remaining()
+        .into_iter()
+        .map(|index| (index, server.object(index)))
+        .collect();
+    if objects.is_empty() {
+        return Ok(Vec::new());
+    }
+    let types: Vec<_> = objects
+        .iter()
+        .map(|(_, one)| one.type_name.as_str())
+        .collect();
+    let model = context.provider_for(model, &types);
+    let mut terraform = Terraform {
+        core: context.connect(&model).await?,
+        limit,
+    };
+    server.set_cleaning(true);
+    let mut reasons = Vec::new();
+    for (index, _) in &objects {
+        let mut result = server.remove(*index, limit).await;
+        let object = server.object(*index);
+        if let (Err(_), Some(resource), Stage::Created) = (
+            &result,
+            model.resources.get(&object.type_name),
+            object.stage,
+        ) {
+            let mut state = Json::Null;
+            object
+                .id()
+                .iter()
+                .for_each(|(name, value)| body::set(&mut state, name, value.as_str().into()));
+            let address = format!("{}.leftover", object.type_name);
+            if terraform
+                .import(&address, &import_id(resource, &state))
+                .await
+                .is_ok()
+                && terraform.destroy(&address).await.is_ok()
+            {
+                result = server.remove(*index, limit).await;
+            }
+        }
+        reasons.extend(result.err().map(|reason| (*index, reason)));
+    }
+    // Deleting a parent may have removed a child that could not be deleted itself.
+    let remaining = server.remaining();
+    let leftovers = reasons
+        .into_iter()
+        .filter(|(index, _)| remaining.contains(index))
+        .map(|(index, reason)| {
+            let object = server.object(index);
+            Leftover {
+                path: server.mask(
+                    &object
+                        .paths()
+                        .last()
+                        .unwrap_or_else(|| object.created_at.clone()),
+                ),
+                reason: server.mask(&reason),
+                type_name: object.type_name,
+                marker: object.marker,
+            }
+        });
+    Ok(leftovers.collect())
+}

@@ -1,0 +1,274 @@
+//! The steps that only read: import, data sources and lists.
+
+use super::Lifecycle;
+use crate::live::body::{self, Stored};
+use crate::live::outcome::{Cause, Checked, Failure, Step};
+use crate::model::{DataSource, Lookup, Operation, Presence, Resource};
+use serde_json::Value as Json;
+use std::time::Duration;
+use tfsdk_testing::Action;
+
+/// Lists often lag behind a create.
+const LIST_DELAY: Duration = Duration::from_secs(1);
+
+pub(super) fn import_id(resource: &Resource, state: &Json) -> String {
+    let import = resource
+        .import_formats()
+        .into_iter()
+        .next()
+        .unwrap_or_else(|| "singleton".to_owned());
+    tfsdk_acceptance::Case {
+        import,
+        ..Default::default()
+    }
+    .import_id(state)
+}
+
+impl Lifecycle<'_> {
+    pub(super) async fn import(&mut self) {
+        if !self.applies(Step::Import) {
+            return;
+        }
+        let address = format!("{}.imported", self.recipe.type_name);
+        let failures = match self.import_as(&address).await {
+            Ok(failures) => failures,
+            Err(failure) => vec![*failure],
+        };
+        self.terraform.core.set_state(&address, None);
+        if failures.is_empty() {
+            self.record(Step::Import, "", Ok(())).await;
+        }
+        let traffic = self.context.server.take_traffic();
+        for mut failure in failures {
+            failure.traffic.clone_from(&traffic);
+            self.record(
+                Step::Import,
+                &failure.attribute.clone(),
+                Err(failure.into()),
+            )
+            .await;
+        }
+    }
+
+    /// A failure for each difference, except for values that the server never returns.
+    async fn import_as(&mut self, address: &str) -> Checked<Vec<Failure>> {
+        let id = import_id(&self.recipe.resource, &self.state());
+        self.terraform.import(address, &id).await?;
+        let mut plan = self.terraform.plan(address, &self.subject.config).await?;
+        if plan.action == Action::NoOp {
+            return Ok(Vec::new());
+        }
+        let object = self.look().await.found().unwrap_or_default();
+        let (mut failures, changes) = (Vec::new(), std::mem::take(&mut plan.changes));
+        for (path, before, after) in &changes {
+            let attribute = self.known_path(path);
+            let value = body::get(&self.subject.config, attribute);
+            let stored = self.stored(&object, attribute, value);
+            let is_listed = self
+                .recipe
+                .resource
+                .owns_listed
+                .iter()
+                .any(|name| name == attribute);
+            let is_shown = if path == attribute {
+                stored.covers(after) && stored != Stored::Absent
+            } else {
+                stored
+                    .value()
+                    .is_some_and(|all| body::mentions(all, &after.to_string().to_lowercase()))
+            };
+            let is_secret = self
+                .recipe
+                .attribute(attribute)
+                .is_some_and(|one| one.sensitive);
+            if (body::is_empty(before) || is_secret) && !after.is_null() && !is_shown || is_listed {
+                self.outcome.unreturned.insert(attribute.to_owned());
+                continue;
+            }
+            // The sample was not in the server's own spelling, which an import cannot know.
+            let is_respelled = before.is_string()
+                && after.is_string()
+                && stored.value() == Some(before)
+                && !body::is_empty(before);
+            if is_respelled
+                && plan.action == Action::Update
+                && !self.recipe.is_overridden(attribute)
+                && !body::mentions(after, &self.subject.marker)
+            {
+                self.outcome.notes.push(format!("the server respells `{attribute}`, so an import needs its spelling in the configuration"));
+                continue;
+            }
+            plan.changes = vec![(path.clone(), before.clone(), after.clone())];
+            failures.push(*self.unexpected(&plan, "after an import"));
+        }
+        if changes.is_empty() {
+            failures.push(*self.unexpected(&plan, "after an import"));
+        }
+        Ok(failures)
+    }
+
+    /// The resource's data sources of one kind, which use `operation`.
+    fn data_sources(
+        &self,
+        operation: Option<&Operation>,
+        is_plural: bool,
+    ) -> Vec<(String, DataSource)> {
+        let own = self.model.data_sources.iter().filter(|(_, one)| {
+            let is_same = operation
+                .is_some_and(|own| (own.method, &own.path) == (one.read.method, &one.read.path));
+            is_same && is_plural == (one.lookup != Lookup::One) && one.hooks_of.is_empty()
+        });
+        own.map(|(name, one)| (name.clone(), one.clone())).collect()
+    }
+
+    /// The data source's arguments, from the subject's state; `None` if that lacks one.
+    fn arguments(&self, source: &DataSource, operation: &Operation) -> Option<Json> {
+        let (state, mut config) = (self.state(), serde_json::json!({}));
+        let in_path = source.read.path_parameters.iter().map(|(parameter, name)| {
+            (
+                name,
+                operation.path_parameters.get(parameter).unwrap_or(name),
+            )
+        });
+        let required = source
+            .arguments
+            .iter()
+            .filter(|(_, one)| one.presence == Presence::Required)
+            .map(|(name, _)| name);
+        for (name, own) in required
+            .chain(source.read.among.values())
+            .map(|name| (name, name))
+            .chain(in_path)
+        {
+            let value = body::get(&state, own);
+            if !value.is_null() {
+                body::set(&mut config, name, value.clone());
+            }
+        }
+        let mut required = source
+            .arguments
+            .iter()
+            .filter(|(_, one)| one.presence == Presence::Required);
+        required
+            .all(|(name, _)| config.get(name.as_str()).is_some())
+            .then_some(config)
+    }
+
+    pub(super) async fn data_source(&mut self) {
+        let read = self.recipe.resource.operations.read.as_ref();
+        for (name, source) in self.data_sources(read, false) {
+            let Some(config) = read
+                .and_then(|read| self.arguments(&source, read))
+                .filter(|_| self.applies(Step::DataSource))
+            else {
+                continue;
+            };
+            let found = self.terraform.read_data_source(&name, config).await;
+            let object = self.look().await.found().unwrap_or_default();
+            let result = found.and_then(|found| {
+                let mut configured = self.subject.config.as_object().into_iter().flatten();
+                let lost = configured.find(|(name, value)| {
+                    let is_returned = matches!(self.stored(&object, name, value), Stored::Named(stored) if body::covers(&stored, value));
+                    is_returned && found.get(name.as_str()).is_some_and(|own| !body::covers(own, value))
+                });
+                lost.map_or(Ok(()), |(lost, _)| {
+                    Err(Failure::new(Cause::NotRead, format!("`data.{name}` does not have the server's `{lost}`")).of(lost))
+                })
+            });
+            self.record(Step::DataSource, "", result).await;
+        }
+        self.outcome
+            .not_applicable(Step::DataSource, "it has no data source");
+    }
+
+    pub(super) async fn list(&mut self) {
+        let resource = &self.recipe.resource;
+        let collection = resource
+            .operations
+            .list
+            .clone()
+            .unwrap_or_else(|| Operation {
+                method: crate::model::Method::Get,
+                ..resource.operations.create.clone()
+            });
+        for (name, source) in self.data_sources(Some(&collection), true) {
+            if let Some(config) = self
+                .arguments(&source, &collection)
+                .filter(|_| self.applies(Step::List))
+            {
+                let result = self.expect_listed(Some(&name), &config).await;
+                self.record(Step::List, &name, result).await;
+            }
+        }
+        if self
+            .terraform
+            .core
+            .schemas()
+            .lists
+            .contains_key(&self.recipe.type_name)
+            && self.applies(Step::List)
+        {
+            let state = self.state();
+            let names = self.terraform.core.schemas().lists[&self.recipe.type_name]
+                .block
+                .attributes
+                .iter();
+            let needed = names.filter(|(name, one)| {
+                one.required || collection.path_parameters.values().any(|own| own == *name)
+            });
+            let config = needed
+                .map(|(name, _)| (name.clone(), state[name].clone()))
+                .collect();
+            let result = self.expect_listed(None, &config).await;
+            self.record(Step::List, "", result).await;
+        }
+        self.outcome.not_applicable(Step::List, "it has no list");
+    }
+
+    /// The plural data source, or else the list resource, must have the subject.
+    async fn expect_listed(&mut self, data_source: Option<&str>, config: &Json) -> Checked {
+        let state = self.state();
+        let id = self
+            .recipe
+            .resource
+            .import
+            .last()
+            .map(|name| body::get(&state, name))
+            .filter(|id| !id.is_null());
+        for delay in [Duration::ZERO, LIST_DELAY] {
+            tokio::time::sleep(delay).await;
+            self.context.server.take_traffic();
+            let listed = match data_source {
+                Some(name) => {
+                    self.terraform
+                        .read_data_source(name, config.clone())
+                        .await?
+                }
+                None => {
+                    self.terraform
+                        .list(&self.recipe.type_name, config.clone())
+                        .await?
+                }
+            };
+            let has_id = |one: &Json| {
+                id.is_none_or(|id| {
+                    one == id || body::members(one).iter().any(|member| member.value == id)
+                })
+            };
+            if body::elements(&listed)
+                .into_iter()
+                .any(|one| body::mentions(one, &self.subject.marker) || has_id(one))
+            {
+                return Ok(());
+            }
+        }
+        let list = data_source.map_or_else(
+            || "the list resource".to_owned(),
+            |name| format!("`data.{name}`"),
+        );
+        Err(Failure::new(
+            Cause::NotListed,
+            format!("{list} does not have the new object"),
+        ))
+    }
+}

@@ -1,0 +1,167 @@
+//! `gen test --live`: proves a provider on a real server, and derives the mapping that it needs.
+//!
+//! `plan` decides what to create. `lifecycle` takes one resource through its steps, and reaches the API only
+//! through `server`, which guards and journals every write. `diagnose` turns a failure in the `outcome` into
+//! candidate mapping entries, `fix` keeps those that help, and `report` presents the result.
+
+mod body;
+mod context;
+mod diagnose;
+mod fix;
+mod lifecycle;
+mod outcome;
+mod plan;
+mod report;
+mod server;
+
+pub use fix::{OVERLAY, Rebuild};
+pub use report::Report;
+pub use server::{Journal, Store};
+
+use crate::report::Analysis;
+use context::Context;
+use fix::Fixer;
+use plan::Planner;
+use serde_json::Value as Json;
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
+
+/// The length of the run's token, which keeps names short enough for most APIs.
+const TOKEN_LENGTH: usize = 6;
+
+pub struct Options {
+    pub url: String,
+    /// The limit for one Terraform command.
+    pub timeout: Duration,
+    pub most_requests: u32,
+    pub every_attribute: bool,
+    /// The overrides file.
+    pub overrides: Json,
+    /// The type names on the command line; empty for all.
+    pub named: BTreeSet<String>,
+}
+
+/// The resources of a run, for the user to confirm.
+pub struct Selection {
+    /// In the order of their tests, each with the types that it creates, itself last.
+    pub tests: Vec<(String, Vec<String>)>,
+    /// With the reason.
+    pub skipped: BTreeMap<String, String>,
+    pub token: String,
+}
+
+impl Options {
+    fn planner<'a>(&'a self, analysis: &'a Analysis) -> Planner<'a> {
+        Planner {
+            model: &analysis.model,
+            overrides: &self.overrides,
+            named: &self.named,
+        }
+    }
+
+    /// `with_parents` also tests the parents of the named resources, which a fix may have to begin with.
+    pub fn select(&self, analysis: &Analysis, with_parents: bool) -> Selection {
+        let mut selection = Selection {
+            tests: Vec::new(),
+            skipped: BTreeMap::new(),
+            token: plan::random_letters(TOKEN_LENGTH),
+        };
+        let is_wanted = |name: &str| self.named.is_empty() || self.named.contains(name);
+        let planner = self.planner(analysis);
+        for name in analysis
+            .model
+            .resources
+            .keys()
+            .filter(|name| is_wanted(name))
+        {
+            let recipes = planner.with_parents(name).unwrap_or_else(|reason| {
+                selection.skipped.insert(name.clone(), reason);
+                Vec::new()
+            });
+            for own in recipes.into_iter().map(|one| one.type_name) {
+                if (with_parents || is_wanted(&own))
+                    && selection.tests.iter().all(|(known, _)| *known != own)
+                {
+                    let created = planner.with_parents(&own).unwrap_or_default();
+                    selection
+                        .tests
+                        .push((own, created.into_iter().map(|one| one.type_name).collect()));
+                }
+            }
+        }
+        selection
+    }
+}
+
+/// How a run reaches the world outside.
+pub struct Environment<'a> {
+    pub journal: Store,
+    pub progress: &'a dyn Fn(&str),
+    /// Present with `--fix`.
+    pub rebuild: Option<Rebuild<'a>>,
+}
+
+/// Tests the selected resources. The report has the new mapping, if there is one.
+///
+/// # Errors
+/// Why the run could not start.
+pub async fn run(
+    options: &Options,
+    analysis: Analysis,
+    selection: Selection,
+    environment: Environment<'_>,
+) -> Result<Report, String> {
+    let journal = Journal {
+        url: options.url.clone(),
+        token: selection.token.clone(),
+        objects: Vec::new(),
+    };
+    let confirmed = selection
+        .tests
+        .iter()
+        .flat_map(|(_, created)| created.clone())
+        .collect();
+    let context = Context::start(
+        options,
+        journal,
+        environment.journal,
+        environment.progress,
+        confirmed,
+    )
+    .await?;
+    context
+        .connect(&context.provider_for(&analysis.model, &[]))
+        .await?;
+    let mut fixer = Fixer::new(&context, analysis, environment.rebuild);
+    for (type_name, _) in &selection.tests {
+        if context.server.stopped().is_none() {
+            fixer.test(type_name).await;
+        }
+    }
+    fixer.generalise().await;
+    let leftovers = lifecycle::clean_up(&context, &fixer.analysis.model).await?;
+    Ok(Report::new(&context, &selection, &fixer, leftovers))
+}
+
+/// Deletes what the run that wrote `journal` has left.
+///
+/// # Errors
+/// Why the cleanup could not start.
+pub async fn clean_up(
+    options: &Options,
+    analysis: &Analysis,
+    journal: Journal,
+    environment: Environment<'_>,
+) -> Result<Report, String> {
+    let count = journal.objects.len();
+    let context = Context::start(
+        options,
+        journal,
+        environment.journal,
+        environment.progress,
+        BTreeSet::new(),
+    )
+    .await?;
+    let leftovers = lifecycle::clean_up(&context, &analysis.model).await?;
+    Ok(Report::of_cleanup(&context, count, leftovers))
+}

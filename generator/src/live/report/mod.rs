@@ -1,0 +1,325 @@
+//! The result of a live run as data, free of secrets. `text` and `junit` print it.
+
+mod junit;
+mod text;
+
+use super::fix::{Addition, Fixer};
+use super::outcome::{Cause, Failure, Outcome, Step, StepOutcome};
+use super::{Context, Selection};
+use crate::report::one_line;
+use serde::Serialize;
+use serde_json::Value as Json;
+use std::collections::{BTreeMap, BTreeSet};
+
+const LONGEST_BODY: usize = 600;
+
+#[derive(Debug, Default, Serialize)]
+pub struct Report {
+    pub url: String,
+    pub passed: usize,
+    pub failed: usize,
+    pub skipped: usize,
+    pub requests: u32,
+    /// Why the run ended early.
+    pub stopped: Option<String>,
+    pub resources: BTreeMap<String, ResourceReport>,
+    /// What `--fix` added to the mapping.
+    pub fixes: Vec<Entry>,
+    /// How many objects `--cleanup` found in the journal.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub journaled: Option<usize>,
+    pub leftovers: Vec<Leftover>,
+    /// The whole mapping with the additions, and the overlay if that has any.
+    #[serde(skip)]
+    pub files: Option<(String, Option<String>)>,
+}
+
+#[derive(Debug, Default, Serialize)]
+pub struct ResourceReport {
+    pub skipped: Option<String>,
+    /// The steps that were reached.
+    pub steps: BTreeMap<Step, Verdict>,
+    pub notes: Vec<String>,
+    /// Arguments that no response showed, so that their drift goes unnoticed.
+    pub unreturned: BTreeSet<String>,
+}
+
+#[derive(Debug, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Verdict {
+    Passed,
+    NotApplicable(String),
+    Failed(Vec<Problem>),
+}
+
+/// Who can act on a failure.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Fault {
+    /// The server differs from its document, in a way that a mapping can state.
+    Document,
+    /// The server rejects the test's values.
+    Values,
+    /// The credentials lack a permission, or the server failed.
+    Server,
+    /// The test of another resource shows the cause.
+    Parent,
+    /// `gen` knows no mapping for this behaviour.
+    Gen,
+}
+
+#[derive(Debug, Serialize)]
+pub struct Problem {
+    pub cause: Cause,
+    pub fault: Fault,
+    pub attribute: Option<String>,
+    pub detail: String,
+    pub request: Option<String>,
+    pub response: Option<String>,
+    /// Mapping entries that have not been tried.
+    pub suggestion: Vec<Entry>,
+    /// The entry of the overrides file to fill in.
+    pub r#override: Option<String>,
+}
+
+/// One line for the mapping, or under `actions` for an overlay.
+#[derive(Debug, Serialize)]
+pub struct Entry {
+    pub line: String,
+    pub evidence: String,
+}
+
+#[derive(Debug, Serialize)]
+pub struct Leftover {
+    pub type_name: String,
+    /// Its URL's path, or else that of its create.
+    pub path: String,
+    /// Part of its name, if it has one.
+    pub marker: String,
+    pub reason: String,
+}
+
+impl From<&Addition> for Entry {
+    fn from(addition: &Addition) -> Self {
+        Self {
+            line: addition.line(),
+            evidence: one_line(&addition.evidence),
+        }
+    }
+}
+
+impl ResourceReport {
+    fn problems(&self) -> impl Iterator<Item = (Step, &Problem)> {
+        self.steps.iter().flat_map(|(step, verdict)| match verdict {
+            Verdict::Failed(all) => all.iter().map(|one| (*step, one)).collect(),
+            _ => Vec::new(),
+        })
+    }
+}
+
+impl Report {
+    pub(super) fn of_cleanup(
+        context: &Context,
+        journaled: usize,
+        leftovers: Vec<Leftover>,
+    ) -> Self {
+        Self {
+            journaled: Some(journaled),
+            ..Self::empty(context, leftovers)
+        }
+    }
+
+    fn empty(context: &Context, leftovers: Vec<Leftover>) -> Self {
+        let server = &context.server;
+        let stopped = server.stopped().map(|why| server.mask(&why));
+        Self {
+            url: server.mask(&context.options.url),
+            requests: server.requests(),
+            stopped,
+            leftovers,
+            ..Self::default()
+        }
+    }
+
+    pub(super) fn new(
+        context: &Context,
+        selection: &Selection,
+        fixer: &Fixer,
+        leftovers: Vec<Leftover>,
+    ) -> Self {
+        let mut report = Self::empty(context, leftovers);
+        let skipped = |reason: &str| ResourceReport {
+            skipped: Some(reason.to_owned()),
+            ..ResourceReport::default()
+        };
+        report.resources.extend(
+            selection
+                .skipped
+                .iter()
+                .map(|(name, reason)| (name.clone(), skipped(reason))),
+        );
+        for (name, _) in &selection.tests {
+            let mut resource = match fixer.outcomes.get(name) {
+                Some(Ok(outcome)) => Writer {
+                    context,
+                    fixer,
+                    type_name: name,
+                }
+                .resource(outcome),
+                Some(Err(reason)) => skipped(reason),
+                None => ResourceReport::default(),
+            };
+            // An unfinished test has not passed.
+            if resource.problems().next().is_none() && resource.steps.len() < Step::ALL.len() {
+                let reason = if report.stopped.is_some() {
+                    "the run stopped before its test had finished"
+                } else {
+                    "a second test object could not be created"
+                };
+                resource.skipped.get_or_insert_with(|| reason.to_owned());
+            }
+            report.resources.insert(name.clone(), resource);
+        }
+        report.failed = report
+            .resources
+            .values()
+            .filter(|one| one.problems().next().is_some())
+            .count();
+        report.skipped = report
+            .resources
+            .values()
+            .filter(|one| one.skipped.is_some())
+            .count();
+        report.passed = report.resources.len() - report.failed - report.skipped;
+        report.fixes = fixer.additions.iter().map(Entry::from).collect();
+        report.files = fixer.files();
+        report
+    }
+
+    /// A run in which everything was skipped has proved nothing.
+    pub fn is_success(&self) -> bool {
+        let has_worked = self.passed > 0 || self.journaled.is_some();
+        has_worked && self.failed == 0 && self.stopped.is_none() && self.leftovers.is_empty()
+    }
+}
+
+struct Writer<'a> {
+    context: &'a Context<'a>,
+    fixer: &'a Fixer<'a>,
+    type_name: &'a str,
+}
+
+impl Writer<'_> {
+    fn resource(&self, outcome: &Outcome) -> ResourceReport {
+        let steps = outcome
+            .steps
+            .iter()
+            .map(|(step, one)| (*step, self.verdict(*step, one)));
+        ResourceReport {
+            skipped: None,
+            steps: steps.collect(),
+            notes: outcome.notes.iter().map(|note| self.clean(note)).collect(),
+            unreturned: outcome.unreturned.clone(),
+        }
+    }
+
+    fn verdict(&self, step: Step, outcome: &StepOutcome) -> Verdict {
+        match (&outcome.failures[..], outcome.passed.is_empty()) {
+            ([], false) => Verdict::Passed,
+            ([], true) => Verdict::NotApplicable(outcome.reason.clone().unwrap_or_default()),
+            (all, _) => {
+                Verdict::Failed(all.iter().map(|(_, one)| self.problem(step, one)).collect())
+            }
+        }
+    }
+
+    fn problem(&self, step: Step, failure: &Failure) -> Problem {
+        let suggestion = self
+            .fixer
+            .suggestion(self.type_name, step, failure)
+            .unwrap_or_default();
+        let status = failure.rejection().map_or(0, |one| one.status);
+        let fault = match (failure.cause, status) {
+            (Cause::Parent, _) => Fault::Parent,
+            (_, 401..=403 | 429) | (Cause::Timeout, _) => Fault::Server,
+            (Cause::InvalidConfiguration, _) => Fault::Values,
+            (_, 400 | 404 | 409 | 422) if step == Step::Create => Fault::Values,
+            _ if !suggestion.is_empty() => Fault::Document,
+            (_, 400 | 409 | 422) if step != Step::Destroy => Fault::Values,
+            (_, 404 | 405 | 501) => Fault::Document,
+            (_, 500..) => Fault::Server,
+            _ => Fault::Gen,
+        };
+        let exchange = failure
+            .exchange()
+            .filter(|_| failure.cause != Cause::Parent);
+        let wants_value = fault == Fault::Values || step == Step::Create && status >= 500;
+        Problem {
+            cause: failure.cause,
+            fault,
+            attribute: Some(failure.attribute.clone()).filter(|name| !name.is_empty()),
+            detail: self.clean(&failure.message),
+            request: exchange.map(|one| self.with_body(&one.line(), &one.sent)),
+            response: exchange.map(|one| self.with_body(&one.status.to_string(), &one.body)),
+            suggestion: suggestion.iter().map(Entry::from).collect(),
+            r#override: wants_value.then(|| self.override_for(step, failure)),
+        }
+    }
+
+    /// Names the argument that the server's message mentions.
+    fn override_for(&self, step: Step, failure: &Failure) -> String {
+        let message = failure
+            .rejection()
+            .map_or(failure.message.clone(), |one| one.body.to_string())
+            .to_lowercase();
+        let words: Vec<_> = message
+            .split(|c: char| !c.is_alphanumeric() && c != '_')
+            .map(super::body::normalised)
+            .collect();
+        let attributes = self
+            .fixer
+            .analysis
+            .model
+            .resources
+            .get(self.type_name)
+            .into_iter()
+            .flat_map(|one| &*one.attributes);
+        let mut mentioned: Vec<_> = attributes
+            .filter(|(_, one)| words.contains(&super::body::normalised(&one.wire)))
+            .map(|(name, _)| name.as_str())
+            .collect();
+        mentioned.sort_by_key(|name| failure.config.get(name).is_none());
+        let own = failure
+            .attribute
+            .split('.')
+            .next()
+            .filter(|name| !name.is_empty());
+        let key = if step == Step::Create {
+            "create"
+        } else {
+            "update"
+        };
+        format!(
+            "resources: {{{}: {{{key}: {{{}: VALUE}}}}}}",
+            self.type_name,
+            own.or(mentioned.first().copied()).unwrap_or("ARGUMENT")
+        )
+    }
+
+    fn clean(&self, text: &str) -> String {
+        one_line(&self.context.server.mask(text))
+    }
+
+    fn with_body(&self, start: &str, body: &Json) -> String {
+        let body = if body.is_null() {
+            String::new()
+        } else {
+            self.context.server.show(body)
+        };
+        let text = self.clean(&format!("{start} {body}"));
+        match text.char_indices().nth(LONGEST_BODY) {
+            Some((end, _)) => format!("{}…", &text[..end]),
+            None => text,
+        }
+    }
+}

@@ -1,0 +1,140 @@
+//! The report for a terminal.
+
+use super::{Fault, Problem, Report, ResourceReport, Verdict};
+use crate::diagnostic::harmless;
+use crate::live::outcome::Step;
+
+impl Report {
+    /// `verbose` adds why steps do not apply.
+    pub fn text(&self, verbose: bool) -> String {
+        let mut text = String::new();
+        if !self.resources.is_empty() {
+            text += &self.table();
+        }
+        for (name, resource) in &self.resources {
+            let lines = details(resource, verbose);
+            if !lines.is_empty() {
+                text += &format!(
+                    "\n{name}\n{}",
+                    lines
+                        .iter()
+                        .map(|line| format!("  {line}\n"))
+                        .collect::<String>()
+                );
+            }
+        }
+        if !self.fixes.is_empty() {
+            text += "\nadded to the mapping:\n";
+            text.extend(
+                self.fixes
+                    .iter()
+                    .map(|one| format!("  {}\n", commented(&one.line, &one.evidence))),
+            );
+        }
+        if !self.leftovers.is_empty() {
+            text += "\nleft on the server; `--cleanup` tries again:\n";
+            let lines = self.leftovers.iter().map(|one| {
+                format!(
+                    "  {} {} at {}: {}\n",
+                    one.type_name, one.marker, one.path, one.reason
+                )
+            });
+            text.extend(lines);
+        }
+        text.extend(self.stopped.iter().map(|why| format!("\nstopped: {why}\n")));
+        text += &match self.journaled {
+            Some(count) => format!(
+                "{} of {count} journaled objects are gone\n",
+                count - self.leftovers.len()
+            ),
+            None => format!(
+                "\n{} passed, {} failed, {} skipped; {} requests\n",
+                self.passed, self.failed, self.skipped, self.requests
+            ),
+        };
+        harmless(&text)
+    }
+
+    fn table(&self) -> String {
+        let titles = Step::ALL.map(|step| step.to_string());
+        let width = self
+            .resources
+            .keys()
+            .map(String::len)
+            .fold("resource".len(), usize::max);
+        let mut text = format!("{:width$}  {}\n", "resource", titles.join("  "));
+        for (name, resource) in &self.resources {
+            let cells = Step::ALL.iter().zip(&titles).map(|(step, title)| {
+                let cell = match resource.steps.get(step) {
+                    Some(Verdict::Passed) => "ok",
+                    Some(Verdict::NotApplicable(_)) => "n/a",
+                    Some(Verdict::Failed(_)) => "FAIL",
+                    None => "-",
+                };
+                format!("  {cell:0$}", title.len())
+            });
+            text += format!("{name:width$}{}", cells.collect::<String>()).trim_end();
+            text += "\n";
+        }
+        text
+    }
+}
+
+fn details(resource: &ResourceReport, verbose: bool) -> Vec<String> {
+    let mut lines: Vec<_> = resource
+        .skipped
+        .iter()
+        .map(|why| format!("skipped: {why}"))
+        .collect();
+    for (step, problem) in resource.problems() {
+        lines.push(format!("{step}: {}: {}", problem.cause, problem.detail));
+        lines.extend(problem.lines().iter().map(|line| format!("  {line}")));
+    }
+    lines.extend(resource.notes.iter().map(|note| format!("note: {note}")));
+    if !resource.unreturned.is_empty() {
+        let names: Vec<_> = resource
+            .unreturned
+            .iter()
+            .map(|name| format!("`{name}`"))
+            .collect();
+        lines.push(format!("note: no response shows {}", names.join(", ")));
+    }
+    for (step, verdict) in resource.steps.iter().filter(|_| verbose) {
+        if let Verdict::NotApplicable(why) = verdict {
+            lines.push(format!("{step} does not apply: {why}"));
+        }
+    }
+    lines
+}
+
+fn commented(line: &str, evidence: &str) -> String {
+    format!("{line}  # {evidence}")
+}
+
+impl Problem {
+    /// The evidence, and what to do.
+    pub(super) fn lines(&self) -> Vec<String> {
+        let fault = match self.fault {
+            Fault::Document => "the server differs from its document",
+            Fault::Values => "the test needs other values",
+            Fault::Server => "the server denied the request, failed or was too slow",
+            Fault::Parent => "the test of that resource shows the cause",
+            Fault::Gen => "a limit of `gen`: it knows no mapping for this",
+        };
+        let suggested = self
+            .suggestion
+            .iter()
+            .map(|one| ("mapping:", Some(commented(&one.line, &one.evidence))));
+        let labelled = [
+            ("request:", self.request.clone()),
+            ("response:", self.response.clone()),
+            ("fault:", Some(fault.to_owned())),
+        ];
+        let all = labelled
+            .into_iter()
+            .chain(suggested)
+            .chain([("override:", self.r#override.clone())]);
+        all.filter_map(|(label, text)| Some(format!("{label:9} {}", text?)))
+            .collect()
+    }
+}

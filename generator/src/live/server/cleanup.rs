@@ -1,0 +1,245 @@
+//! Deleting the run's objects by raw requests, whatever the provider made of them.
+
+use super::guard::is_below;
+use super::{Lookup, Object, Server, Stage};
+use crate::live::body::{self, Member, members};
+use serde_json::Value as Json;
+use std::time::Duration;
+use tokio::time::{Instant, sleep};
+
+const DELETED: [&str; 8] = [
+    "deleted",
+    "archived",
+    "removed",
+    "trashed",
+    "revoked",
+    "expired",
+    "destroyed",
+    "terminated",
+];
+const POLL: Duration = Duration::from_millis(200);
+const LONGEST_POLL: Duration = Duration::from_secs(2);
+/// How long an object whose create was not confirmed may take to appear.
+const APPEARANCE: Duration = Duration::from_secs(10);
+
+/// The property that marks an object as deleted although it can still be read.
+pub fn deletion_mark(object: &Json) -> Option<Member<'_>> {
+    let is_deleted = |word: &str| {
+        DELETED
+            .iter()
+            .any(|one| word.trim_start_matches("is").starts_with(one))
+    };
+    members(object)
+        .into_iter()
+        .filter(|one| one.keys.len() <= 2)
+        .find(|one| {
+            let is_status = one.key().ends_with("status") || one.key().ends_with("state");
+            match one.value.as_str().filter(|_| is_status) {
+                Some(status) => is_deleted(&status.to_lowercase()),
+                None => {
+                    is_deleted(&one.key())
+                        && !body::is_empty(one.value)
+                        && !one.value.as_str().is_some_and(|time| {
+                            time.starts_with("0001-") || time.starts_with("1970-")
+                        })
+                }
+            }
+        })
+}
+
+impl Object {
+    /// Whether `found`, its current representation, shows that it was deleted.
+    pub fn is_soft_deleted(&self, found: &Json) -> bool {
+        let declared = self.soft_delete.as_ref().is_some_and(|mark| {
+            members(found)
+                .iter()
+                .filter(|one| one.pointer().ends_with(&mark.field))
+                .any(|one| match &mark.values[..] {
+                    [] => !body::is_empty(one.value),
+                    values => values
+                        .iter()
+                        .any(|value| body::covers(one.value, &value.as_str().into())),
+                })
+        });
+        declared || deletion_mark(found).is_some()
+    }
+}
+
+impl Server {
+    /// While `is_cleaning`, requests are sent although the run has stopped.
+    pub fn set_cleaning(&self, is_cleaning: bool) {
+        let mut state = self.state();
+        state.is_cleaning = is_cleaning;
+        state.intent = None;
+    }
+
+    /// The indexes of the objects that may still exist, children first.
+    pub fn remaining(&self) -> Vec<usize> {
+        let state = self.state();
+        let alive =
+            |index: &usize| !matches!(state.objects[*index].stage, Stage::Gone | Stage::Rejected);
+        (0..state.objects.len()).rev().filter(alive).collect()
+    }
+
+    /// Marks the object as gone, and the objects below its URL unless they can still be read.
+    pub async fn mark_gone(&self, index: usize) {
+        let object = self.object(index);
+        let paths: Vec<_> = object.paths().filter(|_| !object.is_singleton()).collect();
+        for other in self.remaining().into_iter().filter(|other| *other > index) {
+            let child = self.object(other);
+            let is_child = child.type_name != object.type_name
+                && paths.iter().any(|path| is_below(&child.created_at, path));
+            if is_child && self.look(other).await.found().is_none() {
+                self.update(other, |child| child.stage = Stage::Gone);
+            }
+        }
+        self.update(index, |object| object.stage = Stage::Gone);
+    }
+
+    /// Deletes the object and waits until it is gone.
+    ///
+    /// # Errors
+    /// Why it may remain.
+    pub async fn remove(&self, index: usize, patience: Duration) -> Result<(), String> {
+        let object = self.object(index);
+        let found = match object.stage {
+            Stage::Gone | Stage::Rejected => return Ok(()),
+            Stage::Borrowed => {
+                return Err(
+                    "it existed before, and its values may not have been restored".to_owned(),
+                );
+            }
+            _ => self.look_everywhere(index).await,
+        };
+        let object = self.object(index);
+        let was_never_found =
+            object.read.is_some() && object.ids.is_empty() && object.stage == Stage::Created;
+        match found {
+            Lookup::Found(found) if !object.is_soft_deleted(&found) => {
+                self.delete(index, &found, patience).await?;
+            }
+            // A mark such as `archived` may be an ordinary state, so the delete is still tried.
+            Lookup::Found(found) => drop(self.delete(index, &found, patience).await),
+            Lookup::Missing if !was_never_found => {}
+            Lookup::Unknown if object.read.is_none() && object.list.is_none() => {
+                let created = object.creation.as_ref().map(|one| one.body.clone());
+                self.delete(index, &created.unwrap_or_default(), patience)
+                    .await?;
+            }
+            _ => return Err("no read or list identifies it".to_owned()),
+        }
+        self.mark_gone(index).await;
+        Ok(())
+    }
+
+    /// Also finds an object that appears late, or that an unconfirmed rename has moved.
+    async fn look_everywhere(&self, index: usize) -> Lookup {
+        let object = self.object(index);
+        let mut found = self.look(index).await;
+        let deadline = Instant::now() + APPEARANCE;
+        while object.stage == Stage::Uncertain
+            && !matches!(found, Lookup::Found(_))
+            && Instant::now() < deadline
+        {
+            sleep(LONGEST_POLL).await;
+            found = self.look(index).await;
+        }
+        if matches!(found, Lookup::Found(_)) || object.ids.is_empty() {
+            return found;
+        }
+        let name = |id: &super::Parameters| {
+            let renamed = |value: &String| {
+                value.replace(&object.marker, &crate::live::plan::renamed(&object.marker))
+            };
+            id.iter()
+                .map(|(name, value)| (name.clone(), renamed(value)))
+                .collect::<super::Parameters>()
+        };
+        let mut others: Vec<_> = object
+            .ids
+            .iter()
+            .cloned()
+            .chain(object.ids.first().map(name))
+            .collect();
+        others.retain(|id| id != object.id());
+        for id in others {
+            if let Lookup::Found(body) = self.read(&object, &id).await {
+                self.update(index, |object| object.ids.push(id));
+                return Lookup::Found(body);
+            }
+        }
+        found
+    }
+
+    async fn delete(&self, index: usize, found: &Json, patience: Duration) -> Result<(), String> {
+        let object = self.object(index);
+        let route = object.delete.as_ref().ok_or("it has no delete operation")?;
+        // Without a read, only a property of the parameter's own name or the marker is certain enough.
+        let guessed = self
+            .guesses(&object, route, found)
+            .into_iter()
+            .next()
+            .filter(|id| {
+                object.own_attributes(route).into_iter().all(|name| {
+                    let named = members(found)
+                        .into_iter()
+                        .find(|one| one.key() == body::normalised(name));
+                    let value = named.and_then(|one| body::text(one.value));
+                    id.get(name).is_some_and(|own| {
+                        Some(own) == value.as_ref() || own.contains(&object.marker)
+                    })
+                })
+            });
+        let request = object
+            .delete_request(object.id())
+            .or_else(|| object.delete_request(&guessed?));
+        let mut request = request.ok_or("its delete request needs more than its URL")?;
+        let mut deleted = self.send(&request).await?;
+        if matches!(deleted.status, 412 | 428) {
+            request
+                .headers
+                .push(("if-match".to_owned(), self.current_version(&object).await));
+            deleted = self.send(&request).await?;
+        }
+        let is_accepted = deleted.is_success() || matches!(deleted.status, 404 | 410);
+        let deadline = Instant::now()
+            + if is_accepted {
+                patience
+            } else {
+                Duration::ZERO
+            };
+        let mut pause = POLL;
+        loop {
+            match self.look(index).await {
+                Lookup::Found(found) if object.is_soft_deleted(&found) => return Ok(()),
+                Lookup::Missing => return Ok(()),
+                Lookup::Unknown if deleted.is_success() => return Ok(()),
+                _ if deleted.is_success() && object.is_singleton() => return Ok(()),
+                _ if Instant::now() < deadline => sleep(pause).await,
+                _ => {
+                    return Err(format!(
+                        "{} returned {}, and it is still there",
+                        deleted.line(),
+                        deleted.status
+                    ));
+                }
+            }
+            pause = (pause * 3 / 2).min(LONGEST_POLL);
+        }
+    }
+
+    async fn current_version(&self, object: &Object) -> String {
+        let read = match object
+            .read
+            .as_ref()
+            .and_then(|read| read.request(object.id()))
+        {
+            Some(request) => self.fetch(&request).await,
+            None => None,
+        };
+        read.as_ref()
+            .and_then(|read| read.header("etag"))
+            .unwrap_or("*")
+            .to_owned()
+    }
+}

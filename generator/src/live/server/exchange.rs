@@ -1,0 +1,64 @@
+//! One request and its response, as observed.
+
+use super::route::decoded;
+use serde_json::Value as Json;
+use tfsdk_rest::declaration::Method;
+use tfsdk_rest::observe::{HttpRequest, HttpResponse};
+
+#[derive(Clone, Debug)]
+pub struct Exchange {
+    pub request: HttpRequest,
+    /// The request's body.
+    pub sent: Json,
+    /// 0 if there was no response.
+    pub status: u16,
+    pub headers: reqwest::header::HeaderMap,
+    /// A string if it is not JSON.
+    pub body: Json,
+    /// Whether the test sent it, and not the provider.
+    pub is_raw: bool,
+}
+
+impl Exchange {
+    pub fn new(request: &HttpRequest, response: Result<&HttpResponse, &str>, is_raw: bool) -> Self {
+        Self {
+            request: request.clone(),
+            sent: parse(&request.body),
+            status: response.map_or(0, |one| one.status),
+            headers: response.map(|one| one.headers.clone()).unwrap_or_default(),
+            body: response.map_or_else(Json::from, |one| parse(&one.body)),
+            is_raw,
+        }
+    }
+
+    pub fn is_success(&self) -> bool {
+        (200..300).contains(&self.status)
+    }
+
+    pub fn is_write(&self) -> bool {
+        self.request.method != Method::Get
+    }
+
+    pub fn header(&self, name: &str) -> Option<&str> {
+        self.headers.get(name)?.to_str().ok()
+    }
+
+    /// `POST /pets`
+    pub fn line(&self) -> String {
+        line(&self.request)
+    }
+}
+
+pub fn line(request: &HttpRequest) -> String {
+    let method = format!("{:?}", request.method).to_uppercase();
+    format!("{method} {}", decoded(&request.path))
+}
+
+pub fn parse(body: &[u8]) -> Json {
+    match body.trim_ascii() {
+        [] => Json::Null,
+        body => {
+            serde_json::from_slice(body).unwrap_or_else(|_| String::from_utf8_lossy(body).into())
+        }
+    }
+}

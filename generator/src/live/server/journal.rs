@@ -1,0 +1,62 @@
+//! The record from which a later run cleans up after this one was killed.
+
+use super::{Object, Server, Stage};
+use serde::{Deserialize, Serialize};
+
+/// Replaces the journal's file durably; `None` removes it.
+pub type Store = Box<dyn Fn(Option<&str>) -> Result<(), String> + Send + Sync>;
+
+#[derive(Debug, Serialize, Deserialize)]
+pub struct Journal {
+    pub url: String,
+    pub token: String,
+    /// Parents come before their children.
+    pub objects: Vec<Object>,
+}
+
+impl Journal {
+    /// # Errors
+    /// Malformed text, or a token so short that it would match other objects' names.
+    pub fn parse(text: &str) -> Result<Self, String> {
+        let journal: Self = serde_json::from_str(text).map_err(|error| error.to_string())?;
+        let is_marked = journal
+            .objects
+            .iter()
+            .all(|one| one.marker.starts_with(&journal.token));
+        match journal.token.len() >= crate::live::TOKEN_LENGTH && is_marked {
+            true => Ok(journal),
+            false => Err("its `token` does not identify its objects".to_owned()),
+        }
+    }
+}
+
+impl Server {
+    pub(super) fn save(&self) -> Result<(), String> {
+        let mut objects = self.state().objects.clone();
+        objects.retain(|one| !matches!(one.stage, Stage::Gone | Stage::Rejected));
+        if objects.is_empty() {
+            return (self.store)(None);
+        }
+        for object in &mut objects {
+            // An object whose id is a secret is found again by its marker.
+            object
+                .ids
+                .retain(|id| id.values().all(|value| self.mask(value) == *value));
+        }
+        let journal = Journal {
+            url: self.url.clone(),
+            token: self.token.clone(),
+            objects,
+        };
+        let text = serde_json::to_string_pretty(&journal).map_err(|error| error.to_string())?;
+        (self.store)(Some(&text))
+    }
+
+    /// Changes an object and the journal. A journal that cannot be written stops the run.
+    pub fn update(&self, index: usize, change: impl FnOnce(&mut Object)) {
+        change(&mut self.state().objects[index]);
+        if let Err(why) = self.save() {
+            self.stop(&why);
+        }
+    }
+}

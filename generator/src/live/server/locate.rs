@@ -1,0 +1,382 @@
+//! Finding and reading the run's objects by raw requests.
+
+use super::route::{decoded, split_link};
+use super::{Exchange, Object, Parameters, Route, Server, Stage};
+use crate::live::body::{self, elements, members};
+use serde_json::Value as Json;
+
+const MOST_GUESSES: usize = 10;
+const MOST_PAGES: usize = 50;
+/// The smallest page size that servers commonly apply without saying so.
+const SMALLEST_PAGE: usize = 10;
+
+/// The result of looking for an object.
+#[derive(Clone, Debug)]
+pub enum Lookup {
+    Found(Json),
+    Missing,
+    /// Nothing reads it, or the server did not say.
+    Unknown,
+}
+
+impl Lookup {
+    pub fn found(self) -> Option<Json> {
+        match self {
+            Self::Found(body) => Some(body),
+            _ => None,
+        }
+    }
+}
+
+pub(super) fn has_content(read: &Exchange) -> bool {
+    read.is_success() && (read.status == 204 || !body::is_empty(&read.body))
+}
+
+/// Whether the response says that there is no such object, by its status or in words.
+pub(super) fn is_absence(read: &Exchange) -> bool {
+    let phrases = [
+        "not found",
+        "notfound",
+        "not_found",
+        "not exist",
+        "no such",
+        "unknown",
+    ];
+    match read.status {
+        404 | 410 | 400 | 422 => true,
+        200..300 => !has_content(read),
+        0 | 401 | 429 => false,
+        _ => phrases
+            .iter()
+            .any(|phrase| body::mentions(&read.body, phrase)),
+    }
+}
+
+impl Server {
+    /// Notes the id under which the provider has read one of the run's objects.
+    pub(super) fn recognise(&self, exchange: &Exchange) {
+        if !has_content(exchange) {
+            return;
+        }
+        let found = self
+            .state()
+            .objects
+            .iter()
+            .enumerate()
+            .rev()
+            .find_map(|(index, object)| {
+                let mut id = object.parents.clone();
+                id.extend(object.read.as_ref()?.matches(&exchange.request)?);
+                let is_alive = !matches!(object.stage, Stage::Gone | Stage::Rejected);
+                (is_alive && object.is_read_by(&id, &exchange.body)).then_some((index, id))
+            });
+        if let Some((index, id)) = found {
+            self.remember(index, id);
+        }
+    }
+
+    fn remember(&self, index: usize, id: Parameters) {
+        let object = self.object(index);
+        if object.ids.last() == Some(&id) && object.stage != Stage::Uncertain {
+            return;
+        }
+        self.update(index, |object| {
+            object.ids.retain(|known| *known != id);
+            object.ids.push(id);
+            if matches!(object.stage, Stage::Uncertain | Stage::Rejected) {
+                object.stage = Stage::Created;
+            }
+        });
+    }
+
+    /// Whether `id` addresses the object, which is then remembered.
+    pub async fn prove(&self, index: usize, id: Parameters) -> bool {
+        let object = self.object(index);
+        let own = || {
+            id.iter()
+                .filter(|(name, _)| !object.parents.contains_key(*name))
+        };
+        let has_id = |found: &Json| {
+            let values: Vec<_> = members(found)
+                .iter()
+                .map(|one| one.value)
+                .chain([found])
+                .filter_map(body::text)
+                .collect();
+            own().all(|(_, value)| values.contains(value))
+        };
+        let is_proved = match (&object.read, &object.list) {
+            (Some(_), _) => self.read(&object, &id).await.found().is_some(),
+            (None, Some(_)) => self
+                .find_listed(&object)
+                .await
+                .found()
+                .is_some_and(|one| has_id(&one)),
+            (None, None) => object.creation.as_ref().is_some_and(|one| {
+                own().any(|(_, value)| value.contains(&object.marker))
+                    || object.is(&one.body) && has_id(&one.body)
+            }),
+        };
+        if is_proved {
+            self.remember(index, id);
+        }
+        is_proved
+    }
+
+    /// Reads the object, and first searches for it if its id is not known.
+    pub async fn look(&self, index: usize) -> Lookup {
+        let object = self.object(index);
+        if object.read.is_none() {
+            return self.find_listed(&object).await;
+        }
+        if object.is_created_in_place() || !object.ids.is_empty() {
+            return self.read(&object, object.id()).await;
+        }
+        self.search(index).await
+    }
+
+    pub(super) async fn read(&self, object: &Object, id: &Parameters) -> Lookup {
+        let Some(request) = object.read.as_ref().and_then(|read| read.request(id)) else {
+            return Lookup::Unknown;
+        };
+        let Some(read) = self.fetch(&request).await else {
+            return Lookup::Unknown;
+        };
+        // An update may change what identified an object without a marker, but not its id.
+        let is_known = object.ids.contains(id) && object.creation.is_some();
+        // Some servers hide what does not exist behind 403.
+        let is_hidden = read.status == 403 && object.ids.contains(id);
+        match has_content(&read) {
+            true if is_known || object.is_read_by(id, &read.body) => Lookup::Found(read.body),
+            true => Lookup::Unknown,
+            false if is_absence(&read) || is_hidden => Lookup::Missing,
+            false => Lookup::Unknown,
+        }
+    }
+
+    /// Tries the ids that the create and the list suggest.
+    pub async fn search(&self, index: usize) -> Lookup {
+        let object = self.object(index);
+        let Some(read) = &object.read else {
+            return Lookup::Unknown;
+        };
+        let created = object.creation.iter().flat_map(|one| {
+            let location = one.header("location").map(Json::from);
+            location
+                .into_iter()
+                .chain([one.body.clone(), one.sent.clone()])
+        });
+        if let Some(found) = self.first_proved(index, read, created.collect()).await {
+            return found;
+        }
+        match self.find_listed(&object).await {
+            Lookup::Found(element) => self
+                .first_proved(index, read, vec![element])
+                .await
+                .unwrap_or(Lookup::Unknown),
+            other => other,
+        }
+    }
+
+    async fn first_proved(&self, index: usize, read: &Route, sources: Vec<Json>) -> Option<Lookup> {
+        let object = self.object(index);
+        let mut tried = Vec::new();
+        for id in sources
+            .iter()
+            .flat_map(|source| self.guesses(&object, read, source))
+        {
+            if tried.contains(&id) || tried.len() == MOST_GUESSES {
+                continue;
+            }
+            if let found @ Lookup::Found(_) = self.read(&object, &id).await {
+                self.remember(index, id);
+                return Some(found);
+            }
+            tried.push(id);
+        }
+        None
+    }
+
+    /// Ids that `source` may hold: links first, then properties that are named like ids.
+    pub(super) fn guesses(&self, object: &Object, route: &Route, source: &Json) -> Vec<Parameters> {
+        let own = object.own_attributes(route);
+        let Some((last, others)) = own.split_last() else {
+            return vec![object.parents.clone()];
+        };
+        let mut values: Vec<_> = members(source)
+            .into_iter()
+            .filter_map(|one| Some((one.keys.len(), one.key(), body::text(one.value)?)))
+            .collect();
+        values.extend(body::text(source).map(|text| (0, "id".to_owned(), text)));
+        let rank = |key: &str, text: &str| match () {
+            () if key == body::normalised(last.rsplit('.').next().unwrap_or(last)) => Some(0),
+            () if key == "id" || text.to_lowercase().contains(&object.marker) => Some(1),
+            () => [
+                "id", "key", "name", "slug", "number", "pk", "href", "self", "url", "code", "ref",
+                "handle",
+            ]
+            .iter()
+            .any(|end| key.ends_with(end))
+            .then_some(2),
+        };
+        values.retain(|(_, key, text)| rank(key, text).is_some());
+        values.sort_by_key(|(depth, key, text)| (*depth, rank(key, text)));
+        let mut base = object.parents.clone();
+        for name in others {
+            // A parent that the read names differently, as `{owner}` for the create's `{org}`.
+            let named = values
+                .iter()
+                .find(|(_, key, _)| *key == body::normalised(name));
+            let value = named
+                .map(|(_, _, text)| text)
+                .or(object.parents.values().next_back());
+            base.extend(value.map(|value| ((*name).to_owned(), value.clone())));
+        }
+        let guess = |(_, _, text): &(usize, String, String)| {
+            let mut id = base.clone();
+            let path = split_link(text).map_or(text.as_str(), |(path, _)| path);
+            match route.matches_path(&self.relative(path)) {
+                Some(found) if path.contains('/') => id.extend(found),
+                _ => drop(
+                    id.insert(
+                        (*last).to_owned(),
+                        decoded(
+                            path.trim_end_matches('/')
+                                .rsplit('/')
+                                .next()
+                                .unwrap_or(path),
+                        ),
+                    ),
+                ),
+            }
+            id
+        };
+        values.iter().map(guess).collect()
+    }
+
+    /// An absolute path without the endpoint's base path.
+    pub fn relative(&self, path: &str) -> String {
+        let client = self.state().client.clone();
+        client
+            .and_then(|client| client.below_endpoint(path))
+            .unwrap_or(path)
+            .to_owned()
+    }
+
+    pub(super) async fn find_listed(&self, object: &Object) -> Lookup {
+        let Some((elements, is_complete)) = self.list(object).await else {
+            return Lookup::Unknown;
+        };
+        let has_parameters = |one: &&Json| {
+            let last = object
+                .create
+                .attributes()
+                .pop()
+                .filter(|_| object.create.path.ends_with('}'));
+            let key = last.and_then(|name| object.parents.get(name));
+            key.is_some_and(|key| {
+                members(one)
+                    .iter()
+                    .any(|member| body::text(member.value).as_ref() == Some(key))
+            })
+        };
+        let marked = elements
+            .iter()
+            .find(|one| body::is_marked(one, &object.marker));
+        let mut alike = elements
+            .iter()
+            .filter(|one| object.is(one) || has_parameters(one));
+        match (marked, alike.next(), alike.next()) {
+            (Some(one), ..) | (None, Some(one), None) => Lookup::Found(one.clone()),
+            (None, None, _) if is_complete => Lookup::Missing,
+            _ => Lookup::Unknown,
+        }
+    }
+
+    /// The elements of the object's collection, and whether they are certainly all.
+    pub(super) async fn list(&self, object: &Object) -> Option<(Vec<Json>, bool)> {
+        let mut request = object.list.as_ref()?.request(object.id())?;
+        if request.method != tfsdk_rest::declaration::Method::Get {
+            request.body = b"{}".to_vec();
+        }
+        let mut all: Vec<Json> = Vec::new();
+        for number in 2..MOST_PAGES {
+            let page = self.fetch(&request).await.filter(Exchange::is_success);
+            let Some(page) = page else {
+                return (number > 2).then_some((all, false));
+            };
+            let mut found = elements(&page.body);
+            if found.is_empty()
+                && let Some(entries) = page.body.as_object()
+            {
+                found = entries
+                    .values()
+                    .filter(|one| one.is_object() && !body::is_empty(one))
+                    .collect();
+            }
+            let known = all.len();
+            all.extend(
+                found
+                    .iter()
+                    .map(|&one| one.clone())
+                    .filter(|one| !all.contains(one))
+                    .collect::<Vec<_>>(),
+            );
+            let count = all.len() - known;
+            let is_found = all[known..]
+                .iter()
+                .any(|one| body::is_marked(one, &object.marker));
+            request.query = match next_query(&page) {
+                _ if is_found => return Some((all, false)),
+                Some(query) if count > 0 => query,
+                // A server that ignores `page` repeats its elements, which leaves the question open.
+                _ if count == 0 => return Some((all, found.is_empty())),
+                _ if number == 2 && count < SMALLEST_PAGE && !has_more(&page, count) => {
+                    return Some((all, true));
+                }
+                _ => {
+                    let others = request.query.into_iter().filter(|(name, _)| name != "page");
+                    others
+                        .chain([("page".to_owned(), number.to_string())])
+                        .collect()
+                }
+            };
+        }
+        Some((all, false))
+    }
+}
+
+/// The query of the next page's URL, from the `Link` header or the body.
+fn next_query(page: &Exchange) -> Option<Vec<(String, String)>> {
+    let in_header = page
+        .header("link")
+        .into_iter()
+        .flat_map(|links| links.split(','));
+    let in_header = in_header
+        .filter(|link| link.contains("\"next\""))
+        .filter_map(|link| link.split(['<', '>']).nth(1));
+    let in_body = members(&page.body)
+        .into_iter()
+        .filter(|one| one.pointer().to_lowercase().contains("next"));
+    let (_, query) = in_header
+        .chain(in_body.filter_map(|one| one.value.as_str()))
+        .find_map(|link| link.split_once('?'))?;
+    let pairs = query.split('&').filter_map(|pair| pair.split_once('='));
+    Some(
+        pairs
+            .map(|(name, value)| (name.to_owned(), value.to_owned()))
+            .collect(),
+    )
+}
+
+fn has_more(page: &Exchange, count: usize) -> bool {
+    members(&page.body).iter().any(|one| {
+        let key = one.key();
+        let is_total = key.starts_with("total") || key == "count";
+        is_total && one.value.as_u64().is_some_and(|total| total > count as u64)
+            || ["next", "cursor", "more", "continu"]
+                .iter()
+                .any(|word| key.contains(word))
+                && !body::is_empty(one.value)
+    })
+}

@@ -1,0 +1,293 @@
+//! The only way to the real server: bounds, guards, journals and records every request.
+//!
+//! `guard` decides on writes, by the evidence in `object`. `locate` finds objects by raw requests, `journal`
+//! persists them, and `cleanup` deletes them.
+
+mod cleanup;
+mod exchange;
+mod guard;
+mod journal;
+mod locate;
+mod object;
+mod route;
+mod secrets;
+
+pub use cleanup::deletion_mark;
+pub use exchange::Exchange;
+pub use journal::{Journal, Store};
+pub use locate::Lookup;
+pub use object::{Object, Stage};
+pub use route::{Parameters, Route, split_link};
+pub use secrets::MASK;
+
+use crate::model::{Provider, Resource};
+use async_trait::async_trait;
+use secrets::Secrets;
+use serde_json::Value as Json;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use tfsdk_rest::Client;
+use tfsdk_rest::observe::{HttpRequest, HttpResponse, Observer};
+
+/// So many 401 or 403 responses without an accepted write in between mean bad credentials.
+const MOST_DENIALS: u32 = 3;
+
+pub struct Server {
+    /// Unique to the run, and part of every marker.
+    pub token: String,
+    url: String,
+    most_requests: u32,
+    store: Store,
+    state: Mutex<State>,
+}
+
+#[derive(Default)]
+struct State {
+    client: Option<Arc<Client>>,
+    objects: Vec<Object>,
+    /// The create that the provider may send next.
+    intent: Option<Intent>,
+    /// The object whose create request is in flight.
+    creating: Option<usize>,
+    /// Operations that read although their method is not `GET`.
+    searches: Vec<Route>,
+    traffic: Vec<Exchange>,
+    secrets: Secrets,
+    requests: u32,
+    denials: u32,
+    has_response: bool,
+    has_written: bool,
+    /// Why nothing but cleanup is sent any more.
+    stopped: Option<String>,
+    is_cleaning: bool,
+}
+
+/// Permission for one create.
+#[derive(Clone, Debug)]
+pub struct Intent {
+    pub object: Object,
+    /// The object's name, unless it has the marker.
+    pub plain_name: Option<Json>,
+    pub has_unique_name: bool,
+    /// Whether the user named this singleton, so that it may be changed although it exists.
+    pub may_exist: bool,
+}
+
+impl std::fmt::Debug for Server {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.debug_struct("Server").finish_non_exhaustive()
+    }
+}
+
+impl Server {
+    pub fn new(journal: Journal, most_requests: u32, store: Store) -> Arc<Self> {
+        Arc::new(Self {
+            token: journal.token,
+            url: journal.url,
+            most_requests,
+            store,
+            state: Mutex::new(State {
+                objects: journal.objects,
+                ..State::default()
+            }),
+        })
+    }
+
+    fn state(&self) -> MutexGuard<'_, State> {
+        self.state.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Learns the secrets and the read operations of the provider under test.
+    pub fn prepare(&self, model: &Provider) {
+        let mut state = self.state();
+        for resource in model.resources.values() {
+            state.secrets.add_attributes(&resource.attributes);
+        }
+        let reads = |resource: &'_ Resource| {
+            let operations = &resource.operations;
+            let all = operations
+                .read
+                .iter()
+                .chain(&operations.list)
+                .chain(&resource.find);
+            let own = all.filter(|one| {
+                (one.method, &one.path) != (operations.create.method, &operations.create.path)
+            });
+            own.map(|one| Route::of(one, &[])).collect::<Vec<_>>()
+        };
+        state.searches = model.resources.values().flat_map(reads).collect();
+    }
+
+    pub fn expect_create(&self, intent: Option<Intent>) {
+        self.state().intent = intent;
+    }
+
+    pub fn object(&self, index: usize) -> Object {
+        self.state().objects[index].clone()
+    }
+
+    pub fn object_count(&self) -> usize {
+        self.state().objects.len()
+    }
+
+    /// The index of the latest object with `marker`.
+    pub fn latest(&self, marker: &str) -> Option<usize> {
+        self.state()
+            .objects
+            .iter()
+            .rposition(|one| one.marker == marker)
+    }
+
+    /// The exchanges since the last call.
+    pub fn take_traffic(&self) -> Vec<Exchange> {
+        std::mem::take(&mut self.state().traffic)
+    }
+
+    pub fn traffic(&self) -> Vec<Exchange> {
+        self.state().traffic.clone()
+    }
+
+    pub fn requests(&self) -> u32 {
+        self.state().requests
+    }
+
+    pub fn stop(&self, reason: &str) {
+        self.state()
+            .stopped
+            .get_or_insert_with(|| reason.to_owned());
+    }
+
+    pub fn stopped(&self) -> Option<String> {
+        self.state().stopped.clone()
+    }
+
+    pub fn learn_secrets(&self, configuration: &Json) {
+        self.state().secrets.learn(configuration, &self.token);
+    }
+
+    pub fn is_hidden(&self, name: &str, value: &Json) -> bool {
+        self.state().secrets.is_hidden(name, value)
+    }
+
+    pub fn mask(&self, text: &str) -> String {
+        let state = self.state();
+        let masked = state
+            .client
+            .as_ref()
+            .map(|client| client.mask_credentials(text));
+        state.secrets.mask(masked.as_deref().unwrap_or(text))
+    }
+
+    /// A body as text for the report.
+    pub fn show(&self, body: &Json) -> String {
+        let redacted = self.state().secrets.redact(body, &self.token);
+        self.mask(&redacted.to_string())
+    }
+
+    /// Sends a request of the test's own, which passes the same guard as the provider's.
+    pub async fn send(&self, request: &HttpRequest) -> Result<Exchange, String> {
+        self.before(request).await?;
+        self.send_unguarded(request).await
+    }
+
+    /// Sends a read.
+    async fn fetch(&self, request: &HttpRequest) -> Option<Exchange> {
+        self.count().ok().filter(|()| self.is_read(request))?;
+        self.send_unguarded(request).await.ok()
+    }
+
+    async fn send_unguarded(&self, request: &HttpRequest) -> Result<Exchange, String> {
+        let client = self
+            .state()
+            .client
+            .clone()
+            .ok_or("The provider is not configured.")?;
+        let response = client.send_raw(request).await;
+        let exchange = Exchange::new(request, response.as_ref().map_err(String::as_str), true);
+        self.record(exchange.clone());
+        Ok(exchange)
+    }
+
+    fn count(&self) -> Result<(), String> {
+        let mut state = self.state();
+        if state.requests >= self.most_requests && !state.is_cleaning {
+            let reason = format!(
+                "the limit of {} requests was reached; raise `--max-requests`",
+                self.most_requests
+            );
+            state.stopped.get_or_insert(reason);
+        }
+        if let Some(reason) = state.stopped.as_ref().filter(|_| !state.is_cleaning) {
+            return Err(format!("The live test has stopped: {reason}."));
+        }
+        state.requests += 1;
+        Ok(())
+    }
+
+    fn record(&self, exchange: Exchange) {
+        let mut state = self.state();
+        state.secrets.learn(&exchange.sent, &self.token);
+        // The text of an error is no secret, and neither are the ids of a whole list.
+        if exchange.is_success() && !exchange.body.is_array() {
+            state.secrets.learn(&exchange.body, &self.token);
+        }
+        if let Some(reason) = state.access_failure(&exchange) {
+            state.stopped.get_or_insert(reason);
+        }
+        state.traffic.push(exchange);
+    }
+}
+
+impl State {
+    /// Why the run cannot go on after this exchange.
+    fn access_failure(&mut self, exchange: &Exchange) -> Option<String> {
+        let had_response = self.has_response;
+        self.has_response |= exchange.status != 0;
+        if exchange.is_success() && exchange.is_write() {
+            (self.has_written, self.denials) = (true, 0);
+        }
+        let names_credentials = || {
+            ["token", "credential", "authenticat", "api key"]
+                .iter()
+                .any(|word| super::body::mentions(&exchange.body, word))
+        };
+        let is_denied = match exchange.status {
+            0 if !had_response => {
+                return exchange
+                    .body
+                    .as_str()
+                    .map(|why| why.trim_end_matches('.').to_owned());
+            }
+            401 => true,
+            403 => !self.has_written,
+            _ => false,
+        };
+        self.denials += u32::from(is_denied);
+        let is_certain = !self.has_written && (exchange.status == 401 || names_credentials());
+        (is_denied && (is_certain || self.denials >= MOST_DENIALS)).then(|| {
+            format!(
+                "the server rejects the credentials: {} returned {}",
+                exchange.line(),
+                exchange.status
+            )
+        })
+    }
+}
+
+#[async_trait]
+impl Observer for Server {
+    fn configured(&self, client: &Arc<Client>) {
+        self.state().client = Some(client.clone());
+    }
+
+    async fn before(&self, request: &HttpRequest) -> Result<(), String> {
+        self.count()?;
+        self.authorise(request).await
+    }
+
+    fn after(&self, request: &HttpRequest, response: Result<&HttpResponse, &str>) {
+        let exchange = Exchange::new(request, response, false);
+        self.record(exchange.clone());
+        self.finish_create(&exchange);
+        self.recognise(&exchange);
+    }
+}

@@ -1,0 +1,184 @@
+//! `--fix` derives the mapping from the server's behaviour.
+
+use super::shop::{Call, Response, Shop};
+use serde_json::{Value as Json, json};
+
+/// The run fails, `--fix` adds `expected` and makes it pass, and a second run changes nothing.
+#[track_caller]
+fn assert_fixed(expected: &str, behaviour: impl FnMut(&mut Call) -> Response + Send + 'static) {
+    let shop = Shop::start(behaviour);
+    let project = &shop.project;
+    project.json("shelf", 1);
+    assert_eq!(project.read("mapping.yaml"), None);
+    let fixes = project.json("shelf --fix", 0)["fixes"].to_string();
+    assert!(fixes.contains(expected), "{fixes}");
+    let mapping = project.read("mapping.yaml");
+    assert_eq!(project.json("shelf --fix", 0)["fixes"], json!([]));
+    assert_eq!(project.read("mapping.yaml"), mapping);
+}
+
+fn enveloped(call: &mut Call) -> Response {
+    match call.usual() {
+        (status @ (200 | 201), body) => (status, json!({"result": body})),
+        other => other,
+    }
+}
+
+fn missing_is_400(call: &mut Call) -> Response {
+    match call.usual() {
+        (404, _) => (
+            400,
+            json!({"errors": [format!("no such object at {}", call.path)]}),
+        ),
+        other => other,
+    }
+}
+
+#[test]
+fn an_undocumented_envelope() {
+    assert_fixed("unwrap: result", enveloped);
+}
+
+#[test]
+fn a_missing_object_that_is_a_400() {
+    assert_fixed("{status: 400, body: no such object at}", missing_is_400);
+}
+
+#[test]
+fn an_update_that_needs_the_whole_object() {
+    assert_fixed("update: {body: echo}", |call| match call.method {
+        "PATCH" if call.body.get("description").is_none() => {
+            (422, json!({"message": "incomplete"}))
+        }
+        _ => call.usual(),
+    });
+}
+
+#[test]
+fn a_create_only_argument() {
+    assert_fixed("name: {replace: true}", |call| {
+        if let ("PATCH", Some(body)) = (call.method, call.body.as_object_mut()) {
+            body.remove("name");
+        }
+        call.usual()
+    });
+}
+
+#[test]
+fn a_flag_that_responses_spell_differently() {
+    assert_fixed("from: is_admin", |call| {
+        let (status, mut body) = call.usual();
+        if let Some(flag) = body.as_object_mut().and_then(|all| all.remove("admin")) {
+            body["is_admin"] = flag;
+        }
+        (status, body)
+    });
+}
+
+#[test]
+fn a_value_that_is_never_returned() {
+    assert_fixed("description: {read: never}", |call| {
+        let (status, mut body) = call.usual();
+        body.as_object_mut().map(|all| all.remove("description"));
+        (status, body)
+    });
+}
+
+#[test]
+fn soft_deletion() {
+    assert_fixed("soft_delete: deleted_at", |call| {
+        match call.objects.get_mut(call.path) {
+            Some(object) if call.method == "DELETE" => {
+                object["deleted_at"] = "2001-01-01T00:00:00Z".into();
+                (204, Json::Null)
+            }
+            _ => call.usual(),
+        }
+    });
+}
+
+#[test]
+fn a_task_that_must_be_awaited() {
+    assert_fixed("/tasks/{task_id}", |call| {
+        if call.path.starts_with("/tasks/") {
+            return (200, json!({"status": "succeeded"}));
+        }
+        match (call.usual(), call.method) {
+            ((status, _), "PATCH" | "DELETE") if status < 300 => (202, json!({"task_id": 7})),
+            ((201, object), _) => (202, json!({"task_id": 7, "id": object["id"]})),
+            (other, _) => other,
+        }
+    });
+}
+
+#[test]
+fn undocumented_pagination() {
+    assert_fixed("pagination: {page: page}", |call| match call.usual() {
+        (200, Json::Array(mut all)) => {
+            all.sort_by_key(|one| one["id"].as_u64());
+            let page = call
+                .query
+                .strip_prefix("page=")
+                .map_or(1, |number| number.parse().expect("a number"));
+            (
+                200,
+                all.into_iter()
+                    .skip(2 * usize::saturating_sub(page, 1))
+                    .take(2)
+                    .collect(),
+            )
+        }
+        other => other,
+    });
+}
+
+#[test]
+fn equal_entries_become_a_default_and_the_users_lines_stay() {
+    let shop = Shop::start(missing_is_400);
+    let own = "# Ours.\nresources:\n  van: /vans  # keep this\n";
+    shop.project.write("mapping.yaml", own);
+    assert_eq!(shop.project.json("--fix", 0)["passed"], 3);
+    let mapping = shop.project.read("mapping.yaml").expect("a mapping");
+    let added = mapping.strip_prefix(own).expect(&mapping);
+    assert!(
+        added.starts_with(
+            "defaults:\n  gone: [404, {status: 400, body: no such object at}]  # live: 3 resources"
+        ),
+        "{mapping}"
+    );
+    assert_eq!(added.lines().count(), 2, "{mapping}");
+    shop.assert_untouched();
+}
+
+#[test]
+fn a_value_that_the_server_always_ignores_stays_a_failure() {
+    let shop = Shop::start(|call| {
+        call.body.as_object_mut().map(|all| all.remove("admin"));
+        call.usual()
+    });
+    let report = shop.project.json("shelf --fix", 1);
+    let problem = &report["resources"]["shop_shelf"]["steps"]["update"]["failed"][0];
+    assert_eq!(
+        (&problem["attribute"], &problem["fault"]),
+        (&json!("admin"), &json!("gen")),
+        "{report}"
+    );
+    assert_eq!(shop.project.read("mapping.yaml"), None);
+    shop.assert_untouched();
+}
+
+#[test]
+fn a_status_that_settles_later() {
+    assert_fixed("wait: {field: status, done: [ready]", |call| {
+        let (status, mut body) = call.usual();
+        if body.get("id").is_some() {
+            body["status"] = if call.method == "POST" {
+                "creating"
+            } else {
+                "ready"
+            }
+            .into();
+        }
+        (status, body)
+    });
+}

@@ -1,0 +1,73 @@
+//! `gen test --live` against a loopback server that departs from its document in one way at a time.
+
+mod fix;
+mod real;
+mod report;
+mod safety;
+mod shop;
+
+use serde_json::Value as Json;
+use std::process::{Command, Output, Stdio};
+use tests::build;
+
+/// A folder with a document, and the server to test against.
+struct Project {
+    folder: tempfile::TempDir,
+    url: String,
+    environment: Vec<(&'static str, String)>,
+}
+
+impl Project {
+    fn new(document: &str, url: &str, environment: &[(&'static str, &str)]) -> Self {
+        let project = Self {
+            folder: tempfile::tempdir().expect("a folder"),
+            url: url.to_owned(),
+            environment: environment
+                .iter()
+                .map(|(name, value)| (*name, (*value).to_owned()))
+                .collect(),
+        };
+        project.write("openapi.yaml", document);
+        project
+    }
+
+    fn write(&self, file: &str, text: &str) {
+        std::fs::write(self.folder.path().join(file), text).expect("written");
+    }
+
+    fn read(&self, file: &str) -> Option<String> {
+        std::fs::read_to_string(self.folder.path().join(file)).ok()
+    }
+
+    fn generator(&self, words: &str) -> Command {
+        let mut command = Command::new(build::program("gen"));
+        command
+            .args(words.split_whitespace())
+            .args(["--spec", "openapi.yaml"])
+            .envs(self.environment.clone())
+            .stdin(Stdio::null())
+            .current_dir(self.folder.path());
+        command
+    }
+
+    fn command(&self, words: &str) -> Command {
+        self.generator(&format!("test {words} --live {}", self.url))
+    }
+
+    #[track_caller]
+    fn output(&self, words: &str, code: i32) -> Output {
+        let output = self.command(words).output().expect("gen runs");
+        assert_eq!(output.status.code(), Some(code), "{}", printed(&output));
+        output
+    }
+
+    #[track_caller]
+    fn json(&self, words: &str, code: i32) -> Json {
+        let output = self.output(&format!("{words} --yes --format json"), code);
+        serde_json::from_slice(&output.stdout).unwrap_or_else(|_| panic!("{}", printed(&output)))
+    }
+}
+
+fn printed(output: &Output) -> String {
+    String::from_utf8_lossy(&[&output.stdout[..], &output.stderr].concat()).into_owned()
+}

@@ -1,0 +1,144 @@
+//! The whole loop on real servers: from authentication alone to a provider that real Terraform accepts.
+
+use super::Project;
+use serde_json::{Value as Json, json};
+use tests::preview::Preview;
+use tests::real_server::RealServer;
+use tfsdk_testing::terraform::Workspace;
+
+/// `--fix` makes every resource pass, and a second run adds nothing.
+#[track_caller]
+fn converge(project: &Project, resources: &str) {
+    let words = format!("{resources} --overrides overrides.yaml --fix");
+    let report = project.json(&words, 0);
+    assert_eq!(report["passed"], resources.split(' ').count(), "{report}");
+    assert_ne!(report["fixes"], json!([]));
+    assert_eq!(project.json(&words, 0)["fixes"], json!([]));
+}
+
+/// Creates, updates, removes `optional`, imports and destroys. Each plan is empty, and nothing warns.
+fn with_terraform(
+    project: &Project,
+    type_name: &str,
+    required: &str,
+    optional: &str,
+    import_id: &str,
+    read: impl Fn() -> Option<Json>,
+) {
+    let provider = type_name.split('_').next().expect("a prefix");
+    let mut workspace = Workspace::new();
+    let preview = Preview::start(&mut project.generator("preview"));
+    preview.attach(&mut workspace);
+    let address = format!("{type_name}.test");
+    for value in ["one", "two", ""] {
+        let line = if value.is_empty() {
+            String::new()
+        } else {
+            format!("{optional} = \"{value}\"")
+        };
+        let provider = format!(
+            "provider \"{provider}\" {{\nendpoint = \"{}\"\n}}",
+            project.url
+        );
+        workspace.write(
+            "main.tf",
+            &format!("{provider}\nresource \"{type_name}\" \"test\" {{\n{required}\n{line}\n}}\n"),
+        );
+        let applied = workspace.apply().success().text();
+        assert!(!applied.contains("Warning"), "{applied}");
+        assert_eq!(read().expect("the object")[optional], value);
+        assert_eq!(workspace.plan().code, 0, "{}", workspace.plan().text());
+    }
+    workspace.run(&["state", "rm", &address]).success();
+    workspace.import(&address, import_id).success();
+    assert_eq!(workspace.plan().code, 0, "{}", workspace.plan().text());
+    workspace.destroy().success();
+    assert_eq!(read(), None);
+}
+
+fn get(server: &RealServer, path: &str) -> (u16, String) {
+    server.call("GET", path, &[&server.setting("AUTH_HEADER")], "")
+}
+
+fn object(server: &RealServer, path: &str) -> Option<Json> {
+    let (status, body) = get(server, path);
+    (status == 200).then(|| serde_json::from_str(&body).expect("JSON"))
+}
+
+#[test]
+#[ignore = "needs PowerDNS and Terraform"]
+fn powerdns() {
+    let server = RealServer::start("powerdns", &[]);
+    let project = Project::new(
+        &get(&server, "/api/docs").1,
+        &server.url(),
+        &[("PDNS_KEY", "changeme")],
+    );
+    project.write(
+        "mapping.yaml",
+        "provider: {name: pdns, auth: {key: {scheme: APIKeyHeader, env: PDNS_KEY}}}\n",
+    );
+    project.write(
+        "overrides.yaml",
+        "resources: {pdns_zone: {create: {server_id: localhost}}}",
+    );
+    let zones = "/api/v1/servers/localhost/zones";
+    server.tell(
+        "POST",
+        zones,
+        &[&server.setting("AUTH_HEADER")],
+        r#"{"name": "example.com.", "kind": "Native"}"#,
+    );
+    let before = object(&server, zones);
+    converge(&project, "zone");
+    assert_eq!(object(&server, zones), before);
+    let required = "server_id = \"localhost\"\nname = \"real.example.\"";
+    let read = || object(&server, &format!("{zones}/real.example."));
+    with_terraform(
+        &project,
+        "pdns_zone",
+        required,
+        "account",
+        "localhost/real.example.",
+        read,
+    );
+}
+
+#[test]
+#[ignore = "needs Vault and Terraform"]
+fn vault() {
+    let server = RealServer::start("vault", &[]);
+    let document = get(
+        &server,
+        "/v1/sys/internal/specs/openapi?generic_mount_paths=true",
+    )
+    .1;
+    let project = Project::new(
+        &document,
+        &format!("{}/v1", server.url()),
+        &[("VAULT_TOKEN", "changeme")],
+    );
+    let mapping = "provider: {name: vault, auth: {token: {env: VAULT_TOKEN}}}\nresources: {mount: /sys/mounts, policy_acl: /sys/policies/acl}\n";
+    project.write("mapping.yaml", mapping);
+    let overrides = json!({"resources": {
+        "vault_mount": {"create": {"type": "kv"}},
+        "vault_policy_acl": {"create": {"policy": "path \"a\" {}"}, "update": {"policy": "path \"b\" {}"}},
+    }});
+    project.write("overrides.yaml", &overrides.to_string());
+    let all = || {
+        ["/v1/sys/mounts", "/v1/sys/policy"]
+            .map(|path| object(&server, path).expect(path)["data"].clone())
+    };
+    let before = all();
+    converge(&project, "mount policy_acl");
+    assert_eq!(all(), before);
+    let read = || object(&server, "/v1/sys/mounts/real");
+    with_terraform(
+        &project,
+        "vault_mount",
+        "path = \"real\"\ntype = \"kv\"",
+        "description",
+        "real",
+        read,
+    );
+}

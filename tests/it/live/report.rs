@@ -1,0 +1,69 @@
+//! What a live run prints, and where the mock defers to it.
+
+use super::printed;
+use super::shop::Shop;
+use serde_json::json;
+
+#[test]
+fn a_rejected_value_shows_the_exchange_and_the_override_that_then_works() {
+    let shop = Shop::start(|call| match call.body["name"].as_str() {
+        Some(name) if !name.ends_with(".zone") => {
+            (422, json!({"message": "name must end in <zone>\u{1b}[2J"}))
+        }
+        _ => call.usual(),
+    });
+    let text = printed(&shop.project.output("van --yes --junit junit.xml", 1));
+    for part in [
+        "request:  POST /vans {",
+        "response: 422 {",
+        "override: resources: {shop_van: {create: {name: VALUE}}}",
+    ] {
+        assert!(text.contains(part), "{part}: {text}");
+    }
+    assert!(!text.contains('\u{1b}'));
+    let junit = shop.project.read("junit.xml").expect("a report");
+    assert!(
+        junit.contains("name=\"create\"><failure") && junit.contains("&lt;zone&gt;"),
+        "{junit}"
+    );
+
+    shop.project.write(
+        "overrides.yaml",
+        "resources: {shop_van: {create: {name: '{unique}.zone'}}}",
+    );
+    assert_eq!(
+        shop.project.json("van --overrides overrides.yaml", 0)["passed"],
+        1
+    );
+    shop.assert_untouched();
+}
+
+#[test]
+fn a_name_is_respelled_until_the_server_takes_it() {
+    let shop = Shop::start(|call| match call.body["name"].as_str() {
+        Some(name) if name.contains('-') => (400, json!({"message": "name must be alphanumeric"})),
+        _ => call.usual(),
+    });
+    assert_eq!(shop.project.json("van", 0)["passed"], 1);
+}
+
+#[test]
+fn the_mock_invents_no_location_and_defers_a_mapping_that_relies_on_one() {
+    let created = "responses: {'201': {$ref: '#/components/responses/Shelf'}}";
+    let document =
+        include_str!("shop.yaml").replace(created, "responses: {'201': {description: Created.}}");
+    let project = super::Project::new(&document, "", &[]);
+    let run = || project.generator("test van").output().expect("gen runs");
+    project.write("mapping.yaml", "resources: {van: /vans}");
+    assert_eq!(run().status.code(), Some(1), "{}", printed(&run()));
+    project.write(
+        "mapping.yaml",
+        "resources: {van: {at: /vans, id: 'header:Location'}}",
+    );
+    let output = run();
+    assert!(
+        output.status.success() && printed(&output).contains("needs a live test"),
+        "{}",
+        printed(&output)
+    );
+}

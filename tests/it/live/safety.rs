@@ -1,0 +1,200 @@
+//! A live run changes only its own objects, and leaves none behind.
+
+use super::printed;
+use super::shop::{Call, ISSUED_KEY, Shop, TOKEN};
+use serde_json::{Value as Json, json};
+use std::process::{Child, Command, Stdio};
+use std::sync::mpsc::{self, Sender};
+
+#[test]
+fn a_faithful_server_passes_and_is_left_as_it_was() {
+    let shop = Shop::start(|call| call.usual());
+    let report = shop.project.json("", 0);
+    assert_eq!(
+        (&report["passed"], &report["skipped"]),
+        (&json!(3), &json!(1)),
+        "{report}"
+    );
+    for step in [
+        "create",
+        "plan",
+        "update",
+        "remove",
+        "rename",
+        "import",
+        "drift",
+        "data_source",
+        "list",
+        "destroy",
+        "disappears",
+    ] {
+        assert_eq!(
+            report["resources"]["shop_shelf"]["steps"][step], "passed",
+            "{step}: {report}"
+        );
+    }
+    assert!(!shop.writes().iter().any(|line| line.contains("/settings")));
+    shop.assert_untouched();
+}
+
+#[test]
+fn nothing_is_sent_without_confirmation() {
+    let shop = Shop::start(|call| call.usual());
+    let text = printed(&shop.project.output("", 1));
+    assert!(
+        text.contains("shop_box, with shop_shelf") && text.contains("--yes"),
+        "{text}"
+    );
+    assert_eq!(shop.api.take(), []);
+}
+
+#[test]
+fn a_named_singleton_is_tested_and_restored() {
+    let shop = Shop::start(|call| call.usual());
+    assert_eq!(shop.project.json("settings", 0)["passed"], 1);
+    assert!(shop.writes().contains(&"PUT /settings".to_owned()));
+    shop.assert_untouched();
+}
+
+#[test]
+fn a_create_that_returns_the_id_of_another_object_never_leads_to_a_write_there() {
+    let shop = Shop::start(|call| match call.usual() {
+        (201, mut object) => {
+            object["id"] = 1.into();
+            (201, object)
+        }
+        other => other,
+    });
+    shop.project.json("shelf box --fix", 1);
+    let writes = shop.writes();
+    let foreign = writes
+        .iter()
+        .find(|line| line.ends_with("/shelves/1") || line.contains("/shelves/1/"));
+    assert_eq!(foreign, None);
+    shop.assert_untouched();
+}
+
+#[test]
+fn bad_credentials_stop_the_run_at_once() {
+    let shop = Shop::start(|_| (401, json!({"message": format!("{TOKEN} is not valid")})));
+    let text = printed(&shop.project.output("--yes --fix", 1));
+    assert!(
+        text.contains("the server rejects the credentials") && !text.contains(TOKEN),
+        "{text}"
+    );
+    assert_eq!(shop.api.take().len(), 1);
+}
+
+#[test]
+fn the_request_limit_stops_the_run_but_not_its_cleanup() {
+    let shop = Shop::start(|call| call.usual());
+    let report = shop.project.json("box --max-requests 6", 1);
+    assert!(
+        report["stopped"].to_string().contains("--max-requests"),
+        "{report}"
+    );
+    assert_eq!(report["passed"], 0);
+    shop.assert_untouched();
+}
+
+#[test]
+fn what_cannot_be_deleted_is_listed_without_secrets() {
+    let shop = Shop::start(
+        |call| match (call.method, call.objects.get_mut(call.path)) {
+            ("DELETE", _) => (409, json!({"message": format!("{ISSUED_KEY} is in use")})),
+            ("GET", Some(object)) => {
+                object["unmarked"] = ISSUED_KEY.into();
+                call.usual()
+            }
+            _ => call.usual(),
+        },
+    );
+    let text = printed(
+        &shop
+            .project
+            .output("van --yes --junit junit.xml --html page.html", 1),
+    );
+    assert!(
+        text.contains("left on the server") && text.contains("at /vans/101"),
+        "{text}"
+    );
+    let files = ["gen-live-journal.json", "junit.xml", "page.html"]
+        .map(|file| shop.project.read(file).expect(file));
+    for text in files.iter().chain([&text]) {
+        assert!(
+            !text.contains(ISSUED_KEY) && !text.contains(TOKEN),
+            "{text}"
+        );
+    }
+    let refusal = printed(&shop.project.output("van --yes", 1));
+    assert!(refusal.contains("--cleanup"), "{refusal}");
+}
+
+/// Starts a run, and holds back the response to the first request that `is_moment` accepts.
+fn held(is_moment: fn(&Call) -> bool) -> (Shop, Child, Sender<()>) {
+    let ((arrived, arrival), (release, released)) = (mpsc::channel(), mpsc::channel());
+    let mut gate = Some((arrived, released));
+    let shop = Shop::start(move |call| {
+        let response = call.usual();
+        if let Some((arrived, released)) = gate.take_if(|_| is_moment(call)) {
+            arrived.send(()).expect("the test waits");
+            let _ = released.recv();
+        }
+        response
+    });
+    let mut command = shop.project.command("shelf box --yes");
+    let child = command
+        .stdout(Stdio::piped())
+        .stderr(Stdio::piped())
+        .spawn()
+        .expect("gen runs");
+    arrival
+        .recv_timeout(std::time::Duration::from_secs(60))
+        .expect("the request");
+    (shop, child, release)
+}
+
+#[test]
+fn a_kill_is_cleaned_up_from_the_journal() {
+    let before_the_id_is_known: fn(&Call) -> bool = |call| call.method == "POST";
+    let with_a_child: fn(&Call) -> bool =
+        |call| call.method == "PATCH" && call.path.contains("boxes");
+    for moment in [before_the_id_is_known, with_a_child] {
+        let (shop, mut child, release) = held(moment);
+        child.kill().and_then(|()| child.wait()).expect("killed");
+        drop(release);
+        assert!(shop.objects().len() > 3);
+        assert_eq!(
+            shop.project.json("--cleanup", 0)["leftovers"],
+            Json::Array(Vec::new())
+        );
+        shop.assert_untouched();
+    }
+}
+
+#[test]
+fn an_interrupt_cleans_up() {
+    let (shop, child, release) = held(|call| call.method == "POST" && call.path.contains("boxes"));
+    let signal = Command::new("sh")
+        .args(["-c", &format!("kill -INT {}", child.id())])
+        .status();
+    assert!(signal.expect("sh runs").success());
+    drop(release);
+    let output = child.wait_with_output().expect("gen ends");
+    assert!(
+        !output.status.success() && printed(&output).contains("interrupted"),
+        "{}",
+        printed(&output)
+    );
+    shop.assert_untouched();
+}
+
+#[test]
+fn an_upsert_that_returns_a_foreign_object_does_not_make_it_the_runs_own() {
+    let shop = Shop::start(|call| match call.method {
+        "POST" => (200, call.objects["/shelves/2"].clone()),
+        _ => call.usual(),
+    });
+    assert_ne!(shop.project.json("shelf", 1)["leftovers"], json!([]));
+    assert_eq!(shop.writes(), ["POST /shelves"]);
+}
