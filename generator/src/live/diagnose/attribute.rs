@@ -190,6 +190,13 @@ pub fn removal(evidence: &Evidence) -> Vec<Fix> {
 pub fn comparison(evidence: &Evidence) -> Vec<Fix> {
     let mut fixes = Vec::new();
     for one in suspects(evidence) {
+        if one.attribute.kind == Kind::Json && one.stored.value().is_some_and(Json::is_string) {
+            fixes.push(one.fix(
+                "type",
+                "string",
+                "responses have a string, whatever is sent",
+            ));
+        }
         let Some(stored) = one
             .stored
             .value()
@@ -320,11 +327,35 @@ pub fn ownership(evidence: &Evidence) -> Vec<Fix> {
 pub fn replacement(evidence: &Evidence) -> Vec<Fix> {
     let (failure, path) = (evidence.failure, evidence.failure.attribute.as_str());
     let is_change = matches!(evidence.step, Step::Update | Step::Rename | Step::Reference);
+    // Otherwise a replacement would hide an update that is broken for every argument.
+    let blames = |rejected: &crate::live::server::Exchange| {
+        let message = body::normalised(&rejected.body.to_string());
+        let name = evidence
+            .recipe
+            .wire_keys(path)
+            .pop()
+            .map(|key| body::normalised(&key));
+        let phrases = [
+            "immutable",
+            "readonly",
+            "notbechanged",
+            "notbemodified",
+            "notbeupdated",
+            "notchange",
+        ];
+        evidence.step == Step::Rename
+            || phrases
+                .into_iter()
+                .chain(name.as_deref())
+                .any(|word| message.contains(word))
+    };
     let evidence_of = match failure.rejection() {
-        Some(rejected) if matches!(rejected.status, 400 | 409 | 422) => format!(
-            "an update of it returns {}, and a create takes it",
-            rejected.status
-        ),
+        Some(rejected) if matches!(rejected.status, 400 | 409 | 422) && blames(rejected) => {
+            format!(
+                "an update of it returns {}, and a create takes it",
+                rejected.status
+            )
+        }
         None if matches!(failure.cause, Cause::NotStored | Cause::WrongId)
             || evidence.step == Step::Rename =>
         {

@@ -68,7 +68,21 @@ pub fn style(evidence: &Evidence) -> Vec<Fix> {
             &format!("{method} {symptom} unless it sends {what}"),
         )
     };
-    styles.map(fix).into()
+    let parameters = evidence
+        .analysis
+        .documented(update)
+        .into_iter()
+        .flat_map(|one| &one.parameters);
+    let masks = parameters
+        .filter(|one| update.mask.is_none() && one.name.to_lowercase().ends_with("mask"))
+        .map(|one| {
+            Fix::new(
+                &["update", "mask"],
+                one.name.as_str().into(),
+                &format!("{method} {symptom} without `{}`", one.name),
+            )
+        });
+    masks.chain(styles.map(fix)).collect()
 }
 
 /// Another documented write at the object's URL, or one segment below it, that takes the attribute.

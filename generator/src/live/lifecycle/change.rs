@@ -25,7 +25,11 @@ impl Lifecycle<'_> {
             }
         }
         // If the server accepts no change at all, the values are hardly to blame.
-        let has_tested = self.outcome.steps.contains_key(&Step::Update);
+        let has_tested = self.has_updated
+            || self
+                .outcome
+                .failures()
+                .any(|(step, ..)| step == Step::Update);
         if let Some((path, failure)) = self.rejection.take().filter(|_| !has_tested) {
             self.record(Step::Update, &path, Err(failure.of(&path)))
                 .await;
@@ -196,6 +200,7 @@ impl Lifecycle<'_> {
             return Err(Failure::new(Cause::NotStored, message));
         }
         if action == Action::Update {
+            self.has_updated = true;
             self.expect_others_kept(path, &before, &after)?;
         }
         warning?;

@@ -50,6 +50,8 @@ struct Lifecycle<'a> {
     focus: Option<(Step, &'a str)>,
     /// The first made-up value that the server rejected.
     rejection: Option<(String, Box<Failure>)>,
+    /// Whether the server has accepted an update in place.
+    has_updated: bool,
     outcome: Outcome,
 }
 
@@ -84,6 +86,7 @@ pub async fn run(
         original: None,
         focus,
         rejection: None,
+        has_updated: false,
         outcome: Outcome::default(),
     };
     lifecycle.steps().await;

@@ -42,7 +42,11 @@ pub fn of(model: &Provider, type_name: &str, resource: &Resource) -> BTreeMap<St
         // In a body, `username` is as often the object's own name as a user's.
         let last = path.rsplit('.').next().unwrap_or(&path);
         let is_own_name = !is_parent && last.ends_with("name") && !last.ends_with("_name");
-        let named = by_name(model, type_name, last, is_needed).filter(|_| !is_own_name);
+        let named = by_name(model, type_name, last, is_needed).filter(|(other, _)| {
+            // Outside the path, a bare `type` or `token_name` must match a whole type name.
+            let is_whole = *other == format!("{}_{}", model.name, last.trim_end_matches("_name"));
+            !is_own_name && (is_parent || is_whole || last.trim_end_matches('s').ends_with("id"))
+        });
         let reference = named.map(|(type_name, attribute)| Reference {
             type_name,
             attribute,

@@ -246,9 +246,15 @@ impl State {
             (self.has_written, self.denials) = (true, 0);
         }
         let names_credentials = || {
-            ["token", "credential", "authenticat", "api key"]
-                .iter()
-                .any(|word| super::body::mentions(&exchange.body, word))
+            [
+                "invalid token",
+                "invalid api",
+                "credential",
+                "authenticat",
+                "expired",
+            ]
+            .iter()
+            .any(|word| super::body::mentions(&exchange.body, word))
         };
         let is_denied = match exchange.status {
             0 if !had_response => {
@@ -258,7 +264,7 @@ impl State {
                     .map(|why| why.trim_end_matches('.').to_owned());
             }
             401 => true,
-            403 => !self.has_written,
+            403 => !self.has_written && (exchange.is_write() || names_credentials()),
             _ => false,
         };
         self.denials += u32::from(is_denied);
