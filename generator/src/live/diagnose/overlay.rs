@@ -86,8 +86,7 @@ fn property(evidence: &Evidence, operation: &Operation, body: &Json, place: &str
             // The mapping states this envelope.
             None if depth < envelope => {}
             None => {
-                let wrap =
-                    |inner, key: &&str| json!({"type": "object", "properties": {*key: inner}});
+                let wrap = |inner: Json, key: &&str| json!({"type": "object", "properties": {*key: inner}});
                 let mut own = member.keys[depth + 1..]
                     .iter()
                     .rev()

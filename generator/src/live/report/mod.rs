@@ -268,9 +268,12 @@ impl Writer<'_> {
 
     /// Names the argument that the server's message mentions.
     fn override_for(&self, step: Step, failure: &Failure) -> String {
+        // The provider's message quotes the server's, without the keys of the error body.
         let message = failure
-            .rejection()
-            .map_or(failure.message.clone(), |one| one.body.to_string())
+            .message
+            .rsplit(" answered ")
+            .next()
+            .unwrap_or_default()
             .to_lowercase();
         let words: Vec<_> = message
             .split(|c: char| !c.is_alphanumeric() && c != '_')
