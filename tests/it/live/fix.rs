@@ -28,7 +28,7 @@ fn missing_is_400(call: &mut Call) -> Response {
     match call.usual() {
         (404, _) => (
             400,
-            json!({"errors": [format!("no such object at {}", call.path)]}),
+            json!({"errors": [format!("invalid handle at {}", call.path)]}),
         ),
         other => other,
     }
@@ -41,7 +41,7 @@ fn an_undocumented_envelope() {
 
 #[test]
 fn a_missing_object_that_is_a_400() {
-    assert_fixed("{status: 400, body: no such object at}", missing_is_400);
+    assert_fixed("{status: 400, body: invalid handle at}", missing_is_400);
 }
 
 #[test]
@@ -142,7 +142,7 @@ fn equal_entries_become_a_default_and_the_users_lines_stay() {
     let added = mapping.strip_prefix(own).expect(&mapping);
     assert!(
         added.starts_with(
-            "defaults:\n  gone: [404, {status: 400, body: no such object at}]  # live: 3 resources"
+            "defaults:\n  gone: [404, {status: 400, body: invalid handle at}]  # live: 3 resources"
         ),
         "{mapping}"
     );

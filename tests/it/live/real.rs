@@ -28,7 +28,13 @@ fn with_terraform(
     let provider = type_name.split('_').next().expect("a prefix");
     let mut workspace = Workspace::new();
     let preview = Preview::start(&mut project.generator("preview"));
-    preview.attach(&mut workspace);
+    let reattach = preview.event("serving")["reattach"].take();
+    workspace.env("TF_REATTACH_PROVIDERS", &reattach.to_string());
+    let mut addresses = reattach.as_object().expect("addresses").keys();
+    let source = addresses.find(|one| one.starts_with("registry.terraform.io"));
+    let required_providers =
+        json!({"terraform": {"required_providers": {provider: {"source": source}}}});
+    workspace.write("versions.tf.json", &required_providers.to_string());
     let address = format!("{type_name}.test");
     for value in ["one", "two", ""] {
         let line = if value.is_empty() {

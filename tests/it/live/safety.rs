@@ -198,3 +198,17 @@ fn an_upsert_that_returns_a_foreign_object_does_not_make_it_the_runs_own() {
     assert_ne!(shop.project.json("shelf", 1)["leftovers"], json!([]));
     assert_eq!(shop.writes(), ["POST /shelves"]);
 }
+
+#[test]
+fn a_fix_never_tries_a_post_that_creates_a_child() {
+    let shop = Shop::start(|call| match call.method {
+        "PATCH" => (200, call.objects[call.path].clone()),
+        _ => call.usual(),
+    });
+    let document = include_str!("shop.yaml").replace("{shelf_id}/boxes:", "{id}/copies:");
+    let document = document.replace("parameters: [{name: shelf_id,", "parameters: [{name: id,");
+    shop.project.write("openapi.yaml", &document);
+    shop.project.json("shelf --fix", 0);
+    assert!(!shop.writes().iter().any(|line| line.ends_with("/copies")));
+    shop.assert_untouched();
+}

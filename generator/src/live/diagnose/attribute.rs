@@ -281,7 +281,22 @@ fn equality(sent: &str, stored: &Json) -> Option<&'static str> {
 
 /// Values that the server chooses.
 pub fn ownership(evidence: &Evidence) -> Vec<Fix> {
-    let mut fixes = Vec::new();
+    // The provider names an id that an update has changed.
+    let named = evidence
+        .failure
+        .message
+        .split_once(": {volatile: true}")
+        .and_then(|(start, _)| start.rsplit_once("`attributes: {"));
+    let moved = named.filter(|(_, name)| {
+        evidence.failure.cause == Cause::ProviderError && evidence.recipe.attribute(name).is_some()
+    });
+    let mut fixes = Vec::from_iter(moved.map(|(_, name)| {
+        Fix::new(
+            &["attributes", name, "volatile"],
+            json!(true),
+            "an update gives the object another id",
+        )
+    }));
     for one in suspects(evidence)
         .iter()
         .filter(|_| !matches!(evidence.step, Step::Remove | Step::Drift))

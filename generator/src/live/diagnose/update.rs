@@ -7,6 +7,17 @@ use crate::live::outcome::{Cause, Step};
 use crate::model::{Body, Method};
 use serde_json::json;
 
+const SETTINGS: [&str; 8] = [
+    "config",
+    "configuration",
+    "edit",
+    "options",
+    "rename",
+    "settings",
+    "tune",
+    "update",
+];
+
 fn has_failed_update(evidence: &Evidence) -> bool {
     let is_write = matches!(
         evidence.step,
@@ -123,6 +134,10 @@ pub fn other_operation(evidence: &Evidence) -> Vec<Fix> {
             || !takes_it
             || own == Some((method, &url)) && !is_ignored_by_create
         {
+            continue;
+        }
+        // Any other POST below an object may create something that the journal does not know.
+        if method == Method::Post && !rest.is_empty() && !SETTINGS.contains(&&rest[1..]) {
             continue;
         }
         let call = format!("{} {url}", method.as_str());

@@ -113,8 +113,18 @@ impl Lifecycle<'_> {
             .map_or(0, |one| one.status);
         let is_rejected = failure.cause == Cause::ProviderError
             && matches!(status, 400 | 402 | 403 | 409 | 422 | 500);
+        // A number without an example or a default may be out of range, or the server's own counter.
+        let is_arbitrary = self
+            .recipe
+            .attribute(&probe.path)
+            .is_some_and(|one| one.example.is_none() && one.default.is_none());
+        let is_ignored_number = failure.cause == Cause::NotStored
+            && is_arbitrary
+            && probe.values.iter().any(Json::is_number);
         !probe.is_given
-            && (failure.cause == Cause::InvalidConfiguration || is_rejected && !probe.is_text)
+            && (is_ignored_number
+                || failure.cause == Cause::InvalidConfiguration
+                || is_rejected && !probe.is_text)
     }
 
     async fn note_rejection(&mut self, path: &str, configured: &Json, failure: &Failure) -> bool {

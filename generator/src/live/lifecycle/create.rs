@@ -203,6 +203,9 @@ impl Lifecycle<'_> {
             let count = |all: &[String]| all.iter().filter(|word| **word == name).count();
             // `message`, `type` and `url` are also the keys of many error bodies.
             count(&words) > count(&keys)
+                || words
+                    .iter()
+                    .any(|word| word.starts_with(&name) && word.ends_with("required"))
         };
         let missing = recipe.resource.attributes.iter().find(|(name, one)| {
             matches!(

@@ -62,7 +62,13 @@ impl Lifecycle<'_> {
                     failure.before = before;
                     failure.of(path)
                 });
-                self.record(Step::Remove, path, result).await
+                let is_removed = self.record(Step::Remove, path, result).await;
+                if !is_removed || !is_given_at_create || probe.is_text {
+                    return is_removed;
+                }
+                // A later replacement may need what the overrides give to a create.
+                self.subject.config = config;
+                matches!(self.apply(Action::Update).await, Ok(Ok(())))
             }
         }
     }

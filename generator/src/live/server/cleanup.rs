@@ -47,6 +47,18 @@ pub fn deletion_mark(object: &Json) -> Option<Member<'_>> {
         })
 }
 
+fn is_deleting(object: &Json) -> bool {
+    [
+        "deleting",
+        "deletion",
+        "terminating",
+        "destroying",
+        "removing",
+    ]
+    .iter()
+    .any(|word| body::mentions(object, word))
+}
+
 impl Object {
     /// Whether `found`, its current representation, shows that it was deleted.
     pub fn is_soft_deleted(&self, found: &Json) -> bool {
@@ -202,12 +214,14 @@ impl Server {
             deleted = self.send(&request).await?;
         }
         let is_accepted = deleted.is_success() || matches!(deleted.status, 404 | 410);
-        let deadline = Instant::now()
-            + if is_accepted {
-                patience
-            } else {
-                Duration::ZERO
-            };
+        let started = Instant::now();
+        // Only a server that says that it is at work gets the whole time.
+        let patience = |found: &Lookup| match found {
+            _ if !is_accepted => Duration::ZERO,
+            Lookup::Found(found) if is_deleting(found) => patience,
+            _ if deleted.status == 202 => patience,
+            _ => patience.min(APPEARANCE),
+        };
         let mut pause = POLL;
         loop {
             match self.look(index).await {
@@ -215,7 +229,7 @@ impl Server {
                 Lookup::Missing => return Ok(()),
                 Lookup::Unknown if deleted.is_success() => return Ok(()),
                 _ if deleted.is_success() && object.is_singleton() => return Ok(()),
-                _ if Instant::now() < deadline => sleep(pause).await,
+                found if started.elapsed() < patience(&found) => sleep(pause).await,
                 _ => {
                     return Err(format!(
                         "{} returned {}, and it is still there",
