@@ -98,7 +98,7 @@ fn powerdns() {
     let before = object(&server, zones);
     converge(&project, "zone");
     assert_eq!(object(&server, zones), before);
-    let required = "server_id = \"localhost\"\nname = \"real.example.\"";
+    let required = "server_id = \"localhost\"\nname = \"real.example.\"\nkind = \"Native\"";
     let read = || object(&server, &format!("{zones}/real.example."));
     with_terraform(
         &project,
