@@ -227,7 +227,7 @@ blocks! {
         "on_destroy": Either(&[Words(&["delete", "forget", "error"]), Object(&RESET)]) => "Destroying deletes the object (the default), only removes it from the state, is refused, or resets attributes.";
         "protect": Flag => "Adds `deletion_protection`, which must be applied as `false` before the object is destroyed or replaced.";
         "gone": STATUSES => "Responses to read, update and delete that mean the object does not exist.";
-        "soft_delete": Either(&[Text, Object(&SOFT_DELETE)]) => "The attribute that marks a deleted object which can still be read.";
+        "soft_delete": Either(&[Text, Object(&SOFT_DELETE)]) => "The attribute that marks a deleted object which can still be read. `none` turns inference off.";
         "id": Either(&[Text, TEXTS]) => "The attributes for the last path parameters, or where the create response has the id: `header:NAME` or a JSON pointer.";
         "import": Either(&[Text, TEXTS]) => "Formats of the import id, such as `{stand}/{id}`.";
         "identity": TEXTS => "The attributes of the resource's identity.";

@@ -25,7 +25,7 @@ pub enum Rule {
     ProvedIdentity,
     /// A resource that waits for the task in a receipt has `timeouts`.
     ReceiptTimeouts,
-    /// A computed `url`, and a version for optimistic locking, may change with an update.
+    /// A computed `url`, free-form `metadata` and a version for optimistic locking may change with an update.
     VolatileNames,
     /// Pairs of list parameters such as `first` and `max` paginate, and are not arguments.
     PaginationPairs,

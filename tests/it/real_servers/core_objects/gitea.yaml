@@ -75,8 +75,5 @@ objects:
     drift: PATCH /repos/home/base/branch_protections/main {"required_approvals":5}
 not_clean:
   inferred:
-    repository: the server fills in defaults that the document does not state, so an import plans to remove them
     team: the server returns `none` for any `permission`, and derives `units_map`
-    user: the server fills in defaults that the document does not state, so an import plans to remove them
-  mapped:
-    team: the response of the update has a null `organization`, which causes a warning
+  mapped: {}

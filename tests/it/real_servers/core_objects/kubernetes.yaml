@@ -68,7 +68,6 @@ objects:
 not_clean:
   inferred:
     deployment: the controller adds an annotation after the create
-    namespace: the server fills in defaults that the document does not state, so an import plans to remove them
-    secret: the server fills in defaults that the document does not state, so an import plans to remove them
+    namespace: the server adds a label, which an import plans to remove
   mapped:
     namespace: with `own` on labels, an import plans an update of them

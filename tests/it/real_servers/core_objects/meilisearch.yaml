@@ -53,7 +53,5 @@ objects:
     drift: PATCH /indexes/three/settings/typo-tolerance {"disableOnWords":["x"]}
     reset: {/disableOnWords: []}
 not_clean:
-  inferred:
-    index_settings: the server fills in defaults that the document does not state, so an import plans to remove them
-    typo_tolerance: the server fills in defaults that the document does not state, so an import plans to remove them
+  inferred: {}
   mapped: {}

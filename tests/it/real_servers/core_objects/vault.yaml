@@ -51,8 +51,5 @@ objects:
     drift: POST /identity/group/id/$id {"name":"x"}
 not_clean:
   inferred:
-    auth: a missing one returns 400, and an import plans to remove `options`
-    auth_app_role: the server fills in defaults that the document does not state, so an import plans to remove them
-    data: the undocumented envelope has the name of the field `data`
-    mount: a missing one returns 400, and an import plans to remove `options`
+    auth_app_role: the documented default of `token_type` is wrong, so an import plans to set it
   mapped: {}

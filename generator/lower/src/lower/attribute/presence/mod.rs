@@ -156,8 +156,10 @@ const PLAN: &[Rule<PlanRule>] = &[
         "a server sets what is called so once",
         |facts, _| {
             // The runtime keeps a link to the object itself, whatever its name.
-            let is_link = facts.name == "url" && facts.follows(VolatileNames);
-            (server_fields::is_stable(facts.name) && !is_link).then_some(PlanRule::KeepsPriorValue)
+            let is_free_form = matches!(facts.kind, Kind::Json | Kind::Dynamic | Kind::Map(_));
+            let is_volatile = (facts.name == "url" || is_free_form) && facts.follows(VolatileNames);
+            (server_fields::is_stable(facts.name) && !is_volatile)
+                .then_some(PlanRule::KeepsPriorValue)
         },
     ),
     rule(

@@ -135,6 +135,8 @@ fn is_plain_value(facts: &Facts) -> bool {
                 && !["uuid", "date-time"].contains(&&*schema.format)
         }
         Kind::Json | Kind::Dynamic => true,
+        // What a create cannot set starts with the server's defaults, and so does a `spec`.
+        Kind::Object(_) if !facts.in_create || facts.name == "spec" => false,
         Kind::Object(members) => members.values().all(|one| match one.presence {
             Presence::Computed => false,
             Presence::OptionalComputed => {
@@ -150,25 +152,28 @@ fn is_plain_value(facts: &Facts) -> bool {
             || facts.read_back != ReadBack::Always && !prose::has_default(&schema.description))
 }
 
-/// Names of enums whose members the document omits. The server always has one of them.
+/// Names of durations, and of enums whose members the document omits. The server always has a value.
 fn is_choice(name: &str) -> bool {
-    const NOUNS: [&str; 20] = [
+    const NOUNS: [&str; 23] = [
         "algorithm",
         "branch",
         "class",
         "format",
+        "interval",
         "language",
         "level",
         "locale",
         "method",
         "mode",
         "model",
+        "period",
         "permission",
         "policy",
         "protocol",
         "role",
         "strategy",
         "style",
+        "timeout",
         "timezone",
         "ttl",
         "type",
