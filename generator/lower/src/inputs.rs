@@ -69,6 +69,7 @@ pub fn load(
     mapping.version = mapping
         .version
         .or_else(|| inputs.lock.mapping_version(&name));
+    api.has_short_reports = mapping.follows(mapping::version::Rule::FieldConventions);
     match sink.has_errors() {
         true => Err(Box::new(api.into_sources())),
         false => Ok((api, mapping)),

@@ -183,14 +183,10 @@ impl Work {
     fn found(&self, attribute: &Attribute, answer: &Value) -> Value {
         let is_rest = matches!(attribute.kind, Kind::Map(_)) && !attribute.whole;
         let is_form = attribute.inline && !is_rest;
-        let is_blank = is_empty(answer)
-            || matches!(attribute.kind, Kind::Json)
-                && attribute.is_reset()
-                && matches!(answer.as_str(), Some("{}" | "[]"));
         match attribute.presence {
             Presence::Required if answer.is_null() => empty(&attribute.kind),
             Presence::Optional
-                if attribute.provider_default().is_none() && !is_form && is_blank =>
+                if attribute.provider_default().is_none() && !is_form && is_empty(answer) =>
             {
                 Value::Null
             }

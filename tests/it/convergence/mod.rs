@@ -3,6 +3,7 @@
 mod identity;
 mod imports;
 mod mismatches;
+mod refusals;
 mod sequences;
 mod server;
 

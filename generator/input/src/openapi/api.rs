@@ -68,6 +68,8 @@ pub struct Api {
     pub bodiless: Vec<String>,
     /// What the mapping says is around the objects of all responses.
     pub envelope: Option<Envelope>,
+    /// Whether an envelope may have abbreviated reports, such as `msg`, beside the object.
+    pub has_short_reports: bool,
     /// Vendor extensions that are understood.
     pub(super) families: Families,
     schemas: RefCell<Recent>,
@@ -124,6 +126,7 @@ impl Api {
             operations: Vec::new(),
             bodiless: Vec::new(),
             envelope: None,
+            has_short_reports: false,
             families: Families::new(),
             schemas: RefCell::default(),
             joined: RefCell::default(),

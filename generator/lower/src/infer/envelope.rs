@@ -36,6 +36,17 @@ const REPORTED: [&str; 11] = [
     "timestamp",
     "error",
 ];
+const SHORT: [&str; 9] = [
+    "msg",
+    "ok",
+    "errno",
+    "errcode",
+    "errmsg",
+    "errorcode",
+    "errormessage",
+    "errormsg",
+    "traceid",
+];
 const GENERIC: [&str; 5] = ["data", "result", "item", "resource", "response"];
 
 /// What the object inside an envelope is known by: its noun, and the schemas that calls name without
@@ -158,7 +169,9 @@ fn envelope(
     {
         return Some((payload.name.clone(), payload.schema.clone()));
     }
-    let reports = |name: &str| beside == Beside::Reports && REPORTED.contains(&name);
+    let is_short = |name: &str| api.has_short_reports && SHORT.contains(&fold(name).as_str());
+    let reports =
+        |name: &str| beside == Beside::Reports && (REPORTED.contains(&name) || is_short(name));
     let is_the_object = |one: &Property| {
         fold(&one.name) == fold(noun) && object.kinds.contains(&api.schema(&one.schema).position)
     };

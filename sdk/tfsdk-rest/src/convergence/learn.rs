@@ -2,7 +2,7 @@
 
 use super::memory::{Fact, Memory};
 use super::pairing::{pair, unpaired};
-use super::tolerance::{Write, includes, is_zero};
+use super::tolerance::{Write, includes, is_unrelated, is_zero};
 use super::visit::{NEW, attribute_key, elements, entry_key, member};
 use crate::declaration::{Attribute, Clear, Equality, Kind, Presence};
 use crate::equality::{View, equal, is_empty, of_elements};
@@ -11,13 +11,16 @@ use crate::request::configured;
 use std::collections::BTreeSet;
 use tfsdk::Value;
 
-/// How to judge a value that the server keeps although the plan removed it: a nullable one, or a string in a
-/// map or a list element.
+/// Which doubtful differences count as harmless.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Survivors {
-    Refused,
-    /// It came with an import, which cannot distinguish what the server filled in.
-    Filled,
+pub(crate) enum Leniency {
+    /// None: a new string that the server stored as an unrelated one may have been ignored.
+    BeforeRepair,
+    /// That string, which is an alias if a repair does not change it.
+    Usual,
+    /// Also a removed value that the server keeps: a nullable one, or a string in a map or a list element. An import
+    /// cannot distinguish what the server filled in.
+    AfterImport,
 }
 
 /// The memory after a write. `prior` is the state that `old` belongs to; null after a create.
@@ -25,11 +28,11 @@ pub(crate) fn learn(
     attributes: &'static [Attribute],
     old: &Memory,
     [config, prior, stored]: [&Value; 3],
-    survivors: Survivors,
+    leniency: Leniency,
 ) -> Memory {
     let mut learner = Learner {
         old,
-        survivors,
+        leniency,
         new: Memory::default(),
     };
     if old.blanks_omitted() {
@@ -52,7 +55,7 @@ pub(crate) fn learn(
 struct Learner<'a> {
     old: &'a Memory,
     new: Memory,
-    survivors: Survivors,
+    leniency: Leniency,
 }
 
 struct Node<'a> {
@@ -252,11 +255,18 @@ impl Learner<'_> {
         if self.is_default(attribute, kind, node) || recalled(sent).as_ref() == Some(sent) {
             return true;
         }
-        if self.survivors == Survivors::Filled
+        if self.leniency == Leniency::AfterImport
             && sent.is_null()
             && (node.in_collection && stored.as_str().is_some() || attribute.clear == Clear::Null)
         {
             return true;
+        }
+        if self.leniency == Leniency::BeforeRepair
+            && node.prior.is_null()
+            && !node.secret
+            && is_unrelated(sent, stored)
+        {
+            return false;
         }
         // A secret is often not returned. Nor would a replacement make a create-only value appear.
         if node.secret && is_empty(stored) || node.replaces && stored.is_null() {

@@ -15,10 +15,10 @@ mod tolerance;
 mod visit;
 
 pub(crate) use import::{hide_unconfigured, make_configurable, presume_defaults};
-pub(crate) use learn::{Survivors, learn};
+pub(crate) use learn::{Leniency, learn};
 pub(crate) use memory::Memory;
 pub(crate) use pairing::pair;
 pub(crate) use recall::{recall, restore_blanked, restore_filled};
-pub(crate) use secrets::keep_secrets;
+pub(crate) use secrets::{drop_masks, keep_secrets};
 pub(crate) use tolerance::{is_respelled, is_zero};
 pub(crate) use visit::member;

@@ -232,8 +232,9 @@ pub(crate) fn echo_versions(attributes: &'static [Attribute], prior: &Value, pla
             if value.is_unknown()
                 && matches!(
                     attribute.name,
-                    "resource_version" | "lock_version" | "row_version"
+                    "resource_version" | "lock_version" | "row_version" | "version"
                 )
+                && (attribute.name != "version" || matches!(attribute.kind, Kind::Integer))
             {
                 *value = beside.prior.clone();
             }

@@ -6,6 +6,25 @@ use crate::equality::is_empty;
 use crate::reconcile::mask;
 use tfsdk::Value;
 
+/// Takes out of a request the masks that the state has for secrets which nobody configured.
+pub(crate) fn drop_masks(attributes: &'static [Attribute], config: &Value, object: &mut Value) {
+    visit(
+        attributes,
+        object,
+        &Beside::root(&Value::Null, config),
+        &mut |_, value, beside| {
+            if beside.secret
+                && beside.other.is_null()
+                && !beside.guessed
+                && value.as_str().is_some_and(mask::is_mask)
+            {
+                *value = Value::Null;
+            }
+            true
+        },
+    );
+}
+
 /// Copies into `stored` each secret of `known` that the server generated and no longer shows.
 pub(crate) fn keep_secrets(attributes: &'static [Attribute], known: &Value, stored: &mut Value) {
     if known == stored {

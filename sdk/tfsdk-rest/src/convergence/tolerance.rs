@@ -33,6 +33,19 @@ pub(super) fn includes(whole: &Value, part: &Value) -> bool {
     }
 }
 
+/// Whether two strings of words share none. Numbers, units and hashes have spellings that share nothing.
+pub(super) fn is_unrelated(sent: &Value, stored: &Value) -> bool {
+    let Some((sent, stored)) = sent.as_str().zip(stored.as_str()) else {
+        return false;
+    };
+    let (sent, stored) = (sent.to_lowercase(), stored.to_lowercase());
+    let shares = |one: &str, other: &str| {
+        one.split(|sign: char| !sign.is_alphabetic())
+            .any(|word| !word.is_empty() && other.contains(word))
+    };
+    !sent.contains(char::is_numeric) && !shares(&sent, &stored) && !shares(&stored, &sent)
+}
+
 fn folded(value: &Value) -> Value {
     let Some(text) = value.as_str() else {
         return value.clone();

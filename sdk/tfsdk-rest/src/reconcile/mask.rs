@@ -24,6 +24,12 @@ pub(super) fn covers(answer: &str, secret: &str) -> bool {
     true
 }
 
+/// Whether `text` only stands for a secret that is not known.
+pub(crate) fn is_mask(text: &str) -> bool {
+    let is_cut = text.len() <= 24 && (text.contains("...") || text.contains('\u{2026}'));
+    is_word(text) || is_cut || pieces(text).len() > 1
+}
+
 /// Like [`covers`], and also for an ellipsis, a run of `x`, a bare word, or only the start or the end.
 pub(crate) fn abbreviates(shown: &str, secret: &str) -> bool {
     let same =

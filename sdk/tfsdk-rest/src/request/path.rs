@@ -70,11 +70,20 @@ fn below(prefix: &str, id: &str, is_catch_all: bool) -> Option<String> {
         // So may a branch be called `branches/a`, but hardly `repos/r/branches/a`.
         let repeats = match is_link(id) {
             true => !prefix.is_empty() && head.ends_with(prefix),
-            false => head.matches('/').count() >= 2 && prefix.ends_with(&format!("/{head}")),
+            false => prefix
+                .strip_suffix(&format!("/{head}"))
+                .is_some_and(|base| head.matches('/').count() >= 2 || ends_with_version(base)),
         };
         repeats.then_some(last)?
     };
     Some(percent_decode_str(rest).decode_utf8().ok()?.into_owned())
+}
+
+/// A gRPC resource name, such as `widgets/7`, is the whole path after the version.
+fn ends_with_version(path: &str) -> bool {
+    let last = path.rsplit('/').next().unwrap_or_default();
+    last.strip_prefix('v')
+        .is_some_and(|rest| rest.starts_with(|one: char| one.is_ascii_digit()))
 }
 
 fn expand_segment(

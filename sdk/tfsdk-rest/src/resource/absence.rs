@@ -4,10 +4,10 @@ use super::RestResource;
 use super::read::Lookup;
 use crate::client::Answer;
 use crate::declaration::{Method, Operation};
-use crate::exchange::Exchange;
+use crate::exchange::{Accepted, Exchange};
 use crate::failure::Failure;
 use crate::request::{Content, Phase, Request};
-use crate::response::Decoded;
+use crate::response::{Decoded, parse_quietly, reports_error};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use ring::digest::{SHA256, digest};
@@ -91,6 +91,32 @@ impl RestResource {
             )));
         }
         Ok(())
+    }
+
+    /// Fails if a delete reports an error in a successful response, and the object is still there.
+    pub(super) async fn check_reported_error(
+        &self,
+        exchange: &Exchange<'_>,
+        accepted: &Accepted,
+        known: &Value,
+    ) -> Result<(), Failure> {
+        let is_refused =
+            parse_quietly(&accepted.answer.body).is_some_and(|body| reports_error(&body));
+        if !is_refused
+            || accepted.answer.status == 202
+            || !self.is_keyed()
+            || !matches!(self.occupant(exchange, known).await, Ok(Some(_)))
+        {
+            return Ok(());
+        }
+        let message = exchange
+            .message(&accepted.answer)
+            .map_or_else(String::new, |message| format!(": {message}"));
+        Err(Failure::new(format!(
+            "{} returned {} with an error{message}. The object still exists, so it stays in the state.",
+            accepted.call,
+            accepted.answer.status_text()
+        )))
     }
 
     /// Whether a 404 needs more evidence.

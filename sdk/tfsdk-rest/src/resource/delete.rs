@@ -68,6 +68,8 @@ impl RestResource {
                         .await?;
                 } else {
                     let accepted = reply.carried_out()?;
+                    self.check_reported_error(&exchange, &accepted, &known)
+                        .await?;
                     let underway = self.underway(Step::Delete, &exchange, &accepted, &known);
                     self.wait_gone(&exchange, &underway, &known).await?;
                 }

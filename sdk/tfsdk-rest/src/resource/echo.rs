@@ -3,6 +3,7 @@
 use super::RestResource;
 use super::element::Intent;
 use super::etag::{Write, explained};
+use crate::convergence::drop_masks;
 use crate::declaration::{Body, Operation};
 use crate::exchange::{Exchange, Reply};
 use crate::failure::Failure;
@@ -20,6 +21,15 @@ impl RestResource {
         arguments: &Value,
         content: Content<'_>,
     ) -> Result<Reply, Failure> {
+        let [mut plan, mut prior] = [content.plan.clone(), content.prior.clone()];
+        for object in [&mut plan, &mut prior] {
+            drop_masks(self.declaration.attributes, content.config, object);
+        }
+        let content = Content {
+            plan: &plan,
+            prior: &prior,
+            ..content
+        };
         self.send_write(exchange, Write::Update(update), arguments, content)
             .await
     }

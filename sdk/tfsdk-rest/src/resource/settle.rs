@@ -2,11 +2,11 @@
 
 use super::RestResource;
 use super::identity::fill;
-use crate::convergence::{Memory, Survivors, keep_secrets, learn, member, recall};
+use crate::convergence::{Leniency, Memory, keep_secrets, learn, member, recall};
 use crate::exchange::Exchange;
 use crate::findings::Finding;
 use crate::reconcile::{Against, Difference, reconcile};
-use crate::request::{Content, Sending};
+use crate::request::{Content, Phase, Sending};
 use std::sync::{Arc, PoisonError};
 use tfsdk::{Diagnostics, PrivateState, Value};
 
@@ -60,12 +60,22 @@ impl RestResource {
         private: &mut PrivateState,
         diagnostics: &mut Diagnostics,
     ) -> Value {
-        let mut observed = self.observe(written, stored, Survivors::Refused);
-        if let Some(repair) = self.plan_repair(written, &observed) {
+        let is_create = written.content.phase == Phase::Create;
+        let first = if is_create {
+            Leniency::BeforeRepair
+        } else {
+            Leniency::Usual
+        };
+        let mut observed = self.observe(written, stored, first);
+        let repair = self.plan_repair(written, &observed);
+        if is_create {
+            observed = self.observe(written, observed.stored, Leniency::Usual);
+        }
+        if let Some(repair) = repair {
             match Box::pin(self.repair(written, &repair)).await {
                 Ok(mut stored) => {
                     keep_secrets(self.declaration.attributes, &observed.stored, &mut stored);
-                    observed = self.observe(written, stored, Survivors::Refused);
+                    observed = self.observe(written, stored, Leniency::Usual);
                     if repair.was_blanked {
                         observed.memory.mark_blanks_omitted();
                     }
@@ -103,7 +113,7 @@ impl RestResource {
         strict: Observed,
         diagnostics: &mut Diagnostics,
     ) -> Observed {
-        let mut lenient = self.observe(written, strict.stored.clone(), Survivors::Filled);
+        let mut lenient = self.observe(written, strict.stored.clone(), Leniency::AfterImport);
         if strict.memory.blanks_omitted() {
             lenient.memory.mark_blanks_omitted();
         }
@@ -123,7 +133,7 @@ impl RestResource {
         lenient
     }
 
-    fn observe(&self, written: Written<'_>, mut stored: Value, survivors: Survivors) -> Observed {
+    fn observe(&self, written: Written<'_>, mut stored: Value, leniency: Leniency) -> Observed {
         let attributes = self.declaration.attributes;
         let Content {
             config,
@@ -139,7 +149,7 @@ impl RestResource {
             attributes,
             &self.memory(),
             [config, prior, &stored],
-            survivors,
+            leniency,
         );
         let mut recalled = stored.clone();
         recall(attributes, &memory, plan, &mut recalled);

@@ -103,9 +103,28 @@ pub(crate) fn reports_error(json: &Json) -> bool {
         Json::Array(elements) => !elements.is_empty(),
         Json::Object(members) => !members.is_empty(),
     };
-    ["error", "errors"]
+    // `{"code": 500, "msg": "…", "data": null}` and JSend. An object with a status has more members.
+    let text = |name| {
+        json.get(name)
+            .and_then(Json::scalar_text)
+            .unwrap_or_default()
+    };
+    let is_report = json.as_object().is_some_and(|members| {
+        members.iter().all(|(name, value)| {
+            value.is_null()
+                || ["code", "status", "msg", "message", "timestamp"].contains(&name.as_str())
+        })
+    }) && ["msg", "message"]
         .iter()
-        .any(|name| json.get(name).is_some_and(is_set))
+        .any(|name| json.get(name).is_some());
+    is_report
+        && (text("code")
+            .parse::<i64>()
+            .is_ok_and(|code| !(0..400).contains(&code))
+            || matches!(&*text("status"), "error" | "fail"))
+        || ["error", "errors"]
+            .iter()
+            .any(|name| json.get(name).is_some_and(is_set))
         || ["ok", "success"]
             .iter()
             .any(|name| json.get(name) == Some(&Json::Bool(false)))

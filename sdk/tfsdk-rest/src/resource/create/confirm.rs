@@ -210,6 +210,8 @@ impl RestResource {
         response: &mut CreateResponse,
     ) -> Result<(), Failure> {
         let exchange = creation.exchange;
+        self.refuse_namesake(creation, &found.state)
+            .inspect_err(|_| response.created(Value::Null))?;
         if is_open(creation.request.plan, evidence.name) {
             (object.state, object.read) = (found.state, Some(found.read));
             return Ok(());

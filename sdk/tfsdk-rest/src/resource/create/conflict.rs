@@ -87,13 +87,31 @@ impl RestResource {
             },
         };
         let Some(existing) = existing else {
-            return Ok(Before::Vacant);
+            return Ok(self
+                .lower_case_namesake(exchange, plan)
+                .await
+                .map_or(Before::Vacant, Before::Namesake));
         };
         Err(Failure::new(format!(
             "The object exists already{}, and creating it could overwrite it. Import it to manage it, or \
              delete it first. If such objects always exist, the provider's mapping needs `on_conflict: adopt`.",
             self.told(exchange, &self.known(plan, &existing))
         )))
+    }
+
+    /// The object that a server which folds the case of ids would overwrite.
+    async fn lower_case_namesake(&self, exchange: &Exchange<'_>, plan: &Value) -> Option<Value> {
+        let name = self
+            .identity()
+            .pop()
+            .filter(|_| !self.is_created_in_place())?;
+        let id = look_up(plan, name)?
+            .as_str()
+            .filter(|id| id.contains(char::is_uppercase))?;
+        let mut folded = plan.clone();
+        put(&mut folded, name, Value::string(id.to_lowercase()));
+        let found = self.occupant(exchange, &folded).await.ok()??;
+        Some(self.known(&folded, &found))
     }
 
     /// Whether a failed read was an outage, and not the API's usual 500 for a missing object.

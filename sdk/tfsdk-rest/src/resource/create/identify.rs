@@ -57,6 +57,11 @@ impl RestResource {
             if object.underway.has_operations() {
                 other.retain(|(name, ..)| self.identity().last() == Some(name));
             }
+            let mut stored_as = object.state.clone();
+            for (name, _, id) in &other {
+                put(&mut stored_as, name, id.clone());
+            }
+            self.refuse_namesake(creation, &stored_as)?;
             match evidence.filter(|_| other.is_empty()) {
                 Some(evidence) => {
                     self.confirm_id(creation, &evidence, &mut object, response)

@@ -130,9 +130,11 @@ const PLAN: &[Rule<PlanRule>] = &[
         "a server sets what is called so with each change, although requests list it",
         |facts, presence| {
             let chosen = presence == Presence::OptionalComputed;
+            let is_lock_version = server_fields::is_lock_version(facts.name)
+                || facts.name == "version" && *facts.kind == Kind::Integer;
             let touched = facts.updatable == Updatable::Yes
                 && (server_fields::is_touched(facts.name, facts.schema, facts.kind)
-                    || facts.follows(VolatileNames) && server_fields::is_lock_version(facts.name));
+                    || facts.follows(VolatileNames) && is_lock_version);
             (chosen && touched).then_some(PlanRule::ChangesOnUpdate)
         },
     ),

@@ -134,7 +134,8 @@ fn is_plain_value(facts: &Facts) -> bool {
                 && !is_choice(facts.name)
                 && !["uuid", "date-time"].contains(&&*schema.format)
         }
-        Kind::Json | Kind::Dynamic => true,
+        // An import cannot distinguish the server's `{}` from a configured one.
+        Kind::Json | Kind::Dynamic => false,
         // What a create cannot set starts with the server's defaults, and so does a `spec`.
         Kind::Object(_) if !facts.in_create || facts.name == "spec" => false,
         Kind::Object(members) => members.values().all(|one| match one.presence {
