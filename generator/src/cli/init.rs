@@ -2,7 +2,7 @@
 
 use super::arguments::{Format, InputArguments};
 use super::progress::Progress;
-use super::{DONE, WRONG, input, report};
+use super::{DONE, WRONG, input, regenerate, report};
 use crate::Inputs;
 use crate::diagnostic::{Code, Diagnostic, Severity, Sink};
 use crate::draft::{self, Draft, Origin, SCHEMA_FILE};
@@ -109,6 +109,9 @@ fn init(arguments: &Arguments) -> Result<u8, Problem> {
         path: &path,
     };
     let mut draft = Draft::start(origin);
+    if let Some(version) = inputs.lock.mapping_version(&regenerate::likely_name(input)) {
+        draft.keep_version(version);
+    }
     let Some((analysis, _)) = trial.settle(&mut draft)? else {
         return Ok(WRONG);
     };

@@ -33,16 +33,19 @@ pub fn lock(arguments: &ProviderArguments) -> Lock {
     if arguments.no_lock {
         return lock.ignored();
     }
-    let name = arguments
-        .input
-        .name
-        .clone()
-        .or_else(only_generated_provider);
-    lock.read_ahead(&name.unwrap_or_default());
+    lock.read_ahead(&likely_name(&arguments.input));
     lock
 }
 
 /// The name of the provider is known only after the document is parsed, but there is usually one crate.
+pub fn likely_name(input: &InputArguments) -> String {
+    input
+        .name
+        .clone()
+        .or_else(only_generated_provider)
+        .unwrap_or_default()
+}
+
 fn only_generated_provider() -> Option<String> {
     let mut crates = std::fs::read_dir(GENERATED).ok()?.flatten();
     let only = crates

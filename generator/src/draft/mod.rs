@@ -33,6 +33,11 @@ pub struct Draft {
 }
 
 impl Draft {
+    /// An existing crate moves to another version only when its owner decides so.
+    pub(crate) fn keep_version(&mut self, version: crate::mapping::version::Version) {
+        self.root.entry("version").raw(&(version as u8).to_string());
+    }
+
     /// The least mapping under which the document is read as the other tool reads it.
     pub fn start(origin: Origin<'_>) -> Self {
         let mut root = Node::default();

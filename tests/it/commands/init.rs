@@ -129,3 +129,12 @@ fn from_dikhan() {
     assert_eq!(waiting["timeouts"]["create"], 90);
     assert_eq!(waiting["waits"][0]["done"], json!(["dug", "sown"]));
 }
+
+#[test]
+fn a_draft_keeps_the_version_of_an_existing_crate() {
+    let project = Project::new(GARDEN);
+    assert_has(&project.text("init --print"), &["version: 2"]);
+    project.write("mapping.yaml", "version: 1\n");
+    project.text("provider --out out --sdk 1");
+    assert_has(&project.text("init --print --lock out"), &["version: 1"]);
+}

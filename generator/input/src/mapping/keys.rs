@@ -109,7 +109,7 @@ const CHANGE: Value = Either(&[
 const SCALARS: Value = Either(&[Scalar, List(&Scalar)]);
 
 blocks! {
-    MAPPING: "The mapping file of `gen`, version 1. Every key is optional." {
+    MAPPING: "The mapping file of `gen`. Every key is optional." {
         "$schema": Text => "The address of this schema, for editors. `gen` does not fetch it.";
         "version": Whole(1, 2) => "Which inference rules apply. Default: the version of the existing crate, or 2 for a new provider.";
         "include": TEXTS => "More mapping files, relative to this one, with `*`, `**` and `{a,b}`. They must be inside the main mapping's folder.";

@@ -168,7 +168,7 @@ fn insert_in_block(
                 shorthand(&addition.keys[..=depth])?
             );
             text.insert_str(children, &(long + &block(addition, depth + 1, indent + 2)));
-            text.replace_range(start + colon..start + colon + value.len(), "");
+            text.replace_range(start + colon..start + colon + value.trim_end().len(), "");
             Some(())
         }
     }
