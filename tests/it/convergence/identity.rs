@@ -270,3 +270,24 @@ async fn the_task_of_a_receipt_is_followed_to_its_end() {
         );
     }
 }
+
+#[tokio::test]
+async fn an_upsert_that_returns_an_existing_object_records_nothing() {
+    let read = object(&["id", "name"], json!({"id": text(), "name": text()}));
+    let mut document = document(
+        json!({"name": "id", "schema": text()}),
+        [&named(), &named(), &read],
+    );
+    let list = json!({"type": "array", "items": read});
+    document["paths"]["/widgets"]["get"] = json!({"responses": {"200": body(&list)}});
+    document["paths"]["/widgets"]["post"]["responses"]["201"] = body(&read);
+    let api = Scripted::start(|line, _| match line {
+        "GET /widgets" => (200, json!([{"id": "7", "name": "a"}])),
+        _ => (200, json!({"id": "7", "name": "a"})),
+    })
+    .await;
+    let mut core = attach(&document, "", &api.url).await;
+    let failure = core.apply(WIDGET, json!({"name": "a"})).await.unwrap_err();
+    assert!(failure.to_string().contains("existed already"), "{failure}");
+    assert!(core.state(WIDGET).is_none());
+}

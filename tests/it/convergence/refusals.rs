@@ -124,3 +124,12 @@ async fn a_resource_name_stays_whole() {
         Action::NoOp
     );
 }
+
+#[tokio::test]
+async fn a_shorter_secret_is_no_mask_of_the_old_one() {
+    let mut w = widget("put", json!({"password": text()}), "", |_| {}).await;
+    w.converges(json!({"password": "open sesame"})).await;
+    w.converges(json!({"password": "open"})).await;
+    w.on_server()["password"] = json!("op");
+    assert_eq!(w.next(&json!({"password": "open"})).await, Action::Update);
+}

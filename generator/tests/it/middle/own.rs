@@ -141,7 +141,7 @@ fn prefect_in_its_own_words() {
     for name in [
         "variable",
         "work_pool",
-        "queue",
+        "work_pool_queue",
         "v2_concurrency_limit",
         "flow",
         "deployment",
@@ -149,7 +149,7 @@ fn prefect_in_its_own_words() {
         let name = format!("prefect_{name}");
         assert!(provider.resources.contains_key(&name), "{name}");
     }
-    let queue = &provider.resources["prefect_queue"];
+    let queue = &provider.resources["prefect_work_pool_queue"];
     assert_eq!(queue.import, ["work_pool_name", "name"]);
     let pool = &provider.resources["prefect_work_pool"];
     assert!(pool.attributes["name"].replaces && pool.attributes["type"].replaces);

@@ -39,11 +39,18 @@ pub(crate) fn keep_secrets(attributes: &'static [Attribute], known: &Value, stor
             if value == known || is_empty(known) {
                 return false;
             }
+            // An argument may really have become a part of its old value.
+            let is_shortened = |shown: &str, secret: &str| {
+                let is_part = secret.starts_with(shown)
+                    || secret.ends_with(shown)
+                    || matches!(attribute.kind, Kind::Json);
+                mask::abbreviates(shown, secret) && !(is_part && attribute.is_argument())
+            };
             let is_hidden = is_empty(value)
                 || value
                     .as_str()
                     .zip(known.as_str())
-                    .is_some_and(|(shown, secret)| mask::abbreviates(shown, secret));
+                    .is_some_and(|(shown, secret)| is_shortened(shown, secret));
             let is_secret = match attribute.presence {
                 Presence::Computed => beside.secret || has_secret(attribute, known),
                 Presence::OptionalComputed => beside.secret,

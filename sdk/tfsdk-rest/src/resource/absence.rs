@@ -85,12 +85,16 @@ impl RestResource {
                 .await?;
         }
         // A singleton stays readable. Some APIs return 404 for a missing permission.
-        if self.is_keyed() && matches!(self.occupant(exchange, known).await, Ok(Some(_))) {
-            return Err(not_found.and(&format!(
-                "The object can still be read, so it stays in the state. Check the permission to delete it. {FORGET}"
-            )));
+        if !self.is_keyed() {
+            return Ok(());
         }
-        Ok(())
+        match self.occupant(exchange, known).await {
+            Ok(Some(_)) => Err(not_found.and(&format!(
+                "The object can still be read, so it stays in the state. Check the permission to delete it. {FORGET}"
+            ))),
+            Err(failure) if exchange.context.is_cancelled() => Err(failure),
+            _ => Ok(()),
+        }
     }
 
     /// Fails if a delete reports an error in a successful response, and the object is still there.

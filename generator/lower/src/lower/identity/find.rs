@@ -29,11 +29,11 @@ pub struct Finding<'a> {
 
 impl Finding<'_> {
     /// The list in which an object is found by what is configured: the mapping's, or the one of the
-    /// collection, if something that everybody has to configure tells objects apart. `is_needed` where
-    /// the answer to a create does not tell the id.
+    /// collection, if something that everybody has to configure tells objects apart. `need` says why the
+    /// latter is looked for.
     pub fn decide(
         &self,
-        is_needed: bool,
+        need: Option<&str>,
         reasons: &mut Vec<Reason>,
         sink: &mut Sink,
     ) -> Option<Operation> {
@@ -41,7 +41,7 @@ impl Finding<'_> {
         if let Some(own) = own {
             return self.said(own, sink);
         }
-        let list = self.list.filter(|_| is_needed)?;
+        let (list, need) = self.list.zip(need)?;
         let own_list = self.own.and_then(|own| own.list.as_ref());
         let (pointer, element) = list_response::elements(self.api, list, own_list)?;
         let element = infer::flat(self.api, &element);
@@ -57,10 +57,13 @@ impl Finding<'_> {
         call.unwraps = pointer;
         let wire = self.attributes.get(name)?.wire.clone();
         call.among = BTreeMap::from([(wire, name.to_owned())]);
-        reasons.push(infer::reason("identity.find", format!(
-                "the answer to a create need not tell the id, and `{}` lists objects with their `{name}`",
+        reasons.push(infer::reason(
+            "identity.find",
+            format!(
+                "{need}, and `{}` lists objects with their `{name}`",
                 list.call()
-            )));
+            ),
+        ));
         Some(call)
     }
 

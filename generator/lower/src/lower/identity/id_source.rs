@@ -37,7 +37,14 @@ pub fn decide(
         bound: &identity.bound,
         attributes: &resource.attributes,
     };
-    resource.find = finding.decide(is_unknown, &mut resource.reasons, sink);
+    let may_upsert =
+        id.is_some() && context.mapping.follows(Rule::ProvedIdentity) && returns_existing(create);
+    let need = match (is_unknown, may_upsert) {
+        (true, _) => Some("the answer to a create need not tell the id"),
+        (_, true) => Some("the create may return an existing object"),
+        _ => None,
+    };
+    resource.find = finding.decide(need, &mut resource.reasons, sink);
     if resource.find.is_some() {
         return;
     }
@@ -57,6 +64,21 @@ pub fn decide(
     if server_assigned(identity, &resource.attributes).is_some() {
         refuse_on_conflict(own, sink);
     }
+}
+
+/// Whether the document says that a create may succeed without creating.
+fn returns_existing(create: &openapi::Operation) -> bool {
+    const PHRASES: [&str; 6] = [
+        "upsert",
+        "get or create",
+        "find or create",
+        "create or get",
+        "create or update",
+        "the existing",
+    ];
+    let has = |status| create.responses.iter().any(|one| one.status == status);
+    let text = format!("{} {}", create.summary, create.description).to_ascii_lowercase();
+    has("200") && has("201") || PHRASES.iter().any(|phrase| text.contains(phrase))
 }
 
 /// The id, if the API may choose it.

@@ -73,7 +73,10 @@ pub fn keep_create_only(operations: &Operations, attributes: &mut AttributeMap) 
         let is_described = is_create_only(&attribute.description);
         if is_described
             && attribute.sent == Sent::Always
-            && attribute.presence != Presence::Required
+            && matches!(
+                attribute.presence,
+                Presence::Optional | Presence::OptionalComputed
+            )
         {
             attribute.keep_when_removed();
             (attribute.sent, attribute.replaces) = (Sent::OnCreate, true);
