@@ -100,7 +100,14 @@ impl Server {
     fn create(&mut self, body: &Json) -> (u16, Json) {
         let Behaviour { tasks, upserts, .. } = self.behaviour;
         let is_taken = self.widgets.values().any(|one| one["name"] == body["name"]);
-        if std::mem::take(&mut self.fails) || is_taken && !(tasks && upserts) {
+        let fails = std::mem::take(&mut self.fails);
+        if fails && tasks {
+            // Only the task shows that this one is broken.
+            let broken = self.complete(body.as_object().unwrap().clone());
+            self.widgets
+                .insert(body["name"].as_str().unwrap().to_owned(), broken);
+        }
+        if fails || is_taken && !(tasks && upserts) {
             return match tasks {
                 true => (202, json!({"taskId": 2, "status": "queued"})),
                 false => (409, json!({"message": "refused"})),

@@ -6,7 +6,9 @@ use crate::exchange::fitting;
 use crate::failure::Failure;
 use crate::findings::Mismatch;
 use crate::reconcile::{Against, Difference, reconcile};
-use crate::request::{Content, Phase, carries, changed, is_merge_patch, kind, with_nulls};
+use crate::request::{
+    Content, Phase, carries, changed, is_merge_patch, kind, may_be_merged, with_nulls,
+};
 use crate::resource::RestResource;
 use crate::resource::identity::put;
 use crate::resource::settle::{Observed, Written};
@@ -117,6 +119,16 @@ impl RestResource {
                 .filter(|name| !repair.kept.contains(name))
             {
                 put(&mut repair.prior, name, Value::Null);
+            }
+        }
+        // The first request could not show whether the server blanks its own values when they are left out.
+        if content.phase == Phase::Update && may_be_merged(update) {
+            for name in self.resent(content.config, &repair.plan, false) {
+                if !repair.kept.contains(&name)
+                    && member(content.plan, name) != member(content.prior, name)
+                {
+                    put(&mut repair.prior, name, Value::Null);
+                }
             }
         }
         (!repair.kept.is_empty() || !repair.lost.is_empty()).then_some(repair)
