@@ -88,7 +88,10 @@ impl Removal<'_> {
     pub(crate) fn after_rejection(self, plan: &Value) -> Vec<Value> {
         let without_nulls = self.each(plan, self.prior, |attribute, beside, is_top| {
             let first = self.likeliest(attribute, beside, is_top);
-            first.or_else(|| self.other(attribute, beside, is_top))
+            let unchanged = || is_zero(beside.prior).then(|| beside.prior.clone());
+            first
+                .or_else(|| self.other(attribute, beside, is_top))
+                .or_else(unchanged)
         });
         let mut plans = vec![
             self.first(plan),
