@@ -24,7 +24,7 @@ pub const STEPS: [Step; 3] = [
     Step {
         name: "create",
         command: &["terraform", "apply", "-auto-approve", "-input=false"],
-        requests: &["POST", "GET"],
+        requests: &["POST"],
     },
     Step {
         name: "refresh",
