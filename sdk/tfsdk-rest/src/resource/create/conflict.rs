@@ -10,6 +10,7 @@ use crate::request::{changed, declared, look_up};
 use crate::resource::RestResource;
 use crate::resource::identity::{fill, nothing, put, put_into};
 use crate::response::Decoded;
+use crate::schema::is_valid;
 use crate::schema::replacement::may_be;
 use tfsdk::Value;
 use tfsdk::resource::{CreateRequest, CreateResponse, UpdateRequest, UpdateResponse};
@@ -109,7 +110,9 @@ impl RestResource {
             .as_str()
             .filter(|id| id.contains(char::is_uppercase))?;
         let mut folded = plan.clone();
-        put(&mut folded, name, Value::string(id.to_lowercase()));
+        let attribute = declared(self.declaration.attributes, name)?;
+        let id = Some(Value::string(id.to_lowercase())).filter(|id| is_valid(attribute, id))?;
+        put(&mut folded, name, id);
         let found = self.occupant(exchange, &folded).await.ok()??;
         Some(self.known(&folded, &found))
     }
