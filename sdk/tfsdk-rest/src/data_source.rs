@@ -21,14 +21,14 @@ use tfsdk::data_source::{
 use tfsdk::schema::{AttributeKind, NestingMode, Schema};
 use tfsdk::{AttributePath, Value};
 
-/// One kind of data source, as declared.
+/// A data source type that is defined by a [`declaration::DataSource`].
 #[derive(Clone, Copy, Debug)]
 pub struct RestDataSourceType {
     declaration: &'static declaration::DataSource,
 }
 
 impl RestDataSourceType {
-    /// The kind that `declaration` describes.
+    /// Creates the data source type from its declaration.
     pub fn new(declaration: &'static declaration::DataSource) -> Self {
         Self { declaration }
     }
@@ -81,7 +81,7 @@ impl DataSourceType<Client> for RestDataSourceType {
     }
 }
 
-/// Looks up objects of one kind.
+/// Reads one object, or a list of objects, for a [`RestDataSourceType`].
 #[derive(Clone, Debug)]
 pub struct RestDataSource {
     declaration: &'static declaration::DataSource,
@@ -110,7 +110,10 @@ impl RestDataSource {
     ) -> Result<(), Failure> {
         let declaration = self.declaration;
         let client = self.client.as_deref().ok_or_else(|| {
-            Failure::new("The provider has not been configured, so its API cannot be called.")
+            Failure::new(
+                "The provider is not configured, so it cannot send requests to the API. \
+                This is a bug in the provider; report it to the provider's maintainer.",
+            )
         })?;
         let mut arguments = with_defaults(declaration.arguments, request.config);
         let (declared, from) = (declaration.arguments, declaration.from_provider);
@@ -142,10 +145,10 @@ impl RestDataSource {
                 if let Some(unread) = elements.unread() {
                     response.diagnostics.attribute_warning(
                         AttributePath::root().attribute(name),
-                        "There are more objects than were read",
+                        "Incomplete list",
                         format!(
-                            "{unread} They are missing in `{name}`. Narrow the search with the \
-                             data source's arguments."
+                            "{unread} `{name}` is incomplete. Narrow the search with the data \
+                             source's arguments."
                         ),
                     );
                 }
@@ -222,7 +225,8 @@ impl RestDataSource {
                 if is_excluded(declaration.attributes, declaration.soft_delete, object) =>
             {
                 Err(Failure::new(format!(
-                    "{} shows an object that is deleted, or of another kind. Check the arguments.",
+                    "{} returned an object that is deleted or of another type. Check the data \
+                     source's arguments.",
                     accepted.call
                 )))
             }
@@ -236,12 +240,13 @@ impl RestDataSource {
                 Ok(shown(declaration.attributes, &decoded.value))
             }
             Some(other) => Err(Failure::new(format!(
-                "The answer to {} should hold an object, but has {} there.",
+                "{} returned {} where the provider expects an object. Report this to the \
+                 provider's maintainer.",
                 accepted.call,
                 other.noun()
             ))),
             None => Err(Failure::new(format!(
-                "{} was answered without any object: nothing was found. Check the arguments.",
+                "{} returned no object. Check the data source's arguments.",
                 accepted.call
             ))),
         }
@@ -279,7 +284,7 @@ impl RestDataSource {
     }
 }
 
-const NO_SUCH: &str = "There is no such object; check the arguments.";
+const NO_SUCH: &str = "The object was not found. Check the data source's arguments.";
 
 mod search;
 #[cfg(test)]

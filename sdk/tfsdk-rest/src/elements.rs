@@ -102,8 +102,7 @@ impl<'a> Elements<'a> {
             let goes_on = || self.page.len() > 0 || self.next.is_some() && !self.walk.is_probing();
             if most > 0 && self.given == most && goes_on() {
                 self.unread = Some(format!(
-                    "{} was read up to {most} objects, which is the limit of the provider, and there \
-                     are more.",
+                    "{} lists more than the provider's limit of {most} objects.",
                     self.call()
                 ));
                 (self.page, self.next) = (Vec::new().into_iter(), None);
@@ -157,8 +156,9 @@ impl<'a> Elements<'a> {
         }
         match &self.unread {
             Some(unread) if most == 0 && !self.is_lookup() => Err(Failure::new(unread).and(
-                "Narrow the search, or set the list's `pagination` in the provider's mapping: how to \
-                 get the next page, `none` if one response is complete, or `max` to accept a part.",
+                "Narrow the search, or ask the provider's maintainer to set the list's \
+                 `pagination` in the mapping: how to get the next page, `none` if one response \
+                 is complete, or `max` to accept a partial list.",
             )),
             _ => Ok(Found::End),
         }
@@ -166,7 +166,7 @@ impl<'a> Elements<'a> {
 
     fn incomplete(&self, sign: &str) -> String {
         format!(
-            "The answer to {} has {sign}, so the API has more objects than were read.",
+            "The response to {} has {sign}, so the API has more objects than the provider read.",
             self.call()
         )
     }
@@ -177,7 +177,7 @@ impl<'a> Elements<'a> {
         let located = |failure: Failure| match page {
             1 => failure,
             _ => failure.and(&format!(
-                "That was page {page} of the list; {read} objects had been read."
+                "The error occurred on page {page} of the list, after {read} objects."
             )),
         };
         let mut response = self.exchange.response(request).await.map_err(located)?;
@@ -196,9 +196,9 @@ impl<'a> Elements<'a> {
         let next = self.walk.after(&accepted.answer, &json, &mut elements);
         let next = next.map_err(|stuck| {
             Failure::new(format!(
-                "Page {page} in answer to {} {}, so it was not read to its end. If one answer has \
-                 all objects, say `pagination: none` in the provider's mapping; else say there how \
-                 the list goes on.",
+                "Page {page} of {} {}, so the provider could not read the whole list. The \
+                 provider's maintainer must correct `pagination` in the mapping, or set \
+                 `pagination: none` if one response has all objects.",
                 accepted.call, stuck.0
             ))
         })?;
@@ -229,7 +229,8 @@ impl<'a> Elements<'a> {
         let attributes = self.exchange.attributes;
         let Some(mut json) = self.exchange.json(self.operation, accepted, attributes)? else {
             return Err(Failure::new(format!(
-                "{} was answered with nothing, although it should return a list.",
+                "{} returned an empty response instead of a list. If this persists, report it to \
+                 the provider's maintainer.",
                 accepted.call
             )));
         };
@@ -279,7 +280,8 @@ fn array<'j>(
         // Some APIs leave an empty list out.
         None if matches!(json, Json::Object(_) | Json::Null) => Ok(&[]),
         other => Err(Failure::new(format!(
-            "The answer to {} should hold an array, but has {} there.",
+            "{} returned {} where the provider expects an array. Report this to the provider's \
+             maintainer.",
             accepted.call,
             other.map_or(json.noun(), Json::noun)
         ))),

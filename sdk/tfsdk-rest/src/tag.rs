@@ -9,8 +9,8 @@ use tfsdk::value::json::Json;
 const KEY: &str = "etag";
 
 /// The error for a write that lost to a concurrent one.
-pub(crate) const CHANGED: &str = "The object has changed since Terraform read it last: somebody else is at \
-    work on it. Nothing was overwritten. Plan again to see what it is like now, then apply.";
+pub(crate) const CHANGED: &str = "The object has changed since Terraform last read it. Nothing \
+    was overwritten. Run `terraform plan` to review the changes, then apply again.";
 
 /// What is known of an object's version. Clones share it.
 #[derive(Clone, Debug, Default)]

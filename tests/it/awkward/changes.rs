@@ -66,7 +66,7 @@ async fn what_others_have_in_a_nested_map_survives_adoption_and_updates() -> Res
     let there = json!({"id": "7", "name": "a", "size": 5, "about": {"labels": {"x": "0"}}});
     bench.api.put("/beds/7", Some(there));
     let smaller = bench.apply(BED, &json!({"name": "a", "size": 4})).await;
-    assert!(smaller.is_err_and(|failure| failure.to_string().contains("another `size`")));
+    assert!(smaller.is_err_and(|failure| failure.to_string().contains("differs in `size`")));
     for (note, labels, all) in [
         ("a", json!({"own": "1"}), json!({"own": "1", "x": "0"})),
         ("b", json!({"own": "1"}), json!({"own": "1", "x": "0"})),

@@ -288,6 +288,6 @@ async fn an_upsert_that_returns_an_existing_object_records_nothing() {
     .await;
     let mut core = attach(&document, "", &api.url).await;
     let failure = core.apply(WIDGET, json!({"name": "a"})).await.unwrap_err();
-    assert!(failure.to_string().contains("existed already"), "{failure}");
+    assert!(failure.to_string().contains("already existed"), "{failure}");
     assert!(core.state(WIDGET).is_none());
 }

@@ -85,16 +85,18 @@ impl RestDataSource {
         };
         match (matches.as_slice(), count) {
             ([], _) => Err(Failure::new(format!(
-                "{call} lists no object whose {conditions}.{unread}"
+                "{call} lists no object whose {conditions}.{unread} Check the data source's \
+                 arguments."
             ))),
             // Another one may be among those that were not read.
             ([_], 1) if !unread.is_empty() => Err(Failure::new(format!(
-                "{call} lists an object whose {conditions}, but nobody knows whether it is the \
-                 only one.{unread}"
+                "{call} lists an object whose {conditions}, but the provider cannot confirm that \
+                 it is the only one.{unread} Narrow the search with the data source's arguments."
             ))),
             (_, 1) => Ok(matches.remove(0)),
             _ => Err(Failure::new(format!(
-                "{call} lists {count} objects whose {conditions}, and it must be one.{}",
+                "{call} lists {count} objects whose {conditions}, but the data source requires \
+                 exactly one.{}",
                 self.told_apart(exchange, &matches, count)
             ))),
         }
@@ -119,7 +121,10 @@ impl RestDataSource {
         let more = if count > named.len() { ", …" } else { "" };
         match named.is_empty() {
             true => String::new(),
-            false => format!(" Give `{key}` instead, one of {}{more}.", named.join(", ")),
+            false => format!(
+                " Set `{key}` instead, to one of {}{more}.",
+                named.join(", ")
+            ),
         }
     }
 }

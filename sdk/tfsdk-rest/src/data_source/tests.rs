@@ -139,7 +139,7 @@ async fn one_object_is_looked_up() {
     let (state, diagnostics) = read(&ONE, &mock, &[("id", 7.into())]).await;
     assert!(diagnostics.is_empty(), "{}", messages(&diagnostics));
     assert_eq!(state, drink(7, "Tea"));
-    for what in ["nothing was found", "no such drink", "nothing was found"] {
+    for what in ["returned no object", "no such drink", "returned no object"] {
         let (_, diagnostics) = read(&ONE, &mock, &[("id", 7.into())]).await;
         assert!(
             messages(&diagnostics).contains(what),
@@ -156,7 +156,7 @@ async fn an_empty_body_is_an_empty_list_only_with_204() {
     let (_, diagnostics) = read(&MANY, &mock, &[("stand", "n".into())]).await;
     let errors = messages(&diagnostics);
     assert!(
-        diagnostics.has_errors() && errors.contains("answered with nothing, although"),
+        diagnostics.has_errors() && errors.contains("returned an empty response instead of a list"),
         "{errors}"
     );
     let (state, diagnostics) = read(&MANY, &mock, &[("stand", "n".into())]).await;
@@ -265,7 +265,7 @@ async fn a_name_must_be_of_one_object() {
     let given = [("stand", "n".into()), ("name", "Tea".into())];
     for words in [
         "GET /stands/n/drinks lists no object whose `name` is \"Tea\".",
-        "lists 7 objects whose `name` is \"Tea\", and it must be one. Give `id` instead, one of 1, \
+        "lists 7 objects whose `name` is \"Tea\", but the data source requires exactly one. Set `id` instead, to one of 1, \
          2, 3, 4, 5, ….",
         "lists no object",
         "GET /stands/n/drinks answered 500",
@@ -328,6 +328,6 @@ async fn a_lookup_passes_over_other_forms_and_what_is_deleted() {
     assert_eq!(state.attribute("id"), Some(&2.into()));
     for id in [0, 1] {
         let (_, diagnostics) = read(&SOURCE, &mock, &[("id", id.into())]).await;
-        assert!(messages(&diagnostics).contains("deleted, or of another kind"));
+        assert!(messages(&diagnostics).contains("deleted or of another type"));
     }
 }

@@ -121,7 +121,10 @@ async fn a_list_that_ends_before_its_metadata_does_is_an_error() {
             })
             .await;
             let error = all(operation, &mock).await.unwrap_err();
-            assert!(error.contains("more objects than were read"), "{error}");
+            assert!(
+                error.contains("more objects than the provider read"),
+                "{error}"
+            );
         }
     }
 }

@@ -159,8 +159,8 @@ async fn a_number_that_is_too_great_ends_the_list() {
 async fn what_goes_wrong_on_a_later_page_names_the_page() {
     for (status, body, words) in [
         (500, r#"{"message": "boom"}"#, "GET /x answered 500"),
-        (200, "", "answered with nothing"),
-        (200, r#"{"items": 5}"#, "should hold an array"),
+        (200, "", "returned an empty response"),
+        (200, r#"{"items": 5}"#, "expects an array"),
         (200, r#"{"items": ["#, "The answer to GET /x is"),
         (404, "", "GET /x answered 404"),
     ] {
@@ -171,7 +171,7 @@ async fn what_goes_wrong_on_a_later_page_names_the_page() {
         .await;
         let failure = all(&URL, &mock).await.unwrap_err();
         assert!(failure.contains(words), "{failure}");
-        let place = "That was page 2 of the list; 2 objects had been read.";
+        let place = "The error occurred on page 2 of the list, after 2 objects.";
         assert!(failure.ends_with(place), "{failure}");
     }
 }
@@ -192,13 +192,13 @@ async fn loops_are_errors_that_name_the_call() {
     let mock = Mock::start(|_| page(&[1], r#", "next": "?p=2""#)).await;
     let failure = all(&URL, &mock).await.unwrap_err();
     assert!(
-        failure.starts_with("Page 2 in answer to GET /x says"),
+        failure.starts_with("Page 2 of GET /x links to a page that was already read"),
         "{failure}"
     );
     assert!(failure.contains("pagination: none"), "{failure}");
     let mock = Mock::start(|_| page(&[1, 2], "")).await;
     let failure = all(&NUMBER, &mock).await.unwrap_err();
-    assert!(failure.contains("the same objects again"), "{failure}");
+    assert!(failure.contains("repeats the objects"), "{failure}");
     assert_eq!(mock.lines().len(), 3);
 }
 
@@ -247,7 +247,7 @@ async fn a_limit_is_told() {
     .await;
     let (ids, unread) = all(&FIRST_TWO, &mock).await.unwrap();
     assert_eq!(ids, "1,2");
-    assert!(unread.contains("up to 2 objects"), "{unread}");
+    assert!(unread.contains("limit of 2 objects"), "{unread}");
 }
 
 #[tokio::test]

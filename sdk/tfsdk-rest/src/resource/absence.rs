@@ -90,7 +90,8 @@ impl RestResource {
         }
         match self.occupant(exchange, known).await {
             Ok(Some(_)) => Err(not_found.and(&format!(
-                "The object can still be read, so it stays in the state. Check the permission to delete it. {FORGET}"
+                "The object can still be read, so it stays in the state. Check that the \
+                 credentials have permission to delete it. {FORGET}"
             ))),
             Err(failure) if exchange.context.is_cancelled() => Err(failure),
             _ => Ok(()),
@@ -168,8 +169,9 @@ impl RestResource {
             tried += &format!(", {} returned {}", exchange.describe(&probe), other.status);
         }
         Err(Failure::new(format!(
-            "{} returned 404 Not Found{tried}, and nothing shows that the API was reached. The object \
-             stays in the state. Check the provider's `{}`{} and any proxy in front of the API. {FORGET}",
+            "{} returned 404 Not Found{tried}, and the provider cannot confirm that the response \
+             came from the API. The object stays in the state. Check the provider's `{}`{} and \
+             any proxy in front of the API. {FORGET}",
             exchange.describe(request),
             request.address(),
             if moved {

@@ -27,9 +27,12 @@ impl RestResource {
         match (binding.on_destroy, &binding.delete) {
             (OnDestroy::Forget, _) => {
                 response.diagnostics.warning(
-                    format!("{} is forgotten, not deleted", self.declaration.type_name),
-                    "The API cannot delete such an object, so it stays there as it is. Terraform \
-                     does not manage it any more.",
+                    format!(
+                        "{} was removed from the state, not deleted",
+                        self.declaration.type_name
+                    ),
+                    "The provider does not delete objects of this resource type. The object \
+                     still exists in the API, and Terraform no longer manages it.",
                 );
                 Ok(())
             }
@@ -39,8 +42,8 @@ impl RestResource {
             }
             (OnDestroy::Delete | OnDestroy::Error, None) | (OnDestroy::Error, Some(_)) => {
                 Err(Failure::new(
-                    "The API has no operation that deletes such an object. Use `terraform state \
-                     rm` to have it forgotten.",
+                    "The API cannot delete objects of this resource type. To stop managing the \
+                     object, remove it from the state with `terraform state rm`.",
                 ))
             }
             (OnDestroy::Delete, Some(delete)) => {
@@ -83,9 +86,9 @@ impl RestResource {
         let binding = self.declaration.binding;
         if binding.on_destroy == OnDestroy::Error {
             return Err(Failure::new(
-                "The provider does not destroy such an object. To have Terraform forget it, write a \
-                 `removed` block with `lifecycle { destroy = false }`, or use `terraform state rm`; \
-                 the object then stays in the API as it is.",
+                "The provider does not destroy objects of this resource type. To stop managing \
+                 the object and leave it in the API, use a `removed` block with `lifecycle { \
+                 destroy = false }`, or run `terraform state rm`.",
             ));
         }
         let name = binding.protected_by;
@@ -96,8 +99,8 @@ impl RestResource {
         Err(Failure::of_attribute(
             name,
             format!(
-                "The object is protected. Set `{name} = false` and apply that first; then it can be \
-                 destroyed or replaced."
+                "The object is protected from deletion. Set `{name} = false` and apply that \
+                 change before you destroy or replace it."
             ),
         ))
     }

@@ -71,7 +71,10 @@ impl RestResource {
         let accepted = match exchange.call(read, arguments, None).await? {
             gone @ Reply::Gone(_) => return Ok(gone),
             reply => reply.accepted().map_err(|failure| {
-                failure.and("The object is read before it is changed; nothing has been changed.")
+                failure.and(
+                    "The provider must read the object before updating it. Nothing was \
+                    changed.",
+                )
             })?,
         };
         let json = exchange.json(read, &accepted, self.declaration.attributes)?;
@@ -80,8 +83,8 @@ impl RestResource {
             .and_then(|json| response::unwrap(json, read.unwraps));
         let Some(current @ Json::Object(_)) = current else {
             return Err(Failure::new(format!(
-                "The answer to {} holds no object that could be sent back with the change, so \
-                 nothing has been changed.",
+                "{} returned no object, and the provider needs the current object to build the \
+                 update. Nothing was changed. Report this to the provider's maintainer.",
                 accepted.call
             )));
         };

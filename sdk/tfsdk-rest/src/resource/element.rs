@@ -31,7 +31,8 @@ impl RestResource {
     ) -> Result<Reply, Failure> {
         let Some(read) = &self.declaration.binding.read else {
             return Err(Failure::new(
-                "Nothing reads what the object is part of. This is a mistake in the provider.",
+                "The resource has no operation to read its parent object. This is a bug in the \
+                 provider; report it to the provider's maintainer.",
             ));
         };
         let mut request = exchange.request(write, arguments, None)?;
@@ -44,13 +45,16 @@ impl RestResource {
                 Reply::Gone(failure) => match intent {
                     Intent::Take => return Ok(Reply::Gone(failure)),
                     Intent::Put(_) => {
-                        return Err(failure.and(
-                            "The object would be part of that, so nothing has been changed.",
-                        ));
+                        return Err(
+                            failure.and("The parent object does not exist. Nothing was changed.")
+                        );
                     }
                 },
                 reply => reply.accepted().map_err(|failure| {
-                    failure.and("It is read before it is changed; nothing has been changed.")
+                    failure.and(
+                        "The provider must read the parent object before updating it. \
+                        Nothing was changed.",
+                    )
                 })?,
             };
             let json = exchange.json(read, &accepted, self.declaration.attributes)?;
@@ -60,8 +64,8 @@ impl RestResource {
             });
             let Some(mut parent @ Json::Object(_)) = parent else {
                 return Err(Failure::new(format!(
-                    "The answer to {} holds no object that could be written back, so nothing has been \
-                     changed.",
+                    "{} returned no parent object to update. Nothing was changed. Report this to \
+                     the provider's maintainer.",
                     accepted.call
                 )));
             };
@@ -78,8 +82,8 @@ impl RestResource {
                 Reply::Refused(_, Refusal::Conflict | Refusal::Stale) if tries == 1 => continue,
                 Reply::Refused(failure, Refusal::Conflict | Refusal::Stale) => {
                     Err(failure.and(&format!(
-                        "{} was read, changed and written twice, and both times something else had \
-                         changed it meanwhile. Nothing has been changed; apply again.",
+                        "The provider tried twice to update {}, and another client changed it \
+                         each time. Nothing was changed. Apply again.",
                         accepted.call.trim_start_matches("GET ")
                     )))
                 }
@@ -110,10 +114,11 @@ impl RestResource {
         let which = find::described(exchange, &wanted);
         let call = &accepted.call;
         let is_new = matches!(intent, Intent::Put(content) if content.phase == Phase::Create);
-        let gone = || Failure::new(format!("{call} answers no element with {which}."));
+        let gone = || Failure::new(format!("{call} returned no element with {which}."));
         let intended = |current: Option<&Json>| match intent {
             _ if is_new && current.is_some() => Err(Failure::new(format!(
-                "{call} answers an element with {which} already. Import it instead of creating it."
+                "An element with {which} already exists in the response to {call}. Import it \
+                 instead of creating it."
             ))),
             Intent::Put(content) => element_body(attributes, content, current).map(Some),
             Intent::Take => Ok(None),
@@ -131,8 +136,9 @@ impl RestResource {
                     }
                     (Some(_), Some(_)) => {
                         return Err(Failure::new(format!(
-                            "{call} answers several elements with {which}, so it is not known \
-                             which one is meant. Nothing has been changed."
+                            "{call} returned several elements with {which}, so the provider \
+                             cannot identify the one to change. Nothing was changed. Remove the \
+                             duplicates in the API."
                         )));
                     }
                 }
@@ -157,7 +163,8 @@ impl RestResource {
             }
             _ => {
                 return Err(Failure::new(format!(
-                    "The answer to {call} has no {} at `{}`, so nothing has been changed.",
+                    "The response to {call} has no {} at `{}`. Nothing was changed. Report this \
+                     to the provider's maintainer.",
                     read.entries.map_or("list", |_| "map"),
                     element.at
                 )));

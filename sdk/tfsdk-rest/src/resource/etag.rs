@@ -46,9 +46,9 @@ pub(super) fn explained(reply: Reply, operation: &Operation) -> Reply {
             Some(IfMatch::Field(name)),
         ) => {
             let failure = failure.and(&format!(
-                "The change was meant for the version that Terraform read last (`{name}`), and nothing \
-                 was overwritten. If somebody else has changed the object since, plan again to see \
-                 what it is like now, then apply."
+                "The update applies only to the version that Terraform last read (`{name}`), so \
+                 nothing was overwritten. If the object has changed since, run `terraform plan` \
+                 to review the changes, then apply again."
             ));
             Reply::Refused(failure, refusal)
         }
@@ -134,7 +134,9 @@ impl RestResource {
             Ok(None) if is_update => return Recovery::Failed(failure),
             Ok(None) => return Recovery::Done(Reply::Gone(failure)),
             Err(error) => {
-                return Recovery::Failed(failure.and(&format!("Reading it again failed: {error}")));
+                return Recovery::Failed(
+                    failure.and(&format!("Reading the object again failed: {error}")),
+                );
             }
         };
         if may_be_applied && self.is_applied(operation, content, &current) {
@@ -246,9 +248,9 @@ impl RestResource {
         match tag::is_missing(operation, &self.tag) {
             false => Ok(()),
             true => Err(Failure::new(format!(
-                "The answer to {} has no `ETag`, by which a change names the version that it is meant \
-                 for, so nothing was changed. If the API has none, the provider's mapping must say \
-                 `etag: never`.",
+                "{} returned no `ETag` header, which the provider needs for `If-Match`. Nothing \
+                 was changed. If the API does not send ETags, the provider's maintainer must set \
+                 `etag: never` in the mapping.",
                 read.call
             ))),
         }

@@ -53,7 +53,7 @@ pub(super) fn wanted<'a>(
         let value = value.filter(|value| !value.is_null()).ok_or_else(|| {
             Failure::of_attribute(
                 name,
-                format!("The value of `{name}`, by which the object is found, is missing."),
+                format!("The provider needs `{name}` to find the object, but it has no value."),
             )
         })?;
         Ok(Wanted {
@@ -130,7 +130,7 @@ impl RestResource {
             [] => match elements.unread() {
                 None => Ok(Lookup::Absent),
                 Some(unread) => Err(Failure::new(format!(
-                    "{unread} None of those that were read has {}, so it is not known whether the \
+                    "{unread} None of the objects read has {}, so it is not known whether the \
                      object exists.",
                     described(exchange, &wanted)
                 ))),
@@ -157,7 +157,8 @@ impl RestResource {
             named.push(format!("{} more", count - found.len()));
         }
         Failure::new(format!(
-            "{call} lists {count} objects with {}, so it is not known which one is meant: {}.",
+            "{call} lists {count} objects with {}, but the resource must match exactly one: {}. \
+             Rename or delete the duplicates in the API.",
             described(exchange, wanted),
             named.join("; ")
         ))
@@ -176,7 +177,7 @@ impl RestResource {
             })
             .collect();
         match ids.is_empty() {
-            true => format!("the one at {}", element.at),
+            true => format!("the object at {}", element.at),
             false => ids.join(" and "),
         }
     }

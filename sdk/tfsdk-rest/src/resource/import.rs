@@ -39,7 +39,9 @@ impl RestResource {
         }
         let exchange = self.exchange(self.client()?, request.context, Known::nothing());
         let Some(decoded) = self.fetch(&exchange, &response.state).await? else {
-            return Err(Failure::new("The API has no such object."));
+            return Err(Failure::new(
+                "The object to import does not exist in the API.",
+            ));
         };
         fitting(&exchange, &decoded)?;
         let attributes = self.declaration.attributes;
@@ -221,7 +223,7 @@ fn parse(resource: &Resource, template: &str, id: &str) -> Result<Vec<(String, V
 fn wrong_form(template: &str, id: &str) -> Failure {
     let form = template.replace('{', "<").replace('}', ">");
     Failure::new(format!(
-        "The id must have the form {form}, with a value for each part, but is \"{}\".",
+        "The import ID must have the format {form}, with a value for each part, but is \"{}\".",
         one_line(id, 200)
     ))
 }

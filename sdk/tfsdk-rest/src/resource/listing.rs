@@ -135,7 +135,10 @@ impl RestListResource {
             let element = match elements.next().await? {
                 Found::Element(element) => element,
                 Found::Gone(failure) => {
-                    return Err(failure.and("There is no such list; check the configuration."));
+                    return Err(failure.and(
+                        "The collection was not found. Check the arguments of \
+                        the `list` block.",
+                    ));
                 }
                 Found::End => break,
             };
@@ -156,7 +159,7 @@ impl RestListResource {
         }
         if let Some(unread) = elements.unread() {
             let mut diagnostics = Diagnostics::new();
-            diagnostics.warning("There are more objects than were read", unread);
+            diagnostics.warning("Incomplete list", unread);
             let _ = results.report(diagnostics).await;
         }
         unsound.map_or(Ok(()), Err)
@@ -225,7 +228,8 @@ impl RestListResource {
         let identity = super::named::of_state(declaration, &state);
         if identity.is_null() {
             return Err(Failure::new(format!(
-                "An element of the response lacks part of its identity ({}).",
+                "A listed object lacks part of its identity ({}). Report this to the provider's \
+                 maintainer.",
                 names.join(", ")
             )));
         }

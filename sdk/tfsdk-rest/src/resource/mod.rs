@@ -55,14 +55,14 @@ use tfsdk::schema::Schema;
 use tfsdk::timeouts::Operation;
 use tfsdk::{AttributePath, Value};
 
-/// One kind of managed resource, as declared.
+/// A managed resource type that is defined by a [`declaration::Resource`].
 #[derive(Clone, Copy, Debug)]
 pub struct RestResourceType {
     declaration: &'static declaration::Resource,
 }
 
 impl RestResourceType {
-    /// The kind that `declaration` describes.
+    /// Creates the resource type from its declaration.
     pub fn new(declaration: &'static declaration::Resource) -> Self {
         Self { declaration }
     }
@@ -91,7 +91,7 @@ impl ResourceType<Client> for RestResourceType {
     }
 }
 
-/// Acts on the objects of one kind.
+/// Plans, creates, reads, updates, deletes and imports the objects of a [`RestResourceType`].
 #[derive(Clone, Debug)]
 pub struct RestResource {
     declaration: &'static declaration::Resource,
@@ -105,8 +105,8 @@ impl RestResource {
     fn client(&self) -> Result<&Client, Failure> {
         self.client.as_deref().ok_or_else(|| {
             Failure::new(
-                "The provider has not been configured, so its API cannot be called. This is a \
-                 mistake in the provider.",
+                "The provider is not configured, so it cannot send requests to the API. This is \
+                 a bug in the provider; report it to the provider's maintainer.",
             )
         })
     }

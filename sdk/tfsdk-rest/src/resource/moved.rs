@@ -28,12 +28,12 @@ impl RestResource {
         for (name, planned, answered) in &other {
             put(state, name, answered.clone());
             let (planned, answered) = (exchange.shown(planned), exchange.shown(answered));
-            moves.push(format!("`{name}` was {planned} and is {answered}"));
+            moves.push(format!("`{name}` was {planned} and is now {answered}"));
         }
         let name = other[0].0;
         Err(Failure::new(format!(
-            "The change was accepted, and the object has another id since: {}. The state has the new \
-             one. The provider's mapping must say that this happens: `attributes: {{{name}: \
+            "The update was accepted and changed the object's ID: {}. The state has the new ID. \
+             The provider's maintainer must declare this in the mapping: `attributes: {{{name}: \
              {{volatile: true}}}}`.",
             moves.join(" and ")
         )))

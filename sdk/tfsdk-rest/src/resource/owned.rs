@@ -68,7 +68,10 @@ impl RestResource {
             return Ok(None);
         }
         let found = self.fetch(exchange, arguments).await.map_err(|failure| {
-            failure.and("The object is read before it is changed; nothing has been changed.")
+            failure.and(
+                "The provider must read the object before updating it. Nothing was \
+                changed.",
+            )
         })?;
         let Some(current) = found else {
             return Ok(None);

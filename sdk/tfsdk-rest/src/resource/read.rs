@@ -112,7 +112,8 @@ impl RestResource {
             }
             Some(decoded) => Ok(Lookup::Found(decoded)),
             None => Err(Failure::new(format!(
-                "{} was answered with nothing, although it should return the object.",
+                "{} returned an empty response instead of the object. If this persists, report \
+                 it to the provider's maintainer.",
                 accepted.call
             ))),
         }

@@ -124,8 +124,8 @@ impl RestResource {
             diagnostics.warning(
                 "The API keeps values that are not configured",
                 format!(
-                    "`{}` has values from before the import that the API does not remove. From now on they count \
-                     as set by the server, and plans do not show them.",
+                    "`{}` has values from before the import that the API does not remove. The \
+                     provider now treats them as set by the server, and plans do not show them.",
                     attribute.name
                 ),
             );
@@ -208,15 +208,16 @@ impl RestResource {
         let is_removed = prior.is_some() && plan.is_none();
         let (summary, cause) =
             match is_removed || written.requests.iter().any(|request| request.has(path)) {
-                true => ("The API has not taken a value as planned", ""),
+                true => ("The API did not store a value as planned", ""),
                 false => (
                     "The API has a value that was not planned",
-                    " The request did not have the value, so the API has set it by itself.",
+                    " The request did not include the value, so the API set it.",
                 ),
             };
         let finding = Finding::of(self.declaration, difference, config.is_some());
         let detail = format!(
-            "`{}` was planned as {planned}, but the API returns {returned}.{cause} The next refresh shows what the API has.\n\n{}",
+            "`{}` was planned as {planned}, but the API returns {returned}.{cause} The next \
+             refresh shows the API's value.\n\n{}",
             exchange.shown_text(&path.to_string()),
             finding.advice(self.declaration)
         );

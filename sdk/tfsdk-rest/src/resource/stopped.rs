@@ -39,8 +39,8 @@ impl RestResource {
         }
         response.created(state);
         Err(Failure::new(
-            "Terraform was asked to stop before the calls that complete the object. It is stored as \
-             tainted, so that the next apply makes it anew.",
+            "Terraform was interrupted before the provider sent the requests that complete the \
+             new object. The resource is saved as tainted, so the next apply replaces it.",
         ))
     }
 
@@ -67,8 +67,8 @@ impl RestResource {
         match due.is_empty() {
             true => Ok(()),
             false => Err(Failure::new(format!(
-                "The change was accepted, but Terraform was asked to stop before {} was called. The next \
-                 plan shows the values that are still to be set.",
+                "The update was accepted, but Terraform was interrupted before the provider \
+                 called {}. The next plan shows the remaining changes.",
                 due.join(" and ")
             ))),
         }

@@ -84,8 +84,9 @@ impl RestResource {
             let done = self.finished(Step::Create, exchange, reply, created).await;
             done.map_err(|failure| {
                 failure.and(&match given.as_slice() {
-                    [] => "The object exists, but this step is still to be done.".to_owned(),
-                    names => format!("The object exists, but {} not set yet.", are(names)),
+                    [] => "The object was created, but this follow-up request did not complete."
+                        .to_owned(),
+                    names => format!("The object was created, but {} not set yet.", are(names)),
                 })
             })?;
             followed = true;
@@ -133,7 +134,8 @@ impl RestResource {
             let undone = |failure: Failure| match names.as_slice() {
                 [] => failure,
                 names => failure.and(&format!(
-                    "What was changed before that call is changed; {} not.",
+                    "Any earlier requests of this update succeeded, but {} not updated. Apply \
+                     again to retry.",
                     are(names)
                 )),
             };
@@ -147,7 +149,10 @@ impl RestResource {
                     *state = truth(done + 1);
                     underway.remember(private);
                     let failure = trouble.failure();
-                    return Err(failure.and("The change was accepted and may still happen."));
+                    return Err(failure.and(
+                        "The update was accepted and may still complete. The \
+                        next plan shows any remaining changes.",
+                    ));
                 }
             }
         }
@@ -168,7 +173,10 @@ impl RestResource {
                 reply => {
                     let done = self.finished(Step::Delete, exchange, reply, known).await;
                     done.map_err(|failure| {
-                        failure.and("It goes before the deletion, so the object is still there.")
+                        failure.and(
+                            "This request must succeed before the deletion, so the \
+                            object was not deleted.",
+                        )
                     })?;
                 }
             }
@@ -195,8 +203,9 @@ impl RestResource {
         }
         failed.map_or(Ok(()), |failure| {
             Err(failure.and(
-                "The object itself is deleted. The next plan forgets it, and nothing makes this call \
-                 then: see to it in the API.",
+                "The object was deleted, but this follow-up request failed. The next plan \
+                 removes the resource from the state and does not retry the request, so complete \
+                 that step in the API yourself.",
             ))
         })
     }

@@ -34,8 +34,8 @@ pub(super) async fn take(name: &str, context: &Context) -> Result<Turn, Failure>
     tokio::select! {
         biased;
         () = context.cancelled() => Err(Failure::new(format!(
-            "Nothing was changed because {} while something else was at work on the same thing. Apply \
-             again.",
+            "Nothing was changed because {} while the provider was waiting for another change to \
+             the same object or its parent. Apply again.",
             why(context)
         ))),
         turns = turns.lock_owned() => Ok(turns),

@@ -22,7 +22,7 @@ pub(super) fn between(
                 Diagnostics::from_error(
                     format!("Cannot upgrade the state of {}", resource.type_name),
                     format!(
-                        "`{}` cannot be brought to version {version} of the schema: {because}. The \
+                        "`{}` cannot be upgraded to schema version {version}: {because}. The \
                          state is unchanged. Correct the value with the previous release of the \
                          provider, or remove the object from the state and import it again.",
                         path_of(*step)
@@ -122,7 +122,7 @@ fn relocate(value: &mut Json, from: &[&str], to: &[&str]) -> Outcome {
         }
         let members = place
             .as_object_mut()
-            .ok_or("its new place is not in an object")?;
+            .ok_or("its new parent is not an object")?;
         place = members.entry((*name).to_owned()).or_default();
     }
     *place = moved;
@@ -136,7 +136,7 @@ fn take(value: &mut Json, path: &[&str]) -> Result<Json, &'static str> {
         (Json::Object(all), [name, rest @ ..]) => all
             .get_mut(*name)
             .map_or(Ok(Json::Null), |inner| take(inner, rest)),
-        _ => Err("it is not in a single object"),
+        _ => Err("its parent is not a single object"),
     }
 }
 
@@ -175,7 +175,7 @@ fn number(text: &str) -> Result<Json, &'static str> {
 
 fn integer(text: &str) -> Result<Json, &'static str> {
     match number(text)? {
-        Json::Number(number) if !number.is_integer() => Err("it is not a whole number"),
+        Json::Number(number) if !number.is_integer() => Err("it is not an integer"),
         whole => Ok(whole),
     }
 }

@@ -82,7 +82,7 @@ pub(super) fn knows_form(
             path: path.clone(),
             pointer: at.to_owned(),
             what: format!(
-                "is {} of a form that this provider does not know",
+                "is {} that matches no variant known to this provider",
                 found(json)
             ),
             weight: Weight::OtherForm,
@@ -216,12 +216,12 @@ fn scalar(kind: &Kind, json: &Json) -> Option<Value> {
 
 fn wanted(kind: &Kind) -> &'static str {
     match kind {
-        Kind::String => "text",
-        Kind::Integer => "a whole number",
+        Kind::String => "a string",
+        Kind::Integer => "an integer",
         Kind::Number => "a number",
         Kind::Boolean => "true or false",
         Kind::Json => "JSON",
-        Kind::Scalar(_) => "a single value",
+        Kind::Scalar(_) => "a string, number or boolean",
         Kind::Dynamic => "a value",
         Kind::List(_) | Kind::Set(_) => "an array",
         Kind::Map(_) | Kind::Object(_) => "an object",
@@ -234,8 +234,8 @@ fn found(json: &Json) -> String {
         Json::Null => "null".to_owned(),
         Json::Bool(value) => value.to_string(),
         Json::Number(number) => format!("the number {number}"),
-        Json::String(_) => "text".to_owned(),
-        Json::Array(elements) => format!("an array of {}", elements.len()),
+        Json::String(_) => "a string".to_owned(),
+        Json::Array(elements) => format!("an array of length {}", elements.len()),
         Json::Object(_) => "an object".to_owned(),
     }
 }

@@ -47,7 +47,7 @@ impl Misfit {
             false => format!("`{}`", self.path),
         };
         let text = format!(
-            "The API's answer does not fit its own description: {subject} (at {}) {}.",
+            "The API response does not match the provider's schema: {subject} (at {}) {}.",
             if self.pointer.is_empty() {
                 "/"
             } else {
@@ -229,7 +229,7 @@ pub(crate) fn decode(attributes: &'static [Attribute], json: &Json, base: &str) 
             misfits.push(Misfit {
                 path: root.clone(),
                 pointer: format!("{base}{pointer}"),
-                what: "is another kind of object than this resource stands for".to_owned(),
+                what: "has a type that this resource does not manage".to_owned(),
                 weight: Weight::OtherForm,
             });
         }

@@ -159,7 +159,9 @@ pub(crate) fn sign_of_more(answer: &Answer, json: &Json, read: usize) -> Option<
     }
     let total = answer.total.as_deref().and_then(|text| text.parse().ok());
     if total.is_some_and(|total: usize| total > read) {
-        return Some("an X-Total-Count header with a greater number".to_owned());
+        return Some(
+            "an X-Total-Count header that exceeds the number of objects returned".to_owned(),
+        );
     }
     property(json, POINTERS, leads_on)
         .or_else(|| property(json, MORE, |flag| is_true(flag) == Some(true)))

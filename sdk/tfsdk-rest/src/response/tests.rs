@@ -105,19 +105,19 @@ fn what_does_not_fit_is_named() {
             r#"{"id": "many"}"#,
             "id",
             "/id",
-            "a whole number, but is text",
+            "an integer, but is a string",
         ),
         (
             r#"{"id": 1.5}"#,
             "id",
             "/id",
-            "a whole number, but is the number 1.5",
+            "an integer, but is the number 1.5",
         ),
         (
             r#"{"owner": []}"#,
             "owner",
             "/owner",
-            "an object, but is an array of 0",
+            "an object, but is an array of length 0",
         ),
         (
             r#"{"owner": {"age": {}}}"#,
@@ -129,7 +129,7 @@ fn what_does_not_fit_is_named() {
             r#"{"tags": ["a", ["b"]]}"#,
             "tags[1]",
             "/tags/1",
-            "text, but is an array of 1",
+            "a string, but is an array of length 1",
         ),
         (
             r#"{"metadata": {"labels": {"team": []}}}"#,

@@ -318,13 +318,13 @@ impl Walk {
             return Ok(Next::End);
         }
         Err(Stuck(if !self.places.insert(place) {
-            "says that the list goes on where it has been read already".to_owned()
+            "links to a page that was already read".to_owned()
         } else if is_repeated {
-            "has the same objects again, although the list should go on".to_owned()
+            "repeats the objects of an earlier page".to_owned()
         } else if self.empty_pages >= MOST_EMPTY_PAGES {
-            format!("says that the list goes on, after {MOST_EMPTY_PAGES} empty pages in a row")
+            format!("still links to a next page after {MOST_EMPTY_PAGES} consecutive empty pages")
         } else if self.pages >= MOST_PAGES {
-            format!("says that the list goes on, after {MOST_PAGES} pages")
+            format!("still links to a next page after {MOST_PAGES} pages")
         } else {
             return Ok(next);
         }))
@@ -341,14 +341,17 @@ impl Walk {
         match flag {
             _ if self.metadata.more != Some(true) => {}
             "" if is_whole => {}
-            "" => return Some("a flag for more objects".to_owned()),
+            "" => return Some("a flag that indicates more objects".to_owned()),
             flag => return Some(format!("`{flag}`")),
         }
         if is_whole && total.is_empty() {
             return None;
         }
         if let Some(total) = self.expected.filter(|total| *total > self.read) {
-            return Some(format!("a total of {total} and {} objects", self.read));
+            return Some(format!(
+                "a total of {total} but the list ended after {} objects",
+                self.read
+            ));
         }
         let pages = self
             .expected_pages

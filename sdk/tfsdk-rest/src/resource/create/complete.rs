@@ -37,8 +37,8 @@ impl RestResource {
         if may_be_foreign {
             response.created(Value::Null);
             return Err(trouble.failure().and(&format!(
-                "Nothing is stored, because an object with this id{} may belong to someone else. If \
-                 there is one, import it to manage it.",
+                "The resource was not saved in the state, because an object with this ID{} may \
+                 belong to someone else. If that object exists, import it to manage it.",
                 self.told(creation.exchange, state)
             )));
         }
@@ -79,7 +79,10 @@ impl RestResource {
         };
         let reply = self.send_update(exchange, update, created, content).await?;
         let unset = |failure: Failure| {
-            failure.and("The object exists, but what only an update can set is not set yet.")
+            failure.and(
+                "The object was created, but the arguments that require a follow-up \
+                update are not set yet.",
+            )
         };
         let accepted = reply.accepted().map_err(unset)?;
         let underway = self.underway(Step::Update, exchange, &accepted, created);

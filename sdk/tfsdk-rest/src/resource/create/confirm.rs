@@ -217,9 +217,10 @@ impl RestResource {
             return Ok(());
         }
         let failure = Failure::new(format!(
-            "The API created the object under another id{} than the configured one{}. It is stored as \
-             tainted under the API's id, so that destroying it works. If the API assigns ids, leave `{}` \
-             out, or add `id: {}` to this resource in the provider's mapping.",
+            "The API created the object with an ID{} that differs from the configured one{}. The \
+             resource is saved as tainted with the API's ID, so Terraform can destroy it. If the \
+             API assigns IDs, remove `{}` from the configuration, or ask the provider's \
+             maintainer to add `id: {}` to this resource's mapping.",
             self.told(exchange, &found.state),
             self.told(exchange, &object.state),
             evidence.name,
@@ -236,9 +237,9 @@ impl RestResource {
         evidence: Option<&Evidence>,
     ) -> Failure {
         Failure::new(format!(
-            "{} was accepted, but reading the object back says that it does not exist{}. If that id is \
-             wrong, Terraform cannot destroy the object{}: {LOOK}. {} If reads lag behind writes, add \
-             `consistency: {{read_retry: 1m}}` instead.",
+            "{} was accepted, but the API reports that the new object{} does not exist. If that \
+             ID is wrong, Terraform cannot destroy the object{}: {LOOK}. {} If reads lag behind \
+             writes, the mapping needs `consistency: {{read_retry: 1m}}` instead.",
             creation.accepted.call,
             self.told(creation.exchange, state),
             self.label(creation),
@@ -248,8 +249,8 @@ impl RestResource {
 
     fn read_another(&self, creation: &Creation<'_>, state: &Value, evidence: &Evidence) -> Failure {
         Failure::new(format!(
-            "{} was accepted, but its id{} reads a different object, which is left alone. The new object \
-             probably exists{}: {LOOK}. {}",
+            "{} was accepted, but the returned ID{} belongs to a different object, which the \
+             provider did not change. The new object probably exists{}: {LOOK}. {}",
             creation.accepted.call,
             self.told(creation.exchange, state),
             self.label(creation),
@@ -295,8 +296,9 @@ impl RestResource {
                 )
             });
         format!(
-            "In the provider's mapping, say where the id of {} is: {}`id: ATTRIBUTE`, `id: /POINTER`, \
-             `id: header:NAME` or `find: {{where: {{PROPERTY: ATTRIBUTE}}}}`.",
+            "The provider's maintainer can specify the ID of {} in the mapping: {}`id: \
+             ATTRIBUTE`, `id: /POINTER`, `id: header:NAME` or `find: {{where: {{PROPERTY: \
+             ATTRIBUTE}}}}`.",
             self.declaration.type_name,
             lines.collect::<String>()
         )

@@ -80,7 +80,8 @@ impl RestResource {
                         && self.is_unavailable(exchange, plan).await =>
                 {
                     return Err(failure.and(
-                        "Nothing was created, because it could overwrite an existing object.",
+                        "Nothing was created, because the provider could not check whether the \
+                         request would overwrite an existing object.",
                     ));
                 }
                 // APIs refuse to read a missing object with 400, 403 and even 500.
@@ -94,8 +95,9 @@ impl RestResource {
                 .map_or(Before::Vacant, Before::Namesake));
         };
         Err(Failure::new(format!(
-            "The object exists already{}, and creating it could overwrite it. Import it to manage it, or \
-             delete it first. If such objects always exist, the provider's mapping needs `on_conflict: adopt`.",
+            "The object already exists{}, and creating it could overwrite it. Import it to \
+             manage it, or delete it first. If such objects always exist, the provider's \
+             maintainer can set `on_conflict: adopt` in the mapping.",
             self.told(exchange, &self.known(plan, &existing))
         )))
     }
@@ -152,9 +154,9 @@ impl RestResource {
             return Ok(());
         }
         Err(Failure::new(format!(
-            "{} was accepted, but the only such object{} existed already, and may have been changed. \
-             Terraform does not manage it; import it to do so. With `on_conflict: error` in the provider's \
-             mapping, the request is not sent.",
+            "{} was accepted, but the only matching object{} already existed, and the request \
+             may have changed it. Import it to manage it with Terraform. The provider's \
+             maintainer can prevent such requests with `on_conflict: error` in the mapping.",
             creation.accepted.call,
             self.told(creation.exchange, state)
         )))
@@ -202,17 +204,21 @@ impl RestResource {
             .await
             .map_err(|failure| {
                 failure.and(&format!(
-                "The object{which} existed before and was to be adopted. Terraform does not manage \
-                 it; applying again tries again."
-            ))
+                    "The object{which} already exists, and the provider could not adopt it. It is \
+                 not in the state. Apply again to retry."
+                ))
             })?;
         response.private = updated.private;
         response.diagnostics.extend(updated.diagnostics);
         response.diagnostics.warning(
-            format!("{} was adopted, not made", self.declaration.type_name),
             format!(
-                "There was such an object already{which}. It has been changed to what is configured, \
-                 and Terraform manages it from now on: destroying the resource destroys it."
+                "{} was adopted instead of created",
+                self.declaration.type_name
+            ),
+            format!(
+                "The object{which} already existed, and the provider updated it to match the \
+                 configuration. Terraform now manages it: destroying the resource destroys the \
+                 object."
             ),
         );
         response.created(updated.state);
@@ -275,8 +281,9 @@ impl RestResource {
         match names.is_empty() {
             true => Ok(()),
             false => Err(Failure::new(format!(
-                "There is such an object already{which}, but with another {}, which cannot be \
-                 changed, so it is not adopted. Configure what it has, or delete it first.",
+                "The object{which} already exists, but the provider cannot adopt it: it differs \
+                 in {}, which cannot be updated. Change the configuration to match the object, \
+                 or delete the object first.",
                 names.join(" and ")
             ))),
         }

@@ -234,15 +234,18 @@ impl RestResource {
         let fate = match self.find_made(exchange, &there).await? {
             Some(decoded) => {
                 fitting(exchange, &decoded)?;
-                "is stored under that id"
+                "is saved as tainted with the API's ID"
             }
-            None => "is stored under that id, although reading it by that finds nothing either yet",
+            None => {
+                "is saved as tainted with the API's ID, although the API does not find the \
+                object by that ID yet either"
+            }
         };
         Err(Failure::new(format!(
-            "The object was to be made with {planned}, but the API has made it with {answered}, and \
-             does not find it by what was planned. It {fate}. Write {answered} in the configuration, \
-             as the API spells it; then `terraform untaint` keeps the object, and without that it \
-             is made anew."
+            "The plan has {planned}, but the API created the object with {answered} and does not \
+             find it by the planned value. The resource {fate}. Set {answered} in the \
+             configuration, then run `terraform untaint` to keep the object. Otherwise the next \
+             apply replaces it."
         )))
     }
 
@@ -258,15 +261,16 @@ impl RestResource {
             exchange, accepted, ..
         } = creation;
         let answered = format!(
-            "{} was answered {}",
+            "{} returned {}",
             accepted.call,
             accepted.answer.status_text()
         );
         let (which, fix) = (self.label(creation), self.mapping_help(exchange, evidence));
         if let Some(why) = unusable.body {
             return Failure::new(format!(
-                "{answered}, but the answer cannot be used, so it is not known whether the object \
-                 exists now{which}. If it does, Terraform does not manage it: {LOOK}. {why}"
+                "{answered}, but the provider cannot use the response, so it is not known \
+                 whether the object was created{which}. If it was, Terraform does not manage it: \
+                 {LOOK}. {why}"
             ));
         }
         let names: Vec<_> = self
@@ -274,13 +278,16 @@ impl RestResource {
             .iter()
             .map(|name| format!("`{name}`"))
             .collect();
-        let found = unusable
-            .ids
-            .iter()
-            .map(|(name, id)| format!(" (it has {} as `{name}`)", exchange.shown(id)));
+        let found = unusable.ids.iter().map(|(name, id)| {
+            format!(
+                " (`{name}` is {}, which is not a usable ID)",
+                exchange.shown(id)
+            )
+        });
         Failure::new(format!(
-            "{answered}, but the answer does not tell {}{}, by which the object is read. The object \
-             probably exists{which}, and Terraform does not manage it: {LOOK}. {fix}",
+            "{answered}, but the response lacks {}{}, which the provider needs to read the \
+             object. The object probably exists{which}, but Terraform does not manage it: \
+             {LOOK}. {fix}",
             names.join(" and "),
             found.collect::<String>()
         ))
@@ -297,8 +304,8 @@ struct Unusable {
 /// A create was accepted, its answer does not tell the id, and looking for the object has failed.
 fn unfound(accepted: &Accepted, why: &Failure) -> Failure {
     Failure::new(format!(
-        "{} was answered {}, so the object probably exists, but the answer does not tell its id, \
-         and looking for it has failed: {why} Terraform does not manage the object: {LOOK}.",
+        "{} returned {}, so the object probably exists, but the response lacks its ID and the \
+         search for it failed: {why} Terraform does not manage the object: {LOOK}.",
         accepted.call,
         accepted.answer.status_text()
     ))

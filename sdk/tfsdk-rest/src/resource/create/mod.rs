@@ -56,7 +56,8 @@ impl RestResource {
         let binding = self.declaration.binding;
         let Some(create) = &binding.create else {
             return Err(Failure::new(
-                "The API has no operation that makes such an object. Import an existing one.",
+                "The API cannot create objects of this resource type. Import an existing object \
+                 instead.",
             ));
         };
         let exchange = self.exchange(
@@ -125,10 +126,10 @@ impl RestResource {
                 {
                     return Ok(None);
                 }
-                Err(failure.and("If the object exists already, import it instead of creating it."))
+                Err(failure.and("If the object already exists, import it instead of creating it."))
             }
             Reply::Refused(failure, Refusal::Fault) => Err(failure.and(&format!(
-                "The API may have made the object all the same: {LOOK}."
+                "The API may have created the object despite the error: {LOOK}."
             ))),
             reply => reply.accepted().map(Some),
         }

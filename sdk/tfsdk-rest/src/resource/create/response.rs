@@ -53,7 +53,7 @@ impl RestResource {
         match (objects.len(), objects.pop()) {
             (1, object) => Ok(object),
             (found, _) => Err(Failure::new(format!(
-                "The answer to {} is a list of {}, of which {} what was planned.",
+                "{} returned a list of {} elements, of which {} the planned values.",
                 accepted.call,
                 elements.len(),
                 match found {

@@ -51,7 +51,7 @@ async fn a_created_object_is_not_lost_in_a_long_answer() {
     assert_eq!(response.state(), None);
     let errors = text(&response.diagnostics);
     assert!(
-        errors.contains("not known whether the object exists now")
+        errors.contains("not known whether the object was created")
             && errors.contains("more than 8 MiB"),
         "{errors}"
     );
@@ -163,8 +163,9 @@ async fn an_id_that_no_path_can_hold_is_none() {
         assert_eq!(response.state(), None, "{useless:?}");
         let errors = text(&response.diagnostics);
         assert!(
-            errors.contains(&format!("(it has \"{useless}\" as `id`)"))
-                && errors.contains("The object probably exists"),
+            errors.contains(&format!(
+                "(`id` is \"{useless}\", which is not a usable ID)"
+            )) && errors.contains("The object probably exists"),
             "{errors}"
         );
         assert_eq!(mock.lines().len(), 1);
@@ -194,7 +195,7 @@ async fn a_server_that_failed_may_have_made_the_object() {
         let front = Front::new(&POSTED, &mock).await;
         let errors = text(&front.create(&north()).await.diagnostics);
         assert_eq!(
-            errors.contains("may have made the object all the same"),
+            errors.contains("may have created the object despite the error"),
             may,
             "{status}: {errors}"
         );

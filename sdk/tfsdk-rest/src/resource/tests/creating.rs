@@ -124,7 +124,7 @@ async fn an_answer_without_id_is_explained() {
     assert_eq!(response.state(), None);
     let errors = text(&response.diagnostics);
     assert!(
-        errors.contains("does not tell `id`") && errors.contains("mapping"),
+        errors.contains("the response lacks `id`") && errors.contains("mapping"),
         "{errors}"
     );
 }
@@ -183,6 +183,6 @@ async fn forgetting_is_a_warning() {
     let mock = Mock::start(|_| answer(500, "")).await;
     let front = Front::new(&BY_PUT, &mock).await;
     let diagnostics = front.delete(&front.object(&[("id", 7.into())])).await;
-    assert!(!diagnostics.has_errors() && text(&diagnostics).contains("forgotten"));
+    assert!(!diagnostics.has_errors() && text(&diagnostics).contains("removed from the state"));
     assert_eq!(mock.lines(), Vec::<String>::new());
 }

@@ -187,12 +187,12 @@ async fn calls_go_before_and_after_a_deletion() {
     ];
     for (refused, status, done, said) in [
         ("nothing", 204, 4, ""),
-        ("POST", 422, 1, "so the object is still there."),
+        ("POST", 422, 1, "so the object was not deleted."),
         ("POST", 404, 4, ""),
         ("DELETE /kettles", 404, 4, ""),
         ("DELETE /kettles", 422, 2, "Cannot delete kiosk_kettle"),
         ("DELETE /lids", 404, 4, ""),
-        ("DELETE /lids", 422, 4, "The object itself is deleted."),
+        ("DELETE /lids", 422, 4, "The object was deleted, but"),
     ] {
         let mock = Mock::start(move |call| match call.line.starts_with(refused) {
             true => answer(status, ""),

@@ -57,7 +57,10 @@ async fn what_exists_is_not_overwritten() {
     let response = front.create(&coupon(10)).await;
     assert_eq!(response.state(), None);
     let messages = text(&response.diagnostics);
-    assert!(messages.contains("already (`code` = \"A\")"), "{messages}");
+    assert!(
+        messages.contains("already exists (`code` = \"A\")"),
+        "{messages}"
+    );
     assert!(messages.contains("Import it"), "{messages}");
     assert_eq!(mock.lines(), ["GET /coupons/A"]);
 }
@@ -108,7 +111,7 @@ async fn what_cannot_become_as_planned_is_left_alone() {
     let response = front.create(&coupon(10)).await;
     assert_eq!(response.state(), None);
     let messages = text(&response.diagnostics);
-    assert!(messages.contains("another `kind`"), "{messages}");
+    assert!(messages.contains("differs in `kind`"), "{messages}");
     assert_eq!(mock.lines(), ["GET /coupons/A"]);
 }
 
@@ -124,7 +127,10 @@ async fn a_failed_change_of_an_adopted_object_taints_nothing() {
     assert_eq!(response.state(), None);
     let messages = text(&response.diagnostics);
     assert!(messages.contains("too much"), "{messages}");
-    assert!(messages.contains("existed before"), "{messages}");
+    assert!(
+        messages.contains("already exists, and the provider could not adopt it"),
+        "{messages}"
+    );
 }
 
 #[tokio::test]

@@ -161,15 +161,19 @@ async fn creating() {
         (HALF_A_HEAD, CLOSED, 1),
         (
             HALF_A_BODY,
-            "it is not known whether the object exists now",
+            "it is not known whether the object was created",
             1,
         ),
         (SERVER_ERROR, "answered 500 Internal Server Error: boom", 1),
-        (NOT_JSON, "it is not known whether the object exists now", 1),
-        (A_PAGE, "it is not known whether the object exists now", 1),
+        (
+            NOT_JSON,
+            "it is not known whether the object was created",
+            1,
+        ),
+        (A_PAGE, "it is not known whether the object was created", 1),
         (
             NOTHING,
-            "does not tell `id`, by which the object is read. The object probably",
+            "lacks `id`, which the provider needs to read the object. The object probably",
             1,
         ),
     ];
@@ -240,7 +244,7 @@ async fn reading() {
         (SERVER_ERROR, "answered 500 Internal Server Error: boom", 1),
         (NOT_JSON, "The answer to GET /stands/n/drinks/7 is", 1),
         (A_PAGE, "it begins with: <html>", 1),
-        (NOTHING, "was answered with nothing", 1),
+        (NOTHING, "returned an empty response", 1),
     ];
     for row in rows {
         let server = Server::start("GET", row.0).await;

@@ -152,7 +152,7 @@ async fn an_older_object_of_the_same_name_is_not_the_new_one() {
             "{messages}"
         );
         assert_eq!(
-            messages.contains("existed already"),
+            messages.contains("already existed"),
             id.is_none(),
             "{messages}"
         );

@@ -223,7 +223,7 @@ async fn of_a_list_the_element_that_fits_is_the_object() {
             }
             None => {
                 assert_eq!(state, None, "{body}");
-                assert!(messages.contains("is a list of"), "{messages}");
+                assert!(messages.contains("returned a list of"), "{messages}");
             }
         }
     }

@@ -128,11 +128,11 @@ async fn an_unknown_form_is_told_and_no_error() {
     assert_eq!(state.attribute("size"), Some(&Value::Null));
     let told = said(&response.diagnostics);
     assert!(
-        told.contains("`alarm` (at /alarm) is an object of a form"),
+        told.contains("`alarm` (at /alarm) is an object that matches no variant"),
         "{told}"
     );
     assert!(
-        told.contains("`size` (at /size) is the number 7 of a form"),
+        told.contains("`size` (at /size) is the number 7 that matches no variant"),
         "{told}"
     );
     assert!(!response.diagnostics.has_errors(), "{told}");

@@ -71,7 +71,7 @@ async fn a_step_that_fails_leaves_the_object_recorded() {
         .await;
     let messages = text(&response.diagnostics);
     assert!(
-        messages.contains("too dear. The object exists, but `price` is not set yet."),
+        messages.contains("too dear. The object was created, but `price` is not set yet."),
         "{messages}"
     );
     let state = response.state().expect("it is there").clone();
@@ -118,7 +118,9 @@ async fn after_a_failed_step_the_state_says_what_was_done() {
         .await;
     let messages = text(&response.diagnostics);
     assert!(
-        messages.contains("taken. What was changed before that call is changed; `title` is not."),
+        messages.contains(
+            "taken. Any earlier requests of this update succeeded, but `title` is not updated."
+        ),
         "{messages}"
     );
     assert_eq!(response.state, drink(&front, 4.into(), "Old"));

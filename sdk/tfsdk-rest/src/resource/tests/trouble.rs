@@ -39,7 +39,7 @@ async fn an_object_is_recorded_although_its_answer_does_not_fit() {
     assert_eq!(id(&response), Some(&7.into()));
     let errors = text(&response.diagnostics);
     assert!(
-        errors.contains("`tags` (at /tags) should be an array, but is text"),
+        errors.contains("`tags` (at /tags) should be an array, but is a string"),
         "{errors}"
     );
 }
@@ -61,7 +61,9 @@ async fn garbage_is_shown_and_changes_nothing() {
     assert_eq!(response.state(), None);
     let errors = text(&response.diagnostics);
     assert!(
-        errors.contains("was answered 200 OK, but the answer cannot be used, so it is not known"),
+        errors.contains(
+            "returned 200 OK, but the provider cannot use the response, so it is not known"
+        ),
         "{errors}"
     );
 }
@@ -73,7 +75,7 @@ async fn empty_answers_to_reading_are_errors() {
     let response = front
         .read(&front.object(&[("id", 7.into()), ("stand", "n".into())]))
         .await;
-    assert!(text(&response.diagnostics).contains("answered with nothing"));
+    assert!(text(&response.diagnostics).contains("returned an empty response"));
     assert!(response.state.is_some());
 }
 

@@ -262,7 +262,8 @@ impl RestResource {
             (Some(found), Main::Called) => self.agreed(exchange, known, found).await.map(Some),
             (Some(found), Main::NotNeeded) => Ok(Some(found)),
             (None, _) => Err(Failure::new(
-                "The change was accepted, but reading the object back says that it does not exist.",
+                "The update was accepted, but the API now reports that the object does not \
+                 exist. Run `terraform plan` to refresh the state.",
             )),
         }
     }
@@ -317,8 +318,8 @@ impl RestResource {
                 Ok(None)
             } else {
                 Err(Failure::new(format!(
-                    "The API has no operation that changes such an object, so {} cannot be \
-                     changed. Replace the object instead, with -replace.",
+                    "The API cannot update objects of this resource type, so {} cannot be \
+                     changed in place. Replace the object with `terraform apply -replace`.",
                     fixed.join(" and ")
                 )))
             };

@@ -38,8 +38,8 @@ impl RestResource {
             return Ok(());
         }
         Err(Failure::new(format!(
-            "Another object has this `{name}` already, so nothing was changed. Choose another value, or \
-             delete that object first."
+            "Another object already has this `{name}`, so nothing was changed. Choose another \
+             value, or delete that object first."
         )))
     }
 
@@ -64,8 +64,9 @@ impl RestResource {
         }
         put(state, name, old);
         Err(Failure::new(format!(
-            "The API accepted the update, but the object still has its old `{name}`. Replace it with \
-             `terraform apply -replace`. The provider's mapping needs `attributes: {{{name}: {{replace: true}}}}`."
+            "The API accepted the update, but the object still has its old `{name}`. Replace it \
+             with `terraform apply -replace`. The provider's maintainer should add `attributes: \
+             {{{name}: {{replace: true}}}}` to the mapping."
         )))
     }
 }

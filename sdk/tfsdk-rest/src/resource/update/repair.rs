@@ -186,7 +186,8 @@ impl RestResource {
         let waited = self.wait(exchange, &underway, known, known).await;
         waited.map_err(|trouble| trouble.failure())?;
         let found = self.fetch(exchange, known).await?;
-        let found = found.ok_or_else(|| Failure::new("The object was not found afterwards."))?;
+        let found =
+            found.ok_or_else(|| Failure::new("The object was not found after the update."))?;
         let found = self.agreed(exchange, known, found).await?;
         fitting(exchange, &found).map(|()| found.value)
     }
@@ -211,7 +212,8 @@ impl Repair {
         match self.kept.as_slice() {
             [] => diagnostics.warning(
                 "The API did not store all values",
-                format!("`{}` differed from the plan, and another update failed: {failure}", self.lost.join("`, `")),
+                format!("`{}` differed from the plan, and a follow-up update failed: \
+                    {failure}\n\nThe next plan shows any remaining changes.", self.lost.join("`, `")),
             ),
             kept => diagnostics.warning(
                 "The API kept removed keys",

@@ -97,7 +97,9 @@ impl Trouble {
     /// As an error of a step that cannot go on later.
     pub(crate) fn failure(self) -> Failure {
         match self {
-            Self::Stopped => Failure::new("Terraform was asked to stop before it was done."),
+            Self::Stopped => {
+                Failure::new("Terraform was interrupted before the operation finished.")
+            }
             Self::Late(failure) | Self::Failed(failure, _) | Self::Fault(failure) => failure,
         }
     }
@@ -246,7 +248,7 @@ impl RestResource {
             let Some(wait) = self.wait_of(*index) else {
                 continue;
             };
-            let what = format!("the operation of {} to be done", self.declaration.type_name);
+            let what = format!("the operation on {} to finish", self.declaration.type_name);
             let patience = patience(what, wait, exchange, asked.take());
             let last = track(exchange, patience, wait, (call, address), None).await?;
             done.presumed |= last.is_none();
@@ -280,7 +282,7 @@ impl RestResource {
                 }
                 Ok(None) => {
                     return Ok(Poll::Done(Err(Trouble::Fault(Failure::new(
-                        "The request was accepted, but reading the object says that it does not \
+                        "The request was accepted, but the API reports that the object does not \
                          exist.",
                     )))));
                 }
@@ -295,15 +297,14 @@ impl RestResource {
                     };
                     let said = message.map(|said| format!(": {}", exchange.shown_text(&said)));
                     let failure = Failure::new(format!(
-                        "The API has accepted the request and then failed to carry it out: `{name}` \
-                         is `{}`{}",
+                        "The request was accepted, but the operation failed: `{name}` is `{}`{}",
                         exchange.shown_text(&state),
                         said.as_deref().unwrap_or(".")
                     ));
                     let trouble = Trouble::Failed(failure, Some(Box::new(decoded)));
                     Ok(Poll::Done(Err(trouble)))
                 }
-                Verdict::Silent => pending(exchange, "still there".to_owned()),
+                Verdict::Silent => pending(exchange, "still exists".to_owned()),
             }
         };
         outcome(
@@ -320,7 +321,7 @@ impl RestResource {
                 let states = wait.done.join("` or `");
                 format!("`{attribute}` of {name} to be `{states}`")
             }
-            _ => format!("{name} to be gone"),
+            _ => format!("{name} to be deleted"),
         }
     }
 

@@ -76,7 +76,7 @@ impl RestResource {
         match tokio::time::timeout(limit, waiting).await {
             Ok(outcome) => outcome,
             Err(_) => Err(Trouble::Late(crate::failure::Failure::new(format!(
-                "{} was still under way when reading it had to end.",
+                "An earlier operation on {} was still in progress when the read timed out.",
                 self.declaration.type_name
             )))),
         }

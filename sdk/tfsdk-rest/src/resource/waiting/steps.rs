@@ -13,14 +13,14 @@ use tfsdk::resource::{CreateResponse, DeleteRequest, ReadResponse, UpdateRequest
 use tfsdk::value::json::Json;
 use tfsdk::{Diagnostics, PrivateState, Value};
 
-const KEPT: &str = "The object is stored as tainted, so that the next apply makes it anew. If it is \
-                    all right after all, `terraform untaint` keeps it.";
+const KEPT: &str = "The resource is saved as tainted, so the next apply replaces it. If the \
+    object turns out to be healthy, run `terraform untaint` to keep it.";
 
-const ACCEPTED: &str = "The change was accepted and may have happened: the next plan shows what of it \
-                        is still to be done.";
+const ACCEPTED: &str = "The update was accepted and may have been applied. The next plan shows \
+    any remaining changes.";
 
-const STILL_THERE: &str = "The object stays in the state, because it may still exist: apply again to \
-                           try once more.";
+const STILL_THERE: &str = "The object stays in the state, because it may still exist. Apply \
+    again to retry.";
 
 impl RestResource {
     /// Waits for the operation that makes an object whose id only that operation tells. The object
@@ -49,8 +49,8 @@ impl RestResource {
                 Err(match response.state() {
                     None => failure,
                     Some(_) => failure.and(
-                        "Its id is not known yet. The operation is remembered: the next run asks \
-                         for it, and then deletes the object and makes it anew.",
+                        "The object's ID is not known yet. The operation is saved in the state: \
+                         the next run checks its result, then replaces the object.",
                     ),
                 })
             }
@@ -68,7 +68,7 @@ impl RestResource {
         match trouble {
             Trouble::Stopped => {
                 underway.remember(&mut response.private);
-                self.warn_of_rest("made", &mut response.diagnostics);
+                self.warn_of_rest("created", &mut response.diagnostics);
                 Ok(())
             }
             Trouble::Failed(failure, object) => {
@@ -102,7 +102,7 @@ impl RestResource {
         let (failure, object) = match trouble {
             Trouble::Stopped => {
                 underway.remember(&mut response.private);
-                self.warn_of_rest("changed", &mut response.diagnostics);
+                self.warn_of_rest("updated", &mut response.diagnostics);
                 return Ok(None);
             }
             Trouble::Failed(failure, object) => (failure, object),
@@ -136,8 +136,8 @@ impl RestResource {
         let name = self.declaration.type_name;
         diagnostics.warning(
             format!("{name} is still being {done}"),
-            "Terraform was asked to stop, so the provider does not wait any longer. The API goes on \
-             with it, and the next plan or apply waits until it is done.",
+            "Terraform was interrupted, so the provider stopped waiting. The operation continues \
+             in the API, and the next plan or apply waits for it to finish.",
         );
     }
 
@@ -162,9 +162,10 @@ impl RestResource {
             }
             Err(trouble) if underway.step == Step::Create && trouble.is_conflict() => {
                 let summary = format!("{} was not created", self.declaration.type_name);
-                let text = trouble
-                    .failure()
-                    .and("Terraform does not manage the object that has this id.");
+                let text = trouble.failure().and(
+                    "Terraform does not manage the existing object with this ID. Import it \
+                        to manage it.",
+                );
                 response.diagnostics.warning(summary, text.to_string());
                 return Ok(None);
             }
@@ -174,12 +175,18 @@ impl RestResource {
                 if !self.missing_identity(&known).is_empty() =>
             {
                 return Err(failure.and(&format!(
-"Only that operation knows the id of the object. If this lasts, have Terraform forget it \
-                     with `terraform state rm`, {LOOK}.")));
+"Only that operation can return the object's ID. If this error persists, remove the resource \
+ with `terraform state rm`. The object may exist: {LOOK}.")));
             }
             Err(trouble) => {
-                let summary = format!("{} is not as it was to be", self.declaration.type_name);
-                let text = trouble.failure().and("The object is read as it is now.");
+                let summary = format!(
+                    "An earlier operation on {} did not complete",
+                    self.declaration.type_name
+                );
+                let text = trouble.failure().and(
+                    "The provider refreshes the state from the API. \
+                    Review the plan before you apply.",
+                );
                 response.diagnostics.warning(summary, text.to_string());
             }
         }
@@ -193,9 +200,9 @@ impl RestResource {
         Underway::forget(&mut response.private);
         let is_found = self.missing_identity(&known).is_empty();
         if !is_found && !failed {
-            response.diagnostics.warning(format!("{} may be left over", self.declaration.type_name), format!(
-"The operation that was making the object does not tell its id, so Terraform does not \
-                     manage it any more: {LOOK}."));
+            response.diagnostics.warning(format!("{} may exist outside Terraform", self.declaration.type_name), format!(
+"The create operation did not return the object's ID, so Terraform no longer manages the object: \
+ {LOOK}."));
         }
         Ok(is_found.then_some(known))
     }
@@ -234,7 +241,10 @@ impl RestResource {
                 Underway::forget(private);
                 Ok(())
             }
-            Err(trouble) => Err(trouble.failure().and("The change was not begun.")),
+            Err(trouble) => Err(trouble.failure().and(
+                "An earlier operation on the object has \
+                not finished, so the provider did not send the update. Apply again later.",
+            )),
         }
     }
 
@@ -320,12 +330,12 @@ impl RestResource {
         prior: &Value,
     ) -> Result<(), Failure> {
         match self.wait(exchange, underway, prior, prior).await { Ok(done) if done.presumed && self.fetch(exchange, prior).await?.is_some() => Err(Failure::new(
-"The deletion was accepted, but its operation does not say how it has ended, and the \
-                 object is still found.").and(STILL_THERE)),
+"The deletion was accepted, but its operation reported no result and the API still returns the \
+ object.").and(STILL_THERE)),
             Ok(_) => Ok(()),
             Err(Trouble::Stopped) => Err(Failure::new(
-                "The API has accepted the deletion and is still at it, and Terraform was asked to \
-                 stop. The object stays in the state until it is gone: apply again.",
+                "The deletion was accepted and is still in progress, but Terraform was \
+                 interrupted. The object stays in the state. Apply again to finish the deletion.",
             )),
             Err(trouble @ Trouble::Failed(..)) => Err(trouble.failure().and(STILL_THERE)),
             Err(trouble) => {

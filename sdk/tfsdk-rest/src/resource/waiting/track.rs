@@ -82,8 +82,7 @@ pub(crate) async fn track(
                     .or_else(|| exchange.message(&accepted.answer));
                 let said = message.map_or_else(String::new, |said| format!(": {said}"));
                 let failure = Failure::new(format!(
-                    "The API has accepted the request and then failed to carry it out: {} says \
-                     `{}`{said}",
+                    "The request was accepted, but the operation failed: {} reports `{}`{said}",
                     accepted.call,
                     exchange.shown_text(&state)
                 ));
@@ -94,8 +93,8 @@ pub(crate) async fn track(
                 Ok(Poll::Done(Ok(None)))
             }
             Verdict::Silent => Ok(Poll::Done(Err(Trouble::Fault(Failure::new(format!(
-                "The answer to {} has nothing at `{}`, where the provider's mapping says that \
-                 the operation has its state.",
+                "The response to {} has no operation status at `{}`. The provider's maintainer \
+                 must correct the wait in the mapping.",
                 accepted.call, wait.field
             )))))),
         }
@@ -108,7 +107,7 @@ pub(crate) async fn track(
 
 /// Says a state once.
 async fn tell(progress: &Progress, last: &Mutex<String>, call: &str, state: Shown) {
-    let text = format!("{call} says `{state}`");
+    let text = format!("{call} reports `{state}`");
     let is_new = match last.lock() {
         Ok(mut last) if *last != text => {
             last.clone_from(&text);

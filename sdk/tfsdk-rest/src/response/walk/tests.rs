@@ -198,16 +198,16 @@ fn a_list_that_does_not_get_on_is_noticed() {
             r#"{"items": [3], "next": "a"}"#,
         ],
     );
-    assert!(found[2].contains("has been read already"), "{found:?}");
+    assert!(found[2].contains("was already read"), "{found:?}");
     static PAGE: Paging = page_number("page", 1).size("size", 1);
     let same = r#"{"items": [{"id": 1}]}"#;
     let found = way(Some(&PAGE), &[same, same]);
-    assert!(found[1].contains("the same objects again"), "{found:?}");
+    assert!(found[1].contains("repeats the objects"), "{found:?}");
     // Nor does one object counted twice make up a total of two.
     static TOTAL: Paging = page_number("page", 1).total("/total");
     let last = r#"{"items": [{"id": 1}], "total": 2}"#;
     let found = way(Some(&TOTAL), &[last, last]);
-    assert!(found[1].contains("the same objects again"), "{found:?}");
+    assert!(found[1].contains("repeats the objects"), "{found:?}");
 }
 
 #[test]
