@@ -90,12 +90,12 @@ impl Remote {
             let status = response.status();
             if !status.is_redirection() {
                 if !status.is_success() {
-                    let message = format!("`{}` was answered with {status}", shown(&url));
+                    let message = format!("`{}` returned {status}", shown(&url));
                     let help = match status.as_u16() {
                         401 | 403 => {
-                            "the document needs a login: download it, and refer to the copy"
+                            "the document requires authentication: download it, and refer to the copy"
                         }
-                        _ => "check the address in a browser",
+                        _ => "check the URL in a browser",
                     };
                     return Err((Code::UnreadableFile, message, help));
                 }
@@ -107,7 +107,7 @@ impl Remote {
                 .and_then(|value| value.to_str().ok())
                 .and_then(|value| url.join(value).ok());
             let Some(mut next) = next else {
-                let message = format!("`{}` redirects to no address", shown(&url));
+                let message = format!("`{}` redirects without a valid URL", shown(&url));
                 return Err((Code::UnreadableFile, message, DOWNLOAD));
             };
             // Whoever answers must not choose the login; ours goes to its own host only.
@@ -135,10 +135,9 @@ impl Remote {
             let message = format!("cannot fetch `{}`: {}", shown(url), cause(&error));
             let help = match is_about_trust(&error) {
                 true => {
-                    "install the certificate of its authority, or name a file of it in the \
-                     environment variable SSL_CERT_FILE"
+                    "install the server's CA certificate, or set SSL_CERT_FILE to a file that contains it"
                 }
-                false => "check the address and the network, or download the document",
+                false => "check the URL and the network, or download the document",
             };
             (Code::UnreadableFile, message, help)
         })
@@ -154,10 +153,7 @@ impl Remote {
                 0 => format!("{limit} bytes"),
                 megabytes => format!("{megabytes} MB"),
             };
-            let message = format!(
-                "`{}` is larger than the {size} that may be fetched",
-                shown(url)
-            );
+            let message = format!("`{}` exceeds the download limit of {size}", shown(url));
             (Code::UnreadableFile, message, DOWNLOAD)
         };
         if response
@@ -169,7 +165,11 @@ impl Remote {
         let mut bytes = Vec::new();
         loop {
             let chunk = response.chunk().await.map_err(|error| {
-                let message = format!("`{}` broke off: {}", shown(url), cause(&error));
+                let message = format!(
+                    "the download of `{}` was interrupted: {}",
+                    shown(url),
+                    cause(&error)
+                );
                 (Code::UnreadableFile, message, "try again later")
             })?;
             let Some(chunk) = chunk else { break };
@@ -181,8 +181,8 @@ impl Remote {
         self.bytes.set(self.bytes.get() + bytes.len() as u64);
         let start = bytes.iter().find(|byte| !byte.is_ascii_whitespace());
         if start == Some(&b'<') {
-            let message = format!("`{}` is a page for people, not YAML or JSON", shown(url));
-            let help = "use the address of the file itself, which is often called `raw`";
+            let message = format!("`{}` is an HTML page, not YAML or JSON", shown(url));
+            let help = "use the URL of the file itself, which is often called `raw`";
             return Err((Code::UnreadableFile, message, help));
         }
         Ok(bytes)
@@ -197,8 +197,7 @@ impl Remote {
         }
         let client = client(direct).map_err(|words| {
             let message = format!("cannot fetch `{}`: {words}", shown(url));
-            let help = "install the certificate authorities of this system, or name a file of \
-                        them in the environment variable SSL_CERT_FILE";
+            let help = "install the system's CA certificates, or set SSL_CERT_FILE to a file that contains them";
             (Code::UnreadableFile, message, help)
         })?;
         Ok(cell.get_or_init(|| client))
@@ -214,7 +213,7 @@ impl Fetch for Remote {
         };
         let count: usize = self.hosts.borrow().values().sum();
         if count >= self.limits.documents || self.time.get() >= self.limits.total_time {
-            let message = format!("`{}` is one document too many to fetch", shown(url));
+            let message = format!("cannot fetch `{}`: too many remote documents", shown(url));
             return Err(problem((Code::UnreadableFile, message, DOWNLOAD)));
         }
         let start = Instant::now();
@@ -225,7 +224,7 @@ impl Fetch for Remote {
                 Err(_) => Err((
                     Code::UnreadableFile,
                     format!(
-                        "`{}` has not come within {} seconds",
+                        "`{}` was not downloaded within {} seconds",
                         shown(url),
                         self.limits.time.as_secs_f32()
                     ),
@@ -281,11 +280,11 @@ fn chain(error: &reqwest::Error) -> impl Iterator<Item = &(dyn Error + 'static)>
 /// The innermost cause: the outer ones repeat the address, which may hold a login.
 fn cause(error: &reqwest::Error) -> String {
     if error.is_timeout() {
-        return "no connection in time".to_owned();
+        return "the connection timed out".to_owned();
     }
     chain(error)
         .last()
-        .map_or_else(|| "no proper answer".to_owned(), ToString::to_string)
+        .map_or_else(|| "invalid response".to_owned(), ToString::to_string)
 }
 
 fn is_about_trust(error: &reqwest::Error) -> bool {

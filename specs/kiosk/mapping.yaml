@@ -1,4 +1,4 @@
-# What the document cannot say, and a few opinions. Everything else is inferred.
+# Settings that the document cannot express, and a few preferences. Everything else is inferred.
 version: 1
 provider:
   name: kiosk

@@ -2,17 +2,17 @@ openapi: 3.1.0
 info:
   title: Kiosk
   version: 2.3.0
-  summary: Stands, drinks and what goes with them.
+  summary: "Stands, drinks and related objects."
   description: |
     An invented API with one of everything: it exists to show, and to test, what the generator
-    makes of a document.
+    produces from a document.
 servers:
   - url: https://{region}.kiosk.example/v2
     variables:
       region:
         default: eu
         enum: [eu, us]
-        description: Where the tills stand.
+        description: The production server.
 security:
   - token: []
   - legacyKey: []
@@ -24,9 +24,9 @@ security:
     shiftKey: []
 tags:
   - name: stands
-    description: Places that sell.
+    description: Sales locations.
   - name: drinks
-    description: What is sold.
+    description: Drinks for sale.
 paths:
   /stands:
     get:
@@ -61,7 +61,7 @@ paths:
             schema: {$ref: "#/components/schemas/NewStand"}
       responses:
         "201":
-          description: The stand as made.
+          description: The created stand.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Stand"}
@@ -89,7 +89,7 @@ paths:
             schema: {$ref: "#/components/schemas/NewStand"}
       responses:
         "200":
-          description: The stand as it is now.
+          description: The updated stand.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Stand"}
@@ -99,11 +99,11 @@ paths:
       parameters:
         - name: force
           in: query
-          description: Also when drinks are left.
+          description: Delete the stand even if it has drinks.
           schema: {type: boolean}
       responses:
         "204":
-          description: Gone.
+          description: Deleted.
   /stands/{standCode}/drinks:
     parameters:
       - {$ref: "#/components/parameters/StandCode"}
@@ -134,7 +134,7 @@ paths:
       parameters:
         - name: notify
           in: query
-          description: Who hears of the new drink.
+          description: Recipients to notify of the new drink.
           schema: {type: string}
       requestBody:
         required: true
@@ -147,7 +147,7 @@ paths:
                 drink: {$ref: "#/components/schemas/NewDrink"}
       responses:
         "201":
-          description: The drink as made.
+          description: The created drink.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/DrinkAnswer"}
@@ -180,7 +180,7 @@ paths:
                 drink: {$ref: "#/components/schemas/DrinkChange"}
       responses:
         "200":
-          description: The drink as it is now.
+          description: The updated drink.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/DrinkAnswer"}
@@ -189,7 +189,7 @@ paths:
       operationId: removeDrink
       responses:
         "204":
-          description: Gone.
+          description: Deleted.
   /stands/{standCode}/drinks/{drinkId}/stir:
     post:
       tags: [drinks]
@@ -225,12 +225,12 @@ paths:
             schema: {$ref: "#/components/schemas/Menu"}
       responses:
         "200":
-          description: The menu as it is now.
+          description: The updated menu.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Menu"}
   /notices/{noticeId}:
-    description: What is pinned to the wall, on the server for files.
+    description: "A wall notice, stored on the file server."
     servers:
       - url: https://{region}.kiosk.example/files
         variables:
@@ -249,7 +249,7 @@ paths:
           description: The notice.
           content:
             text/plain:
-              schema: {type: string, description: What the notice says.}
+              schema: {type: string, description: Text of the notice.}
     put:
       operationId: pinNotice
       security:
@@ -258,15 +258,15 @@ paths:
         required: true
         content:
           text/plain:
-            schema: {type: string, description: What the notice says.}
+            schema: {type: string, description: Text of the notice.}
       responses:
         "204":
-          description: It hangs.
+          description: The notice was posted.
     delete:
       operationId: removeNotice
       responses:
         "204":
-          description: Gone.
+          description: Deleted.
   /sessions:
     post:
       operationId: openSession
@@ -322,7 +322,7 @@ paths:
       operationId: removeStamp
       responses:
         "204":
-          description: Gone.
+          description: Deleted.
   /pictures:
     get:
       operationId: listPictures
@@ -363,7 +363,7 @@ paths:
         "200":
           description: The pictures.
           headers:
-            Link: {description: Where the next page is., schema: {type: string}}
+            Link: {description: Link to the next page., schema: {type: string}}
           content:
             application/json:
               schema:
@@ -386,7 +386,7 @@ paths:
               motifs: {explode: false}
       responses:
         "201":
-          description: The picture as it hangs.
+          description: The created picture.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Picture"}
@@ -416,7 +416,7 @@ paths:
                 caption: {type: string}
       responses:
         "200":
-          description: The picture as it is now.
+          description: The updated picture.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Picture"}
@@ -424,13 +424,13 @@ paths:
       operationId: takeDownPicture
       responses:
         "204":
-          description: Gone.
+          description: Deleted.
   /suppliers/{supplierId}:
     parameters:
       - name: supplierId
         in: path
         required: true
-        description: Chosen by whoever adds the supplier.
+        description: Chosen by the client.
         schema: {type: string}
     get:
       operationId: readSupplier
@@ -449,7 +449,7 @@ paths:
             schema: {$ref: "#/components/schemas/Supplier"}
       responses:
         "200":
-          description: The supplier as it is now.
+          description: The updated supplier.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Supplier"}
@@ -457,7 +457,7 @@ paths:
       operationId: removeSupplier
       responses:
         "204":
-          description: Gone.
+          description: Deleted.
   /coupons:
     get:
       operationId: listCoupons
@@ -507,7 +507,7 @@ paths:
               schema: {$ref: "#/components/schemas/Coupon"}
     patch:
       operationId: changeCoupon
-      description: Wants the whole coupon all the same.
+      description: Requires the whole coupon.
       parameters:
         - {name: If-Match, in: header, schema: {type: string}}
       requestBody:
@@ -517,7 +517,7 @@ paths:
             schema: {$ref: "#/components/schemas/NewCoupon"}
       responses:
         "200":
-          description: The coupon as it is now.
+          description: The updated coupon.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Coupon"}
@@ -525,7 +525,7 @@ paths:
       operationId: withdrawCoupon
       responses:
         "204":
-          description: Gone.
+          description: Deleted.
   /tickets:
     get:
       operationId: listTickets
@@ -544,7 +544,7 @@ paths:
                   has_more: {type: boolean}
     post:
       operationId: takeTicket
-      description: Draws the next number; nothing can be asked for.
+      description: Draws the next number. Takes no arguments.
       responses:
         "201":
           description: The ticket.
@@ -567,7 +567,7 @@ paths:
               schema: {$ref: "#/components/schemas/Ticket"}
     post:
       operationId: changeTicket
-      description: Takes what is to change, and leaves the rest alone.
+      description: Updates only the given fields.
       requestBody:
         required: true
         content:
@@ -575,7 +575,7 @@ paths:
             schema: {$ref: "#/components/schemas/TicketChange"}
       responses:
         "200":
-          description: The ticket as it is now.
+          description: The updated ticket.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Ticket"}
@@ -583,7 +583,7 @@ paths:
       operationId: returnTicket
       responses:
         "204":
-          description: Gone.
+          description: Deleted.
   /customers:
     get:
       operationId: listCustomers
@@ -643,7 +643,7 @@ paths:
               allergies: {style: deepObject, explode: true}
       responses:
         "200":
-          description: The customer as it is now.
+          description: The updated customer.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Customer"}
@@ -651,7 +651,7 @@ paths:
       operationId: removeCustomer
       responses:
         "204":
-          description: Gone.
+          description: Deleted.
   /fridges:
     get:
       operationId: listFridges
@@ -707,7 +707,7 @@ paths:
             schema: {$ref: "#/components/schemas/NewFridge"}
       responses:
         "200":
-          description: The fridge as it is now.
+          description: The updated fridge.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Fridge"}
@@ -715,7 +715,7 @@ paths:
       operationId: scrapFridge
       responses:
         "204":
-          description: Gone.
+          description: Deleted.
   /kettles:
     post:
       operationId: makeKettle
@@ -760,7 +760,7 @@ paths:
             schema: {$ref: "#/components/schemas/NewKettle"}
       responses:
         "200":
-          description: The kettle as it is now.
+          description: The updated kettle.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Kettle"}
@@ -768,7 +768,7 @@ paths:
       operationId: removeKettle
       responses:
         "204":
-          description: Gone.
+          description: Deleted.
   /taps:
     post:
       operationId: makeTap
@@ -810,7 +810,7 @@ paths:
             schema: {$ref: "#/components/schemas/NewTap"}
       responses:
         "200":
-          description: The tap as it is now.
+          description: The updated tap.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Tap"}
@@ -851,7 +851,7 @@ paths:
             schema: {type: object, required: [safe], properties: {safe: {$ref: "#/components/schemas/NewSafe"}, updateMask: {type: string}}}
       responses:
         "200":
-          description: The safe as it is now.
+          description: The updated safe.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Safe"}
@@ -892,13 +892,13 @@ paths:
             schema: {$ref: "#/components/schemas/NewOven"}
       responses:
         "200":
-          description: The oven as it is now.
+          description: The updated oven.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Oven"}
     delete:
       operationId: removeOven
-      description: Wants to be sure that it is the right one.
+      description: Requires confirmation of the target.
       requestBody:
         required: true
         content:
@@ -906,7 +906,7 @@ paths:
             schema: {type: object, required: [serial], properties: {serial: {type: string}}}
       responses:
         "204":
-          description: Gone.
+          description: Deleted.
   /mills:
     post:
       operationId: makeMill
@@ -944,7 +944,7 @@ paths:
             schema: {type: array, items: {$ref: "#/components/schemas/Command"}}
       responses:
         "200":
-          description: The mill as it is now.
+          description: The updated mill.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Mill"}
@@ -960,7 +960,7 @@ paths:
         required: true
         content:
           application/json:
-            schema: {type: object, required: [degrees], properties: {degrees: {type: integer, description: "So hot it is kept."}}}
+            schema: {type: object, required: [degrees], properties: {degrees: {type: integer, description: Target temperature.}}}
       responses:
         "204":
           description: Heating.
@@ -1027,7 +1027,7 @@ paths:
             schema: {type: object, properties: {force: {type: boolean}, reason: {type: string}}}
       responses:
         "204":
-          description: Gone.
+          description: Deleted.
   /kegs:
     post:
       operationId: fillKeg
@@ -1093,7 +1093,7 @@ paths:
   /cards:
     get:
       operationId: listCards
-      description: No call reads a single one.
+      description: No operation reads a single item.
       parameters:
         - {name: startIndex, in: query, schema: {type: integer, minimum: 1}}
         - {name: count, in: query, schema: {type: integer, default: 20}}
@@ -1130,7 +1130,7 @@ paths:
             schema: {$ref: "#/components/schemas/NewCard"}
       responses:
         "200":
-          description: The card as it is now.
+          description: The updated card.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Card"}
@@ -1138,19 +1138,19 @@ paths:
       operationId: dropCard
       responses:
         "204":
-          description: Gone.
+          description: Deleted.
   /boards/{boardId}:
     parameters:
       - name: boardId
         in: path
         required: true
-        description: Where it hangs.
+        description: Location of the object.
         schema: {type: string}
     get:
       operationId: readBoard
       responses:
         "200":
-          description: What is written on it.
+          description: Display text.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/BoardBody"}
@@ -1202,7 +1202,7 @@ paths:
             schema: {$ref: "#/components/schemas/NewShift"}
       responses:
         "200":
-          description: The shift as it is now.
+          description: The updated shift.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Shift"}
@@ -1210,7 +1210,7 @@ paths:
       operationId: dropShift
       responses:
         "204":
-          description: Gone.
+          description: Deleted.
   /stands/{standCode}/clean:
     post:
       operationId: cleanStand
@@ -1218,14 +1218,14 @@ paths:
       summary: Cleans a stand, from top to bottom.
       parameters:
         - {$ref: "#/components/parameters/StandCode"}
-        - {name: quietly, in: query, schema: {type: boolean}, description: Without noise.}
+        - {name: quietly, in: query, schema: {type: boolean}, description: Whether to clean quietly.}
       requestBody:
         content:
           application/json:
             schema:
               type: object
               properties:
-                times: {type: integer, default: 1, description: How often.}
+                times: {type: integer, default: 1, description: Number of repetitions.}
                 mop:
                   type: object
                   required: [width]
@@ -1253,7 +1253,7 @@ paths:
               type: object
               required: [holder]
               properties:
-                holder: {type: string, description: Who carries it.}
+                holder: {type: string, description: Holder of the pass.}
                 pin: {type: string, format: password, writeOnly: true, description: To be typed at the door.}
       responses:
         "201":
@@ -1268,7 +1268,7 @@ paths:
         - {name: passId, in: path, required: true, schema: {type: string}}
       responses:
         "204":
-          description: Taken back.
+          description: Revoked.
   /passes/{passId}/renew:
     post:
       operationId: renewPass
@@ -1352,7 +1352,7 @@ paths:
             schema: {$ref: "#/components/schemas/NewTally"}
       responses:
         "200":
-          description: The tally as it is now.
+          description: The updated tally.
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Tally"}
@@ -1360,7 +1360,7 @@ paths:
       operationId: dropTally
       responses:
         "204":
-          description: Gone.
+          description: Deleted.
 components:
   securitySchemes:
     token:
@@ -1409,7 +1409,7 @@ components:
       schema: {type: string}
   responses:
     Problem:
-      description: What went wrong.
+      description: Error details.
       content:
         application/problem+json:
           schema:
@@ -1426,18 +1426,18 @@ components:
     Board:
       type: object
       properties:
-        heading: {type: string, description: What stands above all.}
+        heading: {type: string, description: Main heading.}
         offers:
           type: array
           items: {$ref: "#/components/schemas/Offer"}
-        slogans: {type: object, additionalProperties: {type: string, description: What it says.}}
+        slogans: {type: object, additionalProperties: {type: string, description: Slogan text.}}
     Offer:
       type: object
-      description: Something that is cheap today.
+      description: A special offer.
       required: [what]
       properties:
-        what: {type: string, description: Tells it from the others.}
-        percent: {type: [integer, "null"], description: How much less it costs.}
+        what: {type: string, description: Name of the entry.}
+        percent: {type: [integer, "null"], description: Size of the discount.}
     NewStand:
       type: object
       required: [code, city]
@@ -1450,9 +1450,9 @@ components:
           pattern: "^[a-z][a-z0-9-]*$"
         city:
           type: string
-          description: Where it stands.
+          description: Location of the stand.
         openingHours:
-          description: From when to when, by weekday.
+          description: Opening hours by weekday.
           type: object
           additionalProperties:
             $ref: "#/components/schemas/Hours"
@@ -1462,7 +1462,7 @@ components:
         labels:
           type: object
           additionalProperties: {type: string}
-          description: Free labels.
+          description: Custom labels.
         neighbours:
           type: array
           uniqueItems: true
@@ -1473,11 +1473,11 @@ components:
           minimum: 0
           maximum: 400
           default: 0
-          description: How many guests can sit.
+          description: Number of seats.
         settings:
-          description: Whatever the till needs.
+          description: Settings for the till.
         greeting:
-          description: What the till says first, as text or however the till knows it.
+          description: "The till's greeting, as text or in the till's own format."
         floorPlan:
           type: array
           items:
@@ -1496,9 +1496,9 @@ components:
             type: array
             uniqueItems: true
             items: {type: integer}
-          description: Seats that stand together.
+          description: Groups of seats.
         shade:
-          description: What keeps the sun off.
+          description: The stand's sunshade.
           oneOf:
             - $ref: "#/components/schemas/Awning"
             - $ref: "#/components/schemas/Parasol"
@@ -1510,15 +1510,15 @@ components:
         switches:
           type: object
           additionalProperties: {type: boolean}
-          description: What is on.
+          description: On or off state of each switch.
         extras:
           type: array
           uniqueItems: true
           items: {}
-          description: Whatever else the till should show.
+          description: Additional content for the till's display.
         receipt:
           type: string
-          description: The form of the receipt, as a text of JSON.
+          description: "Receipt layout, as a JSON string."
         priceGroups:
           type: object
           additionalProperties:
@@ -1537,16 +1537,16 @@ components:
         counters:
           type: object
           additionalProperties: {type: [string, number, boolean]}
-          description: What the till counts.
+          description: Counters that the till keeps.
         theme:
-          description: Colours of the screens, as the till wants them.
+          description: "Screen colours, in the till's format."
         sign:
-          description: What hangs above the stand.
+          description: The sign above the stand.
           oneOf:
             - {type: string, maxLength: 30}
             - {$ref: "#/components/schemas/Sign"}
         power:
-          description: Where the current comes from.
+          description: The stand's power supply.
           oneOf:
             - {$ref: "#/components/schemas/Mains"}
             - {$ref: "#/components/schemas/Battery"}
@@ -1574,31 +1574,31 @@ components:
               description: Counted at the door.
     Awning:
       type: object
-      description: A roof of cloth at the wall.
+      description: A wall-mounted awning.
       required: [kind, depth]
       properties:
         kind: {type: string}
         depth: {type: number, minimum: 0, description: "How far it reaches, in metres."}
     Parasol:
       type: object
-      description: Stands by itself.
+      description: A free-standing sunshade.
       required: [kind]
       properties:
         kind: {type: string}
-        colour: {type: string, description: Of the cloth.}
+        colour: {type: string, description: Colour of the fabric.}
     Sign:
       type: object
-      description: One that is more than a text.
+      description: A sign with more than plain text.
       required: [image]
       properties:
-        image: {type: string, description: The address of the image.}
-        lit: {type: boolean, description: Whether it shines.}
+        image: {type: string, description: URL of the image.}
+        lit: {type: boolean, description: Whether the sign is lit.}
     Mains:
       type: object
       required: [source, amperes]
       properties:
         source: {type: string}
-        amperes: {type: integer, description: Of the fuse.}
+        amperes: {type: integer, description: Rating of the fuse.}
     Battery:
       type: object
       required: [source]
@@ -1614,7 +1614,7 @@ components:
         breaks:
           type: array
           items: {$ref: "#/components/schemas/Break"}
-          description: When it is closed in between.
+          description: Breaks during opening hours.
     Break:
       type: object
       required: [at]
@@ -1626,10 +1626,10 @@ components:
       required: [street]
       properties:
         street: {type: string, description: Street and number.}
-        postal-code: {type: [string, "null"], description: As the post office writes it.}
+        postal-code: {type: [string, "null"], description: Postal code.}
         door:
           type: object
-          description: How to get in.
+          description: Access instructions.
           properties:
             floor: {type: [integer, "null"], description: The ground floor is 0.}
     NewDrink:
@@ -1639,11 +1639,11 @@ components:
         name:
           type: string
           maxLength: 40
-          description: What the menu says.
+          description: Name shown on the menu.
         kind:
           type: string
           enum: [tea, coffee, "off", other]
-          description: What it is made of.
+          description: The type of drink.
         recipe:
           $ref: "#/components/schemas/Recipe"
         price:
@@ -1668,12 +1668,12 @@ components:
           maxItems: 4
           minItems: 1
           items: {type: string}
-          description: What goes on top.
+          description: Toppings for the drink.
         sources:
           type: array
           uniqueItems: true
           items: {$ref: "#/components/schemas/Source"}
-          description: Who delivers what.
+          description: Suppliers of the ingredients.
         note:
           type: [string, "null"]
           description: For the staff.
@@ -1704,7 +1704,7 @@ components:
     Recipe:
       type: object
       required: [steps]
-      description: How it is made.
+      description: Preparation instructions.
       properties:
         steps:
           type: array
@@ -1719,8 +1719,8 @@ components:
       type: object
       required: [action]
       properties:
-        action: {type: string, description: What to do.}
-        seconds: {type: integer, minimum: 1, description: For how long.}
+        action: {type: string, description: Action to perform.}
+        seconds: {type: integer, minimum: 1, description: Duration of the step.}
     Source:
       type: object
       required: [supplier]
@@ -1738,12 +1738,12 @@ components:
               type: integer
               format: int64
               readOnly: true
-              description: Given by the till.
+              description: Assigned by the till.
             soldOut: {type: boolean}
             metadata:
               type: object
               readOnly: true
-              description: What the till knows about it.
+              description: Details recorded by the till.
               properties:
                 createdAt: {type: string, format: date-time, readOnly: true}
                 updatedAt: {type: string, format: date-time, readOnly: true}
@@ -1754,7 +1754,7 @@ components:
         drink: {$ref: "#/components/schemas/Drink"}
     Menu:
       type: object
-      description: What hangs on the wall.
+      description: The menu on the wall.
       required: [title]
       properties:
         title: {type: string, description: The first line.}
@@ -1762,7 +1762,7 @@ components:
         footer: {type: [string, "null"]}
     Supplier:
       type: object
-      description: Who delivers.
+      description: A supplier of ingredients.
       required: [company]
       properties:
         company: {type: string, description: The company's name.}
@@ -1793,7 +1793,7 @@ components:
         percent: {type: integer, minimum: 1, maximum: 100}
         holder: {type: string, description: Who may use it.}
     Coupon:
-      description: A price off.
+      description: A discount coupon.
       allOf:
         - $ref: "#/components/schemas/NewCoupon"
         - type: object
@@ -1803,12 +1803,12 @@ components:
             code:
               type: string
               readOnly: true
-              description: What the guest shows.
+              description: Code that the guest presents.
     TicketChange:
       type: object
       properties:
-        guest: {type: [string, "null"], description: Whom to call.}
-        table: {type: [integer, "null"], description: Where to bring it.}
+        guest: {type: [string, "null"], description: Name of the guest.}
+        table: {type: [integer, "null"], description: Table to serve.}
     Ticket:
       description: A place in the queue.
       allOf:
@@ -1816,16 +1816,16 @@ components:
         - type: object
           required: [id]
           properties:
-            id: {type: string, readOnly: true, description: Given by the machine.}
+            id: {type: string, readOnly: true, description: Assigned by the machine.}
             number:
               type: integer
               readOnly: true
-              description: What the screen shows.
+              description: Value shown on the screen.
     NewCustomer:
       type: object
       required: [name]
       properties:
-        name: {type: string, description: As it is called out.}
+        name: {type: string, description: Name of the customer.}
         phone: {type: [string, "null"], description: For table calls.}
         address:
           type: object
@@ -1835,10 +1835,10 @@ components:
             lines: {type: array, items: {type: string}}
         allergies:
           type: array
-          description: What must not be in a drink.
+          description: Ingredients to avoid.
           items: {type: string}
     Customer:
-      description: Somebody who comes often.
+      description: A regular customer.
       allOf:
         - $ref: "#/components/schemas/NewCustomer"
         - type: object
@@ -1849,17 +1849,17 @@ components:
       type: object
       required: [caption]
       properties:
-        caption: {type: string, description: What hangs below it.}
+        caption: {type: string, description: Caption of the picture.}
         image: {type: string, format: binary, description: The picture itself.}
-        motifs: {type: array, items: {type: string}, description: What it shows.}
+        motifs: {type: array, items: {type: string}, description: Subjects of the picture.}
         credit:
           type: object
           required: [painter]
           properties:
-            painter: {type: [string, "null"], description: Null where nobody knows.}
+            painter: {type: [string, "null"], description: "Name of the painter, or null if unknown."}
         frame:
           type: object
-          description: What hangs around it.
+          description: Frame of the picture.
           properties:
             colour: {type: string}
             wide: {type: boolean}
@@ -1879,10 +1879,10 @@ components:
       type: object
       required: [drink]
       properties:
-        drink: {type: string, description: What is in it.}
+        drink: {type: string, description: Drink in the keg.}
         litres: {type: integer, default: 20}
     Keg:
-      description: A keg. It is filled and emptied in its own time.
+      description: A keg. Filling and emptying take some time.
       allOf:
         - $ref: "#/components/schemas/NewKeg"
         - type: object
@@ -1893,11 +1893,11 @@ components:
               type: string
               readOnly: true
               enum: [FILLING, READY, EMPTYING, BURST]
-            fault: {type: string, readOnly: true, description: Why it has burst.}
+            fault: {type: string, readOnly: true, description: Reason the keg burst.}
     NewFridge:
       type: object
       required: [serial, shelves, mode]
-      description: Keeps cold, and says so on the network. It has a value of every format.
+      description: A networked fridge. It has a property of every format.
       dependentRequired:
         alarmFrom: [alarmTo]
       oneOf:
@@ -1909,45 +1909,45 @@ components:
       not:
         required: [manual, manualText]
       properties:
-        serial: {type: string, format: uuid, description: On the back.}
-        shelves: {type: integer, format: int32, description: How many it has.}
+        serial: {type: string, format: uuid, description: Serial number on the back.}
+        shelves: {type: integer, format: int32, description: Number of shelves.}
         mode:
           type: string
           minLength: 1
           default: cold
-          description: What it does.
+          description: Operating mode.
         lockCode: {type: [string, "null"], pattern: "^[0-9]+$", description: Opens the door.}
         lockless: {type: [boolean, "null"], description: Whether anybody can open it.}
-        alarmFrom: {type: [string, "null"], description: When the alarm goes on.}
-        alarmTo: {type: [string, "null"], description: When it goes off.}
-        boughtAt: {type: [string, "null"], format: date-time, description: When it was paid.}
-        warrantyUntil: {type: [string, "null"], format: date, description: The last day.}
-        defrostEvery: {type: [string, "null"], format: duration, description: How often.}
-        address: {type: [string, "null"], format: ip, description: In the stand's network.}
-        gateway: {type: [string, "null"], format: ipv4, description: Where its calls go.}
-        gateway6: {type: [string, "null"], format: ipv6, description: The same for version 6.}
+        alarmFrom: {type: [string, "null"], description: Start of the alarm period.}
+        alarmTo: {type: [string, "null"], description: End of the alarm period.}
+        boughtAt: {type: [string, "null"], format: date-time, description: Time of purchase.}
+        warrantyUntil: {type: [string, "null"], format: date, description: Last day of the warranty.}
+        defrostEvery: {type: [string, "null"], format: duration, description: Number of repetitions.}
+        address: {type: [string, "null"], format: ip, description: IP address in the stand's network.}
+        gateway: {type: [string, "null"], format: ipv4, description: IPv4 gateway.}
+        gateway6: {type: [string, "null"], format: ipv6, description: The IPv6 equivalent.}
         allowed:
           type: [array, "null"]
           items: {type: string, format: cidr}
-          description: Who may ask it.
+          description: Networks that may connect.
         local: {type: [string, "null"], format: ipv4-cidr, description: Its own network.}
-        local6: {type: [string, "null"], format: ipv6-cidr, description: The same for version 6.}
-        mac: {type: [string, "null"], format: mac-address, description: On the front.}
-        picture: {type: [string, "null"], format: byte, description: What the door shows.}
-        deposit: {type: [string, "null"], format: decimal, description: Paid when it came.}
-        manual: {type: [string, "null"], format: uri, description: Where to read about it.}
-        manualText: {type: [string, "null"], description: What to read about it.}
-        hostname: {type: [string, "null"], format: hostname, description: Its name there.}
+        local6: {type: [string, "null"], format: ipv6-cidr, description: The IPv6 equivalent.}
+        mac: {type: [string, "null"], format: mac-address, description: MAC address on the front.}
+        picture: {type: [string, "null"], format: byte, description: Image shown on the door.}
+        deposit: {type: [string, "null"], format: decimal, description: Deposit paid on delivery.}
+        manual: {type: [string, "null"], format: uri, description: URL of the manual.}
+        manualText: {type: [string, "null"], description: Text of the manual.}
+        hostname: {type: [string, "null"], format: hostname, description: Host name on the network.}
         temperature:
           type: [number, "null"]
           format: float
           exclusiveMinimum: -30
           exclusiveMaximum: 12.5
-          description: What it keeps, in degrees.
+          description: "Target temperature, in degrees."
         volume: {type: [number, "null"], format: double, description: In litres.}
-        opened: {type: [integer, "null"], format: int64, description: How often so far.}
-        watts: {type: [integer, "null"], format: uint32, description: What it draws.}
-        pulses: {type: [integer, "null"], format: uint64, description: Of its meter.}
+        opened: {type: [integer, "null"], format: int64, description: Number of times the door was opened.}
+        watts: {type: [integer, "null"], format: uint32, description: Power consumption.}
+        pulses: {type: [integer, "null"], format: uint64, description: Pulse count of the meter.}
         compartments:
           type: [array, "null"]
           items: {$ref: "#/components/schemas/Compartment"}
@@ -1957,14 +1957,14 @@ components:
           maxProperties: 3
           propertyNames: {pattern: "^[a-z]+$"}
           additionalProperties: {type: string}
-          description: What stands on the shelves.
+          description: Contents of the shelves.
     Compartment:
       type: object
       required: [name]
       properties:
-        name: {type: string, description: Tells it from the others., example: vegetables}
-        degrees: {type: [integer, "null"], description: Other than the rest.}
-        litres: {type: integer, readOnly: true, description: Measured there.}
+        name: {type: string, description: Name of the entry., example: vegetables}
+        degrees: {type: [integer, "null"], description: Temperature of this compartment.}
+        litres: {type: integer, readOnly: true, description: Measured volume.}
     Fridge:
       allOf:
         - $ref: "#/components/schemas/NewFridge"
@@ -1976,11 +1976,11 @@ components:
       type: object
       required: [name]
       properties:
-        name: {type: string, description: What is written on it.}
-        litres: {type: [number, "null"], description: How much it holds.}
-        watts: {type: [integer, "null"], description: What its cord is made for.}
+        name: {type: string, description: Display text.}
+        litres: {type: [number, "null"], description: Capacity of the kettle.}
+        watts: {type: [integer, "null"], description: Power rating of the cord.}
         plug: {type: [string, "null"], description: The type of its plug.}
-        makerId: {type: [string, "null"], description: Who has made it.}
+        makerId: {type: [string, "null"], description: The manufacturer.}
     Kettle:
       allOf:
         - $ref: "#/components/schemas/NewKettle"
@@ -1989,14 +1989,14 @@ components:
           properties:
             id: {type: string, readOnly: true}
             maker: {type: object, readOnly: true, properties: {id: {type: string}}}
-            scrappedAt: {type: [string, "null"], format: date-time, readOnly: true, description: When it was thrown away.}
+            scrappedAt: {type: [string, "null"], format: date-time, readOnly: true, description: When it was scrapped.}
     NewTap:
       type: object
       required: [beer]
       properties:
-        beer: {type: string, description: What comes out of it.}
-        open: {type: boolean, description: Whether something does.}
-        sign: {type: [string, "null"], description: What is written above it.}
+        beer: {type: string, description: Beer on tap.}
+        open: {type: boolean, description: Whether the tap is open.}
+        sign: {type: [string, "null"], description: Text above the tap.}
     Tap:
       allOf:
         - $ref: "#/components/schemas/NewTap"
@@ -2009,7 +2009,7 @@ components:
       type: object
       required: [label]
       properties:
-        label: {type: string, description: What it is called.}
+        label: {type: string, description: Display name.}
     Safe:
       allOf:
         - $ref: "#/components/schemas/NewSafe"
@@ -2022,17 +2022,17 @@ components:
       required: [model, serial]
       properties:
         kind: {type: string, description: Always `oven`.}
-        model: {type: string, description: As its maker calls it.}
-        serial: {type: string, description: As stamped on it.}
+        model: {type: string, description: The manufacturer's model name.}
+        serial: {type: string, description: Serial number.}
         note: {type: string, description: For the staff.}
-        label: {type: string, description: What is written on it.}
+        label: {type: string, description: Display text.}
         timer: {type: integer, writeOnly: true, description: In minutes.}
         door:
           type: [object, "null"]
-          description: In front of it.
+          description: The oven's door.
           properties:
-            glass: {type: [boolean, "null"], description: Whether one sees through it.}
-            colour: {type: [string, "null"], description: Of its frame.}
+            glass: {type: [boolean, "null"], description: Whether the door is made of glass.}
+            colour: {type: [string, "null"], description: Colour of the frame.}
     Oven:
       allOf:
         - $ref: "#/components/schemas/NewOven"
@@ -2044,9 +2044,9 @@ components:
       type: object
       required: [beans]
       properties:
-        beans: {type: string, description: What it grinds.}
+        beans: {type: string, description: Type of beans.}
         grade: {type: [integer, "null"], description: From 1 to 9.}
-        spares: {type: [array, "null"], items: {type: string}, description: What lies beside it.}
+        spares: {type: [array, "null"], items: {type: string}, description: Spare parts.}
     Mill:
       allOf:
         - $ref: "#/components/schemas/NewMill"
@@ -2065,7 +2065,7 @@ components:
       type: object
       required: [name]
       properties:
-        name: {type: string, description: Tells it from the others.}
+        name: {type: string, description: Name of the entry.}
         points: {type: [integer, "null"], description: Collected so far.}
     Card:
       allOf:
@@ -2078,8 +2078,8 @@ components:
       type: object
       required: [worker]
       properties:
-        worker: {type: string, description: Who works.}
-        hours: {type: [integer, "null"], description: How long.}
+        worker: {type: string, description: Name of the worker.}
+        hours: {type: [integer, "null"], description: Length of the shift.}
     Shift:
       allOf:
         - $ref: "#/components/schemas/NewShift"
@@ -2097,7 +2097,7 @@ components:
         expiresAt: {type: string, format: date-time}
         doors:
           type: array
-          description: What it opens.
+          description: Doors that the pass opens.
           items:
             type: object
             properties:
@@ -2106,8 +2106,8 @@ components:
       type: object
       required: [subject]
       properties:
-        subject: {type: string, description: What is counted.}
-        start: {type: [integer, "null"], description: Where it begins.}
+        subject: {type: string, description: Subject of the tally.}
+        start: {type: [integer, "null"], description: Starting count.}
     Tally:
       allOf:
         - $ref: "#/components/schemas/NewTally"

@@ -1,4 +1,4 @@
-# What the document cannot say.
+# Settings that the document cannot express.
 version: 1
 provider:
   name: powerdns

@@ -231,7 +231,7 @@ fn obstacle(core: &Core, type_name: &str, resource: &Resource) -> Option<&'stati
     } else if route::request(resource).is_none() {
         Some("it has no list operation; `list` in the mapping names one")
     } else if !resource.import.is_empty() && !core.schemas().identities.contains_key(type_name) {
-        Some("its id is a secret or not a plain value")
+        Some("its ID is a secret or not a scalar")
     } else {
         None
     }

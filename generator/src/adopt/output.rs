@@ -74,7 +74,7 @@ fn import(found: &Found) -> Result<String, Problem> {
             ("to", found.address.to_string()),
             ("identity", Expression::of(&found.identity).text()),
         ]);
-        let comment = "# No import id can name this object. `identity` needs Terraform 1.12.";
+        let comment = "# No import ID can identify this object. `identity` needs Terraform 1.12.";
         return Ok(format!("{comment}\n{}", block("import", &body)));
     };
     found

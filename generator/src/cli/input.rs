@@ -172,7 +172,7 @@ pub fn open(
         match Remote::new(Limits::default()) {
             Ok(remote) => sources = sources.with_remote(remote),
             Err(error) => {
-                report::err(&format!("error: nothing can be fetched: {error}\n"));
+                report::err(&format!("error: cannot fetch remote documents: {error}\n"));
                 return None;
             }
         }

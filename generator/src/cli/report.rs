@@ -137,8 +137,8 @@ pub fn shown(verbose: bool) -> usize {
 pub fn strictly(input: &InputArguments, complete: bool, code: u8) -> u8 {
     if input.strict && !complete {
         let refusal = Problem {
-            sentence: "with `--strict`, warnings and things left out are errors".to_owned(),
-            help: "settle each in the mapping; `ignore` takes what is not wanted".to_owned(),
+            sentence: "with `--strict`, warnings and anything left out are errors".to_owned(),
+            help: "resolve each in the mapping, or list it under `ignore`".to_owned(),
         };
         return problem(&refusal, input.format);
     }

@@ -32,7 +32,7 @@ pub fn repeat(format: Format, mut run: impl FnMut(&mut Vec<PathBuf>)) -> ! {
         }
         if format == Format::Text {
             report::err(&format!(
-                "took {} ms; watching for changes, Ctrl-C ends\n",
+                "took {} ms; watching for changes (Ctrl-C to stop)\n",
                 start.elapsed().as_millis()
             ));
         }

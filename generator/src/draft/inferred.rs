@@ -41,8 +41,8 @@ pub fn advise(root: &mut Node, analysis: &Analysis, coverage: &Coverage) {
             entry.remark(&format!("Check: {}.", doubt.because));
             match doubt.alternatives.len() {
                 0 => {}
-                1 => entry.remark("This line settles it."),
-                _ => entry.remark("One of these lines settles it."),
+                1 => entry.remark("This line resolves it."),
+                _ => entry.remark("One of these lines resolves it."),
             }
             for line in &doubt.alternatives {
                 entry.suggest(line);
@@ -51,7 +51,7 @@ pub fn advise(root: &mut Node, analysis: &Analysis, coverage: &Coverage) {
     }
     let rules = root.entry("rules");
     rules.introduce(
-        "These may be secrets, and plans show them. `sensitive: false` says that one is none.",
+        "These may be secrets, and plans show them. Set `sensitive: false` for any that is not.",
     );
     for secret in &coverage.unmarked_secrets {
         rules.suggest(&format!(
@@ -92,7 +92,9 @@ fn unused(root: &mut Node, analysis: &Analysis, coverage: &Coverage) {
         }
     }
     let ignore = root.entry("ignore");
-    ignore.introduce("Nothing uses these operations; `gen coverage` says why. Listed here, they pass `--strict`.");
+    ignore.introduce(
+        "These operations are unused; `gen coverage` shows why. List them here to pass `--strict`.",
+    );
     for (tag, calls) in by_tag {
         ignore.remark(tag);
         for call in calls {

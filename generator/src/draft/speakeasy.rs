@@ -96,9 +96,10 @@ pub fn import(draft: &mut Draft, analysis: &Analysis) {
 /// which Speakeasy does not demand, so the entry is offered and not made.
 fn follow_ups(draft: &mut Draft, name: &str, calls: &BTreeMap<String, String>) {
     let named: Vec<_> = calls.keys().map(|call| format!("`{call}`")).collect();
-    draft
-        .not_carried
-        .push(format!("further calls of `{name}`: {}", named.join(", ")));
+    draft.not_carried.push(format!(
+        "additional operations of `{name}`: {}",
+        named.join(", ")
+    ));
     let lines = calls.iter().filter_map(|(call, steps)| {
         let when = match (steps.contains("create"), steps.contains("update")) {
             (true, true) => "",

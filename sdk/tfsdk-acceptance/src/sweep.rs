@@ -112,7 +112,7 @@ async fn find<'a>(
     }
     for (type_name, case) in &cases.resources {
         let reason = match &case.sweep {
-            None => "it has no list whose arguments are known",
+            None => "it has no list operation whose arguments are known",
             Some(Listing { name: None, .. }) => "it has no name, or cannot be deleted",
             Some(_) if !listed.contains_key(&Some(type_name)) => "its parent cannot be listed",
             Some(_) => continue,
@@ -133,7 +133,7 @@ async fn delete(core: &mut Core, leftover: &Leftover<'_>) -> Result<(), Failure>
         .unwrap_or_default();
     if *attribute(&state, leftover.name_attribute) != leftover.name {
         return Err(Failure::Refused(
-            "the object has another name than the list showed".to_owned(),
+            "the object's name differs from the listed one".to_owned(),
         ));
     }
     core.destroy(&address).await.map(drop)

@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 /// The generated cases, relative to the crate.
 pub const CASES: &str = "tests/cases.yaml";
 
-/// Stands for the mock's address in the provider block.
+/// The placeholder for the mock's URL in the provider block.
 pub const MOCK_URL: &str = "{mock}";
 
 /// Attribute values by name.

@@ -21,10 +21,10 @@ pub fn command() -> Command {
     command
 }
 
-/// The path of the example `name` of this workspace, built in the `dev` profile once for each process.
+/// The path of the example `name` of this workspace, built in the `dev` profile once per process.
 ///
 /// # Panics
-/// When it does not build, with the compiler's words.
+/// When it does not build, with the compiler's output.
 pub fn example(name: &str) -> PathBuf {
     built(&["--example", name], &format!("examples/{name}"))
 }
@@ -32,7 +32,7 @@ pub fn example(name: &str) -> PathBuf {
 /// The same for the binary `name`.
 ///
 /// # Panics
-/// When it does not build, with the compiler's words.
+/// When it does not build, with the compiler's output.
 pub fn binary(name: &str) -> PathBuf {
     built(&["--bin", name, "--examples"], name)
 }

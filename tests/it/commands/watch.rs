@@ -21,7 +21,7 @@ async fn it_follows_a_new_mapping_survives_an_error_and_locks_no_trial() {
     let mut lines = BufReader::new(child.stderr.take().expect("a pipe")).lines();
     let mut until = async |done: &dyn Fn(&str) -> bool| {
         let mut said = String::new();
-        while !(said.ends_with("Ctrl-C ends") && done(&said)) {
+        while !(said.ends_with("(Ctrl-C to stop)") && done(&said)) {
             let line = tokio::time::timeout(Duration::from_secs(120), lines.next_line()).await;
             said += &line
                 .expect("another run")

@@ -196,7 +196,8 @@ pub fn summary(differences: &[Difference]) -> String {
     let missing = count(|one| matches!(one, Difference::Missing(_)));
     let stale = count(|one| matches!(one, Difference::Stale(_)));
     if !differences.is_empty() {
-        text += &format!("{changed} would change, {missing} would be new, {stale} would go\n");
+        text +=
+            &format!("{changed} would change, {missing} would be new, {stale} would be removed");
     } else {
         text += "up to date\n";
     }

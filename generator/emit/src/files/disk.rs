@@ -46,7 +46,7 @@ pub(super) fn refuse_foreign(folder: &Path, foreign: &[String]) -> Result<(), Pr
     }
     Err(Problem {
         sentence: format!(
-            "`{}` in `{}` must be written, but without the `@generated` line it may be yours",
+            "cannot overwrite `{}` in `{}`: without the `@generated` line it may be yours",
             foreign.join("`, `"),
             folder.display()
         ),
@@ -159,13 +159,12 @@ fn refuse_file(folder: &Path) -> Result<(), Problem> {
         Ok(metadata) if metadata.is_dir() => Ok(()),
         Ok(_) => Err(Problem {
             sentence: format!("`{shown}` is a file, not a folder"),
-            help: "give the folder of the crate with `--out`; it is made if it is not there"
+            help: "give the folder of the crate with `--out`; it is created if missing"
                 .to_owned(),
         }),
         Err(error) if error.kind() == ErrorKind::NotFound => Err(Problem {
-            sentence: format!("`{shown}` is a symbolic link that leads nowhere"),
-            help: "make the folder that it leads to, remove the link, or give another folder with \
-                   `--out`"
+            sentence: format!("`{shown}` is a broken symbolic link"),
+            help: "create the link's target folder, remove the link, or give another folder with `--out`"
                 .to_owned(),
         }),
         Err(error) => Err(failed("look at", first, &error)),

@@ -38,7 +38,7 @@ impl Paths {
         if !is_inside(path) {
             let shown = path.escape_debug();
             return Err(Problem::bug(&format!(
-                "`{shown}` is no path below a folder"
+                "`{shown}` is not a path inside a folder"
             )));
         }
         if !self.lower_case.insert(path.to_ascii_lowercase()) {

@@ -172,7 +172,7 @@ fn comparing_names_each_difference() {
     let summary = summary(&differences);
     let expected = "differs  b.rs (+1 -1)\n  @@ -1,2 +1,2 @@\n";
     assert!(summary.starts_with(expected), "{summary}");
-    let expected = "\n  -1\n  +\\u{1b}2\nmissing  d.rs\nstale    c.rs\n1 would change, 1 would be new, 1 would go\n";
+    let expected = "\n  -1\n  +\\u{1b}2\nmissing  d.rs\nstale    c.rs\n1 would change, 1 would be new, 1 would be removed\n";
     assert!(summary.ends_with(expected), "{summary}");
     assert!(!summary.contains('\u{1b}'), "{summary}");
 }
@@ -249,7 +249,7 @@ fn a_link_that_leads_nowhere_is_told_in_words() {
         assert!(
             problem
                 .sentence
-                .ends_with("link` is a symbolic link that leads nowhere"),
+                .ends_with("link` is a broken symbolic link"),
             "{problem}"
         );
     }

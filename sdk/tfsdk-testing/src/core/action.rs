@@ -8,10 +8,10 @@ use tfplugin6::proto as wire;
 use wire::invoke_action::event::Type as Event;
 
 impl Core {
-    /// Validates, plans and invokes an action. Gives what it said on the way.
+    /// Validates, plans and invokes an action. Returns its progress messages.
     ///
     /// # Errors
-    /// What the provider reports, or the rules that it breaks.
+    /// Provider errors or rule violations.
     pub async fn invoke(
         &mut self,
         action_type: &str,
@@ -41,7 +41,7 @@ impl Core {
         answer.finish()?;
         if let Some(reason) = deferral {
             return Err(Failure::Refused(format!(
-                "the action is put off: {reason:?}"
+                "the action is deferred: {reason:?}"
             )));
         }
         if let Some(path) = config.first_unknown() {
@@ -59,7 +59,7 @@ impl Core {
         let mut completed = false;
         while let Some(event) = stream.message().await? {
             if completed {
-                let detail = "something came after the completion";
+                let detail = "an event followed the completion event";
                 answer.breach(Rule::ActionCompletes, "", detail);
             }
             match event.r#type {
@@ -69,7 +69,8 @@ impl Core {
                     answer.absorb(Answer::new(&end.diagnostics));
                 }
                 None => {
-                    let detail = "an event is neither; Terraform would crash";
+                    let detail =
+                        "an event is neither progress nor completion; Terraform would crash";
                     answer.breach(Rule::ActionEvent, "", detail);
                 }
             }

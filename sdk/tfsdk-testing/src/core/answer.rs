@@ -46,12 +46,12 @@ impl Answer {
     ) -> Option<Deferral> {
         let deferred = deferred?;
         if allowed == Deferrals::Refused {
-            self.breach(Rule::DeferredUnasked, "", "the work is deferred");
+            self.breach(Rule::DeferredUnasked, "", "the operation is deferred");
             return None;
         }
         let reason = Deferral::of(deferred.reason);
         if reason.is_none() {
-            let detail = format!("reason {} says nothing", deferred.reason);
+            let detail = format!("{} is not a valid deferral reason", deferred.reason);
             self.breach(Rule::DeferredReason, "", detail);
         }
         reason

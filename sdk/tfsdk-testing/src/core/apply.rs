@@ -21,18 +21,17 @@ struct Change<'a> {
 }
 
 impl Core {
-    /// Plans and carries out the plan. Gives what was done.
+    /// Plans and applies a configuration. Returns the action taken.
     ///
     /// # Errors
-    /// What the provider reports, or the rules that it breaks; the state is kept as Terraform
-    /// would keep it.
+    /// Provider errors or rule violations. The state is kept as Terraform would keep it.
     pub async fn apply(&mut self, address: &str, config: Json) -> Result<Plan, Failure> {
         let plan = self.plan(address, config.clone()).await?;
         self.apply_plan(&plan, config).await?;
         Ok(plan)
     }
 
-    /// Carries out a plan. `config` may know what the plan's configuration did not.
+    /// Applies a plan. `config` may resolve values that were unknown during planning.
     ///
     /// # Errors
     /// As for [`Core::apply`].
@@ -93,10 +92,10 @@ impl Core {
         .await
     }
 
-    /// Refreshes and deletes the object. One that is gone already is forgotten.
+    /// Refreshes and deletes the object. An object that no longer exists is removed from the state.
     ///
     /// # Errors
-    /// What the provider reports, in which case the object stays in the state.
+    /// Provider errors, in which case the object stays in the state.
     pub async fn destroy(&mut self, address: &str) -> Result<(), Failure> {
         self.ensure_configured().await?;
         let target = self.target(address)?;

@@ -5,9 +5,9 @@ use crate::rules::{Rule, Violation};
 use serde_json::Value as Json;
 use std::fmt;
 
-/// The life of one object: each configuration is validated, planned, applied, read back and planned
-/// again without changes; then the object is imported, compared, and destroyed. A started provider
-/// is restarted between the steps, so nothing that is only in its memory can help it.
+/// A lifecycle test of one object: each configuration is validated, planned, applied, refreshed and planned
+/// again without changes; then the object is imported, compared and destroyed. A provider process is
+/// restarted between steps, so it cannot rely on data in memory.
 ///
 /// ```no_run
 /// # async fn example(mut core: tfsdk_testing::Core) -> Result<(), tfsdk_testing::CycleFailure> {
@@ -38,10 +38,10 @@ enum Import {
     Identity,
 }
 
-/// Which step of a cycle did not work, and why.
+/// The step of a cycle that failed, and why.
 #[derive(Clone, PartialEq, Eq)]
 pub struct CycleFailure {
-    /// The step, in words.
+    /// A description of the step.
     pub step: String,
     /// Why it failed.
     pub failure: Failure,
@@ -67,7 +67,7 @@ fn breach(rule: Rule, path: &str, detail: String) -> Failure {
 }
 
 impl Cycle {
-    /// The life of the object at `address` that begins with `config`.
+    /// A lifecycle test that creates the object at `address` from `config`.
     pub fn of(address: &str, config: Json) -> Self {
         Self {
             address: address.to_owned(),
@@ -107,7 +107,7 @@ impl Cycle {
         self
     }
 
-    /// An attribute that an import cannot know (a JSON pointer, `/password`).
+    /// Ignores an attribute that an import cannot read (a JSON pointer, `/password`).
     #[must_use]
     pub fn ignoring(mut self, pointer: &str) -> Self {
         self.ignored.push(pointer.to_owned());
@@ -121,17 +121,17 @@ impl Cycle {
         self
     }
 
-    /// Leaves a started provider running, for those whose objects live in its memory.
+    /// Does not restart the provider between steps. For providers that keep objects in memory.
     #[must_use]
     pub fn in_one_process(mut self) -> Self {
         self.restarts = false;
         self
     }
 
-    /// Goes through all steps.
+    /// Runs all steps.
     ///
     /// # Errors
-    /// The first step that does not work; when a rule was broken, with its name.
+    /// The first step that fails; when a rule was broken, with its name.
     pub async fn run(self, core: &mut Core) -> Result<(), CycleFailure> {
         let address = self.address.as_str();
         let at = |step: String| move |failure| CycleFailure { step, failure };
@@ -173,7 +173,7 @@ impl Cycle {
     async fn import(&self, core: &mut Core) -> Result<(), Failure> {
         let address = self.address.as_str();
         let Some(made) = core.state(address).cloned() else {
-            return Err(Failure::Refused(format!("{address} is not stored")));
+            return Err(Failure::Refused(format!("{address} is not in the state")));
         };
         let identity = core.identity(address);
         let id = match &self.import {

@@ -8,10 +8,10 @@ use serde_json::Value as Json;
 use tfplugin6::proto as wire;
 
 impl Core {
-    /// Validates and reads a data source; gives its attributes.
+    /// Validates and reads a data source. Returns its attributes.
     ///
     /// # Errors
-    /// What the provider reports, or the rules that it breaks.
+    /// Provider errors or rule violations.
     pub async fn read_data_source(
         &mut self,
         type_name: &str,
@@ -44,7 +44,9 @@ impl Core {
         let mut answer = Answer::new(&response.diagnostics);
         if let Some(reason) = answer.deferral(response.deferred.as_ref(), self.deferrals) {
             answer.finish()?;
-            return Err(Failure::Refused(format!("the read is put off: {reason:?}")));
+            return Err(Failure::Refused(format!(
+                "the read is deferred: {reason:?}"
+            )));
         }
         let value = answer.value(response.state.as_ref(), &ty);
         if !answer.has_errors() && answer.violations.is_empty() {

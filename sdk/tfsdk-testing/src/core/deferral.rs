@@ -2,21 +2,21 @@
 
 use super::Core;
 
-/// Why a provider puts off work.
+/// Why a provider defers an operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Deferral {
-    /// The resource's configuration is unknown in parts that decide.
+    /// Relevant parts of the resource's configuration are unknown.
     ResourceConfigUnknown,
-    /// The provider's configuration is.
+    /// The provider's configuration is unknown.
     ProviderConfigUnknown,
-    /// Something else has to exist first.
+    /// A prerequisite does not exist yet.
     AbsentPrerequisite,
 }
 
-/// Whether the client lets providers put off work.
+/// Whether the client allows deferrals.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Deferrals {
-    /// As Terraform is by default.
+    /// Terraform's default.
     #[default]
     Refused,
     /// As with `-allow-deferral`.
@@ -35,7 +35,7 @@ impl Deferral {
 }
 
 impl Core {
-    /// Says to the provider whether it may put off work.
+    /// Sets whether the provider may defer operations.
     pub fn set_deferrals(&mut self, deferrals: Deferrals) {
         self.deferrals = deferrals;
     }

@@ -24,7 +24,7 @@ impl Core {
     /// Validates and opens an ephemeral resource.
     ///
     /// # Errors
-    /// What the provider reports, or the rules that it breaks.
+    /// Provider errors or rule violations.
     pub async fn open(&mut self, type_name: &str, config: Json) -> Result<Opened, Failure> {
         self.ensure_configured().await?;
         let schema = self.schemas.ephemeral_resources.get(type_name).cloned();
@@ -45,7 +45,7 @@ impl Core {
             .await?;
         Answer::new(&response.into_inner().diagnostics).finish()?;
         if let Some(path) = config.first_unknown() {
-            let why = format!("it is not opened while `{path}` is unknown");
+            let why = format!("it cannot be opened while `{path}` is unknown");
             return Err(Failure::Refused(why));
         }
         let request = wire::open_ephemeral_resource::Request {
@@ -61,7 +61,7 @@ impl Core {
         let mut answer = Answer::new(&response.diagnostics);
         if let Some(reason) = answer.deferral(response.deferred.as_ref(), self.deferrals) {
             answer.finish()?;
-            return Err(Failure::Refused(format!("it is put off: {reason:?}")));
+            return Err(Failure::Refused(format!("opening is deferred: {reason:?}")));
         }
         let value = answer.value(response.result.as_ref(), &ty);
         if !answer.has_errors() && answer.violations.is_empty() {
@@ -90,7 +90,7 @@ impl Core {
     /// Renews an open resource, as Terraform does at the time that the provider asked for.
     ///
     /// # Errors
-    /// What the provider reports.
+    /// Provider errors.
     pub async fn renew(&mut self, opened: &mut Opened) -> Result<(), Failure> {
         let request = wire::renew_ephemeral_resource::Request {
             type_name: opened.type_name.clone(),
@@ -111,7 +111,7 @@ impl Core {
     /// renewals: Terraform 1.11 does so.
     ///
     /// # Errors
-    /// What the provider reports.
+    /// Provider errors.
     pub async fn close(&mut self, opened: Opened) -> Result<(), Failure> {
         let request = wire::close_ephemeral_resource::Request {
             type_name: opened.type_name,

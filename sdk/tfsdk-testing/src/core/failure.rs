@@ -4,14 +4,14 @@ use crate::rules::{Rule, Violation};
 use std::fmt;
 use tfplugin6::proto as wire;
 
-/// A message of the provider to the practitioner.
+/// A diagnostic from the provider.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Message {
-    /// Whether it stops Terraform; a warning otherwise.
+    /// Whether it is an error rather than a warning.
     pub is_error: bool,
-    /// The headline.
+    /// The summary.
     pub summary: String,
-    /// The rest.
+    /// The detail.
     pub detail: String,
     /// The attribute, as in `owner.emails[0]`; empty when there is none.
     pub path: String,
@@ -28,15 +28,15 @@ impl fmt::Display for Message {
     }
 }
 
-/// Why a step did not work.
+/// Why a step failed.
 #[derive(Clone, PartialEq, Eq)]
 pub enum Failure {
     /// The provider broke rules: a bug in it.
     Violations(Vec<Violation>),
     /// The provider reported errors.
     Errors(Vec<Message>),
-    /// Terraform itself would refuse: the configuration does not fit the schema, the object to
-    /// be imported does not exist.
+    /// Terraform itself would reject the step, for example because the configuration does not match the
+    /// schema or the object to import does not exist.
     Refused(String),
     /// The provider could not be started or reached.
     Connection(String),

@@ -9,19 +9,19 @@ use wire::provider_client::ProviderClient;
 
 use crate::channel::Channel;
 
-/// Something that goes wrong.
+/// A fault to inject.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fault {
-    /// The process dies.
+    /// The process is killed.
     Kill,
     /// Ctrl-C in a terminal: the whole process group is signalled, and Terraform asks the provider
     /// to stop.
     Interrupt,
-    /// Terraform asks the provider to stop, as it does when it is itself told to.
+    /// Terraform calls `StopProvider`, as it does when it is interrupted.
     Stop,
 }
 
-/// Makes things go wrong, also while a call of the core waits for its answer.
+/// Injects faults, even while an RPC is in progress.
 #[derive(Clone, Debug)]
 pub struct Faults {
     client: ProviderClient<Channel>,
@@ -29,7 +29,7 @@ pub struct Faults {
 }
 
 impl Faults {
-    /// Lets it happen now.
+    /// Injects the fault now.
     ///
     /// # Errors
     /// A provider inside this process has no process to signal; the call to stop may fail.
@@ -60,7 +60,7 @@ impl Faults {
 }
 
 impl Core {
-    /// What can go wrong with this provider.
+    /// The fault injector for this provider.
     pub fn faults(&self) -> Faults {
         Faults {
             client: self.client.clone(),
@@ -68,10 +68,10 @@ impl Core {
         }
     }
 
-    /// Applies, and lets `fault` happen `after` so long. The state is then what Terraform stores.
+    /// Applies, and injects `fault` once `after` has elapsed. The state is what Terraform would store.
     ///
     /// # Errors
-    /// What becomes of the apply; a fault that cannot be made to happen.
+    /// The apply fails, or the fault cannot be injected.
     pub async fn apply_during(
         &mut self,
         address: &str,

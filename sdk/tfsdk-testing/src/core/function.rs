@@ -9,11 +9,11 @@ use serde_json::Value as Json;
 use tfplugin6::proto as wire;
 
 impl Core {
-    /// Calls a function with arguments, as an expression would. Terraform calls functions of
-    /// providers that are not configured, and calls each several times: so does this.
+    /// Calls a function as an expression would. Like Terraform, it calls the function more than once and
+    /// does not need a configured provider.
     ///
     /// # Errors
-    /// What the function reports, with the parameter as path, or the rules that it breaks.
+    /// The function's error, with the parameter as its path, or rule violations.
     pub async fn call(&mut self, name: &str, arguments: &[Json]) -> Result<Value, Failure> {
         let function = self.schemas.functions.get(name).cloned();
         let function = function
@@ -25,7 +25,7 @@ impl Core {
         let second = self.call_once(name, &function, &values).await?;
         let mut answer = Answer::default();
         if first != second {
-            let detail = format!("{name} gave {first}, and then {second}");
+            let detail = format!("{name} returned {first}, and then {second}");
             answer.breach(Rule::FunctionPure, "", detail);
         }
         answer.finish()?;

@@ -13,7 +13,7 @@ impl Core {
     /// `-generate-config-out`.
     ///
     /// # Errors
-    /// What the provider reports, or the rules that it breaks; `Refused` when it writes none.
+    /// Provider errors or rule violations; `Refused` when it writes none.
     pub async fn generate_config(&mut self, address: &str) -> Result<Value, Failure> {
         self.ensure_configured().await?;
         let target = self.target(address)?;
@@ -22,7 +22,7 @@ impl Core {
             return Err(Failure::Refused(why.to_owned()));
         }
         let Some(instance) = self.instances.get(&target.address).cloned() else {
-            return Err(Failure::Refused(format!("{address} is not stored")));
+            return Err(Failure::Refused(format!("{address} is not in the state")));
         };
         let state = self.stored_value(&target, &instance).await?;
         let block = &target.schema.block;
@@ -39,7 +39,7 @@ impl Core {
         let config = answer.value(response.config.as_ref(), &block.ty());
         if !answer.has_errors() && answer.violations.is_empty() {
             if config.is_null() {
-                answer.breach(Rule::GeneratedConfig, "", "there is none");
+                answer.breach(Rule::GeneratedConfig, "", "no configuration was returned");
             }
             settable(&block.attributes, &config, "", &mut answer.violations);
         }

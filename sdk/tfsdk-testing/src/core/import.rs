@@ -13,8 +13,7 @@ impl Core {
     /// Imports the object `id` as `address`, and reads it as Terraform does.
     ///
     /// # Errors
-    /// What the provider reports, or the rules that it breaks; `Refused` when there is no such
-    /// object, or the address is taken.
+    /// Provider errors or rule violations; `Refused` when there is no such object, or the address is taken.
     pub async fn import(&mut self, address: &str, id: &str) -> Result<(), Failure> {
         let target = self.target(address)?;
         let request = wire::import_resource_state::Request {
@@ -72,7 +71,7 @@ impl Core {
         if let Some(reason) = answer.deferral(response.deferred.as_ref(), self.deferrals) {
             answer.finish()?;
             return Err(Failure::Refused(format!(
-                "the import is put off: {reason:?}"
+                "the import is deferred: {reason:?}"
             )));
         }
         let mut ours = response.imported_resources.iter();

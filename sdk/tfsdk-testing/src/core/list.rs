@@ -8,18 +8,18 @@ use crate::value::Value;
 use serde_json::Value as Json;
 use tfplugin6::proto as wire;
 
-/// One object of a listing.
+/// One list result.
 #[derive(Clone, Debug)]
 pub struct Listed {
-    /// What identifies it.
+    /// The resource identity.
     pub identity: Value,
-    /// What people call it.
+    /// The display name.
     pub display_name: String,
-    /// The whole object, where it was asked for.
+    /// The full object, if requested.
     pub object: Option<Value>,
 }
 
-/// Whether a listing gives whole objects.
+/// Whether list results include full objects.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Objects {
     /// Only identities and names.
@@ -32,7 +32,7 @@ impl Core {
     /// Lists at most `limit` objects of a resource type.
     ///
     /// # Errors
-    /// What the provider reports, or the rules that it breaks.
+    /// Provider errors or rule violations.
     pub async fn list(
         &mut self,
         type_name: &str,
@@ -46,10 +46,10 @@ impl Core {
         Ok(listed)
     }
 
-    /// Like [`Core::list`], but `listed` keeps what came before a failure. Returns the warnings.
+    /// Like [`Core::list`], but `listed` keeps the results received before a failure. Returns the warnings.
     ///
     /// # Errors
-    /// What the provider reports, or the rules that it breaks.
+    /// Provider errors or rule violations.
     pub async fn list_into(
         &mut self,
         type_name: &str,
@@ -103,7 +103,7 @@ impl Core {
                 answer.breach(
                     Rule::ListLimit,
                     "",
-                    format!("more than {limit} objects came"),
+                    format!("more than {limit} objects were returned"),
                 );
                 all.absorb(answer);
                 break;
@@ -122,7 +122,7 @@ impl Core {
             }
             let object = event.resource_object.as_ref();
             if include && object.is_none() {
-                let detail = format!("{:?} comes without its object", event.display_name);
+                let detail = format!("{:?} was returned without its object", event.display_name);
                 answer.breach(Rule::ListObject, "", detail);
             }
             let block = &target.schema.block;

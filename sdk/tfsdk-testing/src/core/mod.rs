@@ -93,7 +93,7 @@ impl Core {
         Self::over(channel, None).await
     }
 
-    /// As [`Core::attach`], but faster, because the messages do not travel over HTTP/2.
+    /// As [`Core::attach`], but faster, because messages are not sent over HTTP/2.
     ///
     /// # Errors
     /// Schemas that break rules.
@@ -122,7 +122,7 @@ impl Core {
     /// does with `TF_REATTACH_PROVIDERS`.
     ///
     /// # Errors
-    /// Nothing that listens, or schemas that break rules.
+    /// No provider listens on the socket, or its schemas violate rules.
     pub async fn reattach(socket: &Path) -> Result<Self, Failure> {
         let refused = |error| Failure::Connection(format!("{}: {error}", socket.display()));
         let stream = UnixStream::connect(socket).await.map_err(refused)?;
@@ -132,10 +132,10 @@ impl Core {
         Self::over(channel, None).await
     }
 
-    /// Starts the provider `binary` as a person would, who did not know that it is a plugin.
+    /// Runs the provider `binary` directly, as a user who does not know that it is a plugin would.
     ///
     /// # Errors
-    /// A binary that does not start, or that does not tell the person so.
+    /// A binary that does not start, or that does not explain that it is a plugin.
     pub async fn probe_by_hand(binary: &Path) -> Result<(), Failure> {
         by_hand(Program::new(binary, &[])).await
     }
@@ -178,10 +178,10 @@ impl Core {
         })
     }
 
-    /// Validates and configures the provider; gives its warnings.
+    /// Validates and configures the provider. Returns its warnings.
     ///
     /// # Errors
-    /// What is wrong with the configuration, or with the provider.
+    /// An invalid configuration, provider errors or rule violations.
     pub async fn configure(&mut self, config: Json) -> Result<Vec<Message>, Failure> {
         let block = &self.schemas.provider.block;
         let ty = block.ty();
@@ -211,7 +211,7 @@ impl Core {
         Ok(())
     }
 
-    /// What is stored under `address`.
+    /// The instance stored at `address`.
     pub fn state(&self, address: &str) -> Option<&Instance> {
         self.instances.get(&canonical(address))
     }
@@ -221,7 +221,7 @@ impl Core {
         self.instances.keys().map(String::as_str)
     }
 
-    /// Stores `instance`, to start from any state; `None` forgets what is there.
+    /// Stores `instance`, to start from any state; `None` removes the instance.
     pub fn set_state(&mut self, address: &str, instance: Option<Instance>) {
         match instance {
             Some(instance) => self.instances.insert(canonical(address), instance),
@@ -264,8 +264,8 @@ impl Core {
         Ok(())
     }
 
-    /// Ends a started process and starts the program again, as Terraform does between validating,
-    /// planning and applying; the state is kept. Does nothing for a provider inside this process.
+    /// Restarts the provider process, as Terraform does between validate, plan and apply, and keeps the
+    /// state. Does nothing for an in-process provider.
     ///
     /// # Errors
     /// A process that does not end or start, or a configuration that is refused the second time.
@@ -284,10 +284,10 @@ impl Core {
         Ok(())
     }
 
-    /// Ends a started process as Terraform does.
+    /// Shuts down the provider process as Terraform does.
     ///
     /// # Errors
-    /// A process that has not ended in order two seconds after it was asked to.
+    /// A process that has not exited cleanly within two seconds.
     pub async fn shut_down(mut self) -> Result<(), Failure> {
         match self.process.take() {
             Some(process) => process.shut_down().await,

@@ -27,12 +27,12 @@ impl Core {
     /// Moves an object of another type to `address`, as a `moved` block does.
     ///
     /// # Errors
-    /// What the provider reports, or the rules that it breaks; `Refused` when it takes nothing over.
+    /// Provider errors or rule violations; `Refused` when it does not support moves.
     pub async fn move_state(&mut self, address: &str, from: &Source) -> Result<(), Failure> {
         self.ensure_configured().await?;
         let target = self.target(address)?;
         if !self.schemas.moves {
-            let why = "the provider does not announce that objects can move to it";
+            let why = "the provider does not announce support for moving state";
             return Err(Failure::Refused(why.to_owned()));
         }
         let (mut answer, response) = self.ask_to_move(&target.type_name, from).await?;
@@ -61,10 +61,10 @@ impl Core {
         Ok(())
     }
 
-    /// Expects that the provider refuses to take over an object that it knows nothing of.
+    /// Expects the provider to reject a move from a source that it does not support.
     ///
     /// # Errors
-    /// The rule that is broken when it says nothing.
+    /// A rule violation if the provider reports no error.
     pub async fn expect_move_refused(
         &mut self,
         address: &str,
@@ -78,8 +78,8 @@ impl Core {
         }
         let value = answer.value(response.target_state.as_ref(), &target.schema.block.ty());
         let detail = match value {
-            Value::Null => "nothing was moved, and nothing was said".to_owned(),
-            value => format!("it was taken over as {value}"),
+            Value::Null => "the provider returned neither a state nor an error".to_owned(),
+            value => format!("it was accepted as {value}"),
         };
         answer.breach(Rule::MoveRefused, "", detail);
         answer.finish().map(|_| ())

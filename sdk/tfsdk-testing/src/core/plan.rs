@@ -12,16 +12,16 @@ use bytes::Bytes;
 use serde_json::Value as Json;
 use tfplugin6::proto as wire;
 
-/// What a plan does.
+/// The action of a plan.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Action {
-    /// Nothing.
+    /// No change.
     NoOp,
-    /// Makes the object.
+    /// Creates the object.
     Create,
-    /// Changes the object.
+    /// Updates the object in place.
     Update,
-    /// Deletes the object and makes it anew.
+    /// Replaces the object.
     Replace,
     /// Deletes the object.
     Delete,
@@ -32,7 +32,7 @@ pub enum Action {
 pub struct Plan {
     /// The resource.
     pub address: String,
-    /// What is to be done.
+    /// The planned action.
     pub action: Action,
     /// The state before.
     pub prior: Value,
@@ -42,17 +42,17 @@ pub struct Plan {
     pub replace_paths: Vec<String>,
     /// The provider's warnings.
     pub warnings: Vec<Message>,
-    /// Why the provider puts the change off; applying it does nothing then.
+    /// Why the provider deferred the change. Applying a deferred plan does nothing.
     pub deferral: Option<Deferral>,
     pub(super) private: Bytes,
     pub(super) prior_private: Bytes,
 }
 
 impl Plan {
-    /// Expects that nothing is to be done.
+    /// Asserts that the plan is empty.
     ///
     /// # Panics
-    /// When something is, with what changes.
+    /// When the plan has changes; the message shows them.
     #[track_caller]
     pub fn expect_empty(&self) {
         assert!(
@@ -68,7 +68,7 @@ impl Plan {
     /// Expects this action.
     ///
     /// # Panics
-    /// When it is another one.
+    /// When the plan has another action.
     #[track_caller]
     pub fn expect(&self, action: Action) -> &Self {
         assert!(
@@ -94,10 +94,10 @@ pub(super) struct Planned {
 }
 
 impl Core {
-    /// Validates a configuration; gives the warnings.
+    /// Validates a configuration. Returns the warnings.
     ///
     /// # Errors
-    /// What is wrong with it.
+    /// The configuration is invalid.
     pub async fn validate(&mut self, address: &str, config: Json) -> Result<Vec<Message>, Failure> {
         let target = self.target(address)?;
         let config = self.config(&target.schema, &config)?;
@@ -120,10 +120,10 @@ impl Core {
         Answer::new(&response.into_inner().diagnostics).finish()
     }
 
-    /// Refreshes the object at `address` and plans how it becomes what `config` says.
+    /// Refreshes the object at `address` and plans the change to `config`.
     ///
     /// # Errors
-    /// What the provider reports, or the rules that it breaks.
+    /// Provider errors or rule violations.
     pub async fn plan(&mut self, address: &str, config: Json) -> Result<Plan, Failure> {
         self.ensure_configured().await?;
         let target = self.target(address)?;

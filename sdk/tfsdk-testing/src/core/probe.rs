@@ -9,16 +9,15 @@ use tfplugin6::proto as wire;
 use tfsdk::value::json::Json as ExactJson;
 
 impl Core {
-    /// Stores the object at `address` as another release of the provider with the same schema
-    /// version may have: with an attribute that is unknown now, and without those that are null.
-    /// Expects that the provider reads it all the same, and as the same object.
+    /// Stores the object at `address` as another release with the same schema version might have: with an
+    /// extra attribute, and without null attributes. Expects the provider to read it as the same object.
     ///
     /// # Errors
     /// The rules that the provider breaks.
     pub async fn probe_upgrade(&mut self, address: &str) -> Result<(), Failure> {
         let target = self.target(address)?;
         let Some(instance) = self.instances.get(&target.address).cloned() else {
-            return Err(Failure::Refused(format!("{address} is not stored")));
+            return Err(Failure::Refused(format!("{address} is not in the state")));
         };
         let value = self.stored_value(&target, &instance).await?;
         let mut answer = Answer::default();
@@ -61,15 +60,16 @@ impl Core {
             Err(other) => Err(other),
             Ok(_) => {
                 let mut answer = Answer::default();
-                let detail = "an old client's write-only value was taken";
+                let detail =
+                    "a write-only value was accepted from a client without write-only support";
                 answer.breach(Rule::WriteOnlyOldClient, "", detail);
                 answer.finish().map(|_| ())
             }
         }
     }
 
-    /// After a step that failed: expects that an object which is really there is in the state, and
-    /// that the state says what a read finds. Whether the object `exists` only the test knows.
+    /// After a failed step, expects that an existing object is in the state and that the state matches a
+    /// read. The test specifies whether the object `exists`.
     ///
     /// # Errors
     /// The rules that the provider broke when it failed.
@@ -78,7 +78,7 @@ impl Core {
         let mut answer = Answer::default();
         let Some(stored) = self.instances.get(&target.address).cloned() else {
             if exists == Existence::Present {
-                let detail = format!("{address} was made, but the state does not know it");
+                let detail = format!("{address} was created, but is not in the state");
                 answer.breach(Rule::FailureRecorded, "", detail);
             }
             return answer.finish().map(|_| ());
@@ -89,18 +89,21 @@ impl Core {
             let found = now
                 .map(|instance| instance.attributes.clone())
                 .unwrap_or_default();
-            let detail = format!("stored was {}, found is {found}", to_json(&before));
+            let detail = format!(
+                "the state had {}, but a read returns {found}",
+                to_json(&before)
+            );
             answer.breach(Rule::FailureTruthful, "", detail);
         }
         answer.finish().map(|_| ())
     }
 }
 
-/// Whether an object is really there.
+/// Whether the remote object exists.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Existence {
-    /// It is.
+    /// The object exists.
     Present,
-    /// It is not.
+    /// The object does not exist.
     Absent,
 }

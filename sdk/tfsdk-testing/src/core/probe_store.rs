@@ -5,29 +5,32 @@ use super::{Core, Failure};
 use crate::rules::{Rule, Violation};
 
 impl Core {
-    /// Takes a state that is not there yet through its life: locked, written, read, written anew
-    /// in several chunks, listed, unlocked and deleted.
+    /// Tests the lifecycle of a new state: lock, write, read, rewrite in several chunks, list, unlock and
+    /// delete.
     ///
     /// # Errors
-    /// What the provider reports, or the rules that it breaks.
+    /// Provider errors or rule violations.
     pub async fn probe_store(&mut self, store: &Store, state_id: &str) -> Result<(), Failure> {
         if self.read_state(store, state_id).await?.is_some() {
-            let why = format!("there is a state {state_id:?} already");
+            let why = format!("state {state_id:?} already exists");
             return Err(Failure::Refused(why));
         }
         let lock = self.lock_state(store, state_id, "plan").await?;
         let second = self.lock_state(store, state_id, "apply").await;
-        refused(second, "a locked state was locked once more")?;
+        refused(second, "a locked state was locked again")?;
         let other = format!("not {lock}");
         let opened = self.unlock_state(store, state_id, &other).await;
-        refused(opened, "the lock opened with an id that is not its own")?;
+        refused(opened, "the state was unlocked with the wrong lock ID")?;
         let several = b"0123456789".repeat(store.chunk_size / 4 + 1);
         for state in [&b"{}"[..], &several] {
             self.write_state(store, state_id, state).await?;
             let found = self.read_state(store, state_id).await?;
             if found.as_deref() != Some(state) {
                 let found = found.map_or(0, |found| found.len());
-                let detail = format!("{} bytes were written, other {found} read", state.len());
+                let detail = format!(
+                    "{} bytes were written, but {found} different bytes were read",
+                    state.len()
+                );
                 return breach(Rule::StoreKept, detail);
             }
         }
@@ -47,7 +50,7 @@ impl Core {
         self.unlock_state(store, state_id, &again).await?;
         self.delete_state(store, state_id).await?;
         if self.read_state(store, state_id).await?.is_some() {
-            return breach(Rule::StoreDeleted, "a deleted state is read");
+            return breach(Rule::StoreDeleted, "a deleted state can still be read");
         }
         self.expect_listed(store, state_id, "was deleted", false)
             .await
@@ -71,7 +74,7 @@ impl Core {
         };
         breach(
             rule,
-            format!("{state_id:?} {what}, and listed is {listed:?}"),
+            format!("{state_id:?} {what}, but the list is {listed:?}"),
         )
     }
 }

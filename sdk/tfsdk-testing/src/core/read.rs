@@ -15,7 +15,7 @@ pub enum Refreshed {
     Unchanged,
     /// The object has changed; the state has been brought up to date.
     Changed,
-    /// The object is gone; the state has forgotten it.
+    /// The object no longer exists and was removed from the state.
     Gone,
 }
 
@@ -30,7 +30,7 @@ impl Core {
     /// The stored state with its types and exact numbers; null if there is none.
     ///
     /// # Errors
-    /// What the provider reports when it upgrades the state, or the rules that it breaks.
+    /// Provider errors or rule violations during the state upgrade.
     pub async fn value(&mut self, address: &str) -> Result<Value, Failure> {
         let target = self.target(address)?;
         match self.instances.get(&target.address).cloned() {
@@ -42,7 +42,7 @@ impl Core {
     /// Upgrades the stored state of `address` and reads the object.
     ///
     /// # Errors
-    /// What the provider reports, or the rules that it breaks.
+    /// Provider errors or rule violations.
     pub async fn refresh(&mut self, address: &str) -> Result<Refreshed, Failure> {
         self.ensure_configured().await?;
         let target = self.target(address)?;

@@ -19,7 +19,7 @@ impl Core {
     /// Validates and configures a state store, and asks for chunks of `chunk_size` bytes.
     ///
     /// # Errors
-    /// What the provider reports, or the rules that it breaks.
+    /// Provider errors or rule violations.
     pub async fn open_store(
         &mut self,
         type_name: &str,
@@ -50,7 +50,8 @@ impl Core {
         let mut answer = Answer::new(&response.diagnostics);
         let agreed = response.capabilities.map_or(0, |store| store.chunk_size);
         if !answer.has_errors() && !(1..=asked).contains(&agreed) {
-            let detail = format!("asked for chunks of {asked} bytes, it wants {agreed}");
+            let detail =
+                format!("chunks of {asked} bytes were requested, but the provider chose {agreed}");
             answer.breach(Rule::StoreChunkSize, "", detail);
         }
         answer.finish()?;
@@ -63,7 +64,7 @@ impl Core {
     /// Reads a state; `None` when there is none.
     ///
     /// # Errors
-    /// What the provider reports, or the rules that it breaks.
+    /// Provider errors or rule violations.
     pub async fn read_state(
         &mut self,
         store: &Store,
@@ -90,7 +91,7 @@ impl Core {
             }
         }
         if !answer.has_errors() && length(state.len()) != total {
-            let detail = format!("{} of {total} bytes came", state.len());
+            let detail = format!("received {} of {total} bytes", state.len());
             answer.breach(Rule::StoreChunks, "", detail);
         }
         answer.finish()?;
@@ -100,7 +101,7 @@ impl Core {
     /// Writes a state, in chunks of the agreed size.
     ///
     /// # Errors
-    /// What the provider reports, or the rules that it breaks.
+    /// Provider errors or rule violations.
     pub async fn write_state(
         &mut self,
         store: &Store,
@@ -132,11 +133,10 @@ impl Core {
         answer.finish().map(|_| ())
     }
 
-    /// Locks a state for an operation; gives the lock's id.
+    /// Locks a state for an operation. Returns the lock ID.
     ///
     /// # Errors
-    /// What the provider reports, such as that somebody else holds the lock, or the rules that it
-    /// breaks.
+    /// Provider errors, such as a lock that is already held, or rule violations.
     pub async fn lock_state(
         &mut self,
         store: &Store,
@@ -151,16 +151,16 @@ impl Core {
         let response = self.client.lock_state(request).await?.into_inner();
         let mut answer = Answer::new(&response.diagnostics);
         if !answer.has_errors() && response.lock_id.is_empty() {
-            answer.breach(Rule::StoreLock, "", "the lock has no id");
+            answer.breach(Rule::StoreLock, "", "the lock has no ID");
         }
         answer.finish()?;
         Ok(response.lock_id)
     }
 
-    /// Gives a lock back.
+    /// Releases a lock.
     ///
     /// # Errors
-    /// What the provider reports, such as that the lock is another one.
+    /// Provider errors, such as a wrong lock ID.
     pub async fn unlock_state(
         &mut self,
         store: &Store,
@@ -179,7 +179,7 @@ impl Core {
     /// The ids of all states.
     ///
     /// # Errors
-    /// What the provider reports, or the rules that it breaks.
+    /// Provider errors or rule violations.
     pub async fn list_states(&mut self, store: &Store) -> Result<Vec<String>, Failure> {
         let type_name = store.type_name.clone();
         let request = wire::get_states::Request { type_name };
@@ -189,7 +189,7 @@ impl Core {
         once.sort();
         once.dedup();
         if once.len() != response.state_id.len() {
-            let detail = format!("{:?} names a state twice", response.state_id);
+            let detail = format!("{:?} lists a state twice", response.state_id);
             answer.breach(Rule::StoreListed, "", detail);
         }
         answer.finish()?;
@@ -199,7 +199,7 @@ impl Core {
     /// Deletes a state.
     ///
     /// # Errors
-    /// What the provider reports.
+    /// Provider errors.
     pub async fn delete_state(&mut self, store: &Store, state_id: &str) -> Result<(), Failure> {
         let request = wire::delete_state::Request {
             type_name: store.type_name.clone(),
@@ -225,14 +225,14 @@ fn wrong_chunk(
     if range.start != length(before) || range.end != length(end) - 1 {
         let (start, last) = (range.start, range.end);
         return Some(format!(
-            "the bytes {before} to {} are said to be {start} to {last}",
+            "bytes {before} to {} are labelled {start} to {last}",
             end - 1
         ));
     }
     let is_last = length(end) >= chunk.total_length;
     if chunk.bytes.len() > size || (chunk.bytes.len() < size && !is_last) {
         let found = chunk.bytes.len();
-        return Some(format!("a chunk has {found} bytes in place of {size}"));
+        return Some(format!("a chunk has {found} bytes instead of {size}"));
     }
     None
 }

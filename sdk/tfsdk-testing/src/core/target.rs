@@ -20,7 +20,7 @@ impl Core {
         let managed = resource.filter(|resource| resource.mode == Mode::Managed);
         let type_name = match managed {
             Some(resource) => resource.type_name.clone(),
-            None => return Err(refused(format!("{address} is no managed resource"))),
+            None => return Err(refused(format!("{address} is not a managed resource"))),
         };
         let schema = self.schemas.resources.get(&type_name).cloned();
         let schema = schema

@@ -25,7 +25,7 @@ impl Handshake {
                 (core, version, network, address, protocol, certificate)
             }
             _ => {
-                let detail = format!("{line:?} is no handshake");
+                let detail = format!("{line:?} is not a handshake");
                 return Err(Violation::new(Rule::HandshakeLine, "", detail));
             }
         };
@@ -45,7 +45,9 @@ impl Handshake {
             .decode(certificate)
             .map_err(|error| wrong(format!("the certificate: {error}")))?;
         if certificate.is_empty() {
-            return Err(wrong("there is none although TLS was asked for".to_owned()));
+            return Err(wrong(
+                "the certificate is missing although TLS was requested".to_owned(),
+            ));
         }
         Ok(Self {
             network: network.to_owned(),

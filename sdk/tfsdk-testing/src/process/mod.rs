@@ -81,9 +81,19 @@ impl Process {
         let mut lines = BufReader::new(child.stdout.take().ok_or_else(nothing)?).lines();
         let line = timeout(START, lines.next_line())
             .await
-            .map_err(|_| breach(Rule::HandshakeLine, "nothing came within a minute"))?
+            .map_err(|_| {
+                breach(
+                    Rule::HandshakeLine,
+                    "the provider printed nothing within a minute",
+                )
+            })?
             .map_err(|error| breach(Rule::HandshakeLine, error.to_string()))?
-            .ok_or_else(|| breach(Rule::HandshakeLine, "it ended without a line"))?;
+            .ok_or_else(|| {
+                breach(
+                    Rule::HandshakeLine,
+                    "the provider exited without printing a handshake",
+                )
+            })?;
         // Standard output is drained and ignored from here on.
         tokio::spawn(async move { while let Ok(Some(_)) = lines.next_line().await {} });
         let handshake =
@@ -121,9 +131,9 @@ impl Process {
         let wrong = |detail: String| breach(Rule::ShutdownInTime, detail);
         match timeout(STOP, self.child.wait()).await {
             Ok(Ok(status)) if status.success() => Ok(()),
-            Ok(Ok(status)) => Err(wrong(format!("it ended with {status}"))),
+            Ok(Ok(status)) => Err(wrong(format!("the provider exited with {status}"))),
             Ok(Err(error)) => Err(Failure::Connection(error.to_string())),
-            Err(_) => Err(wrong("it did not end".to_owned())),
+            Err(_) => Err(wrong("the provider did not exit".to_owned())),
         }
     }
 }
@@ -142,17 +152,19 @@ pub(crate) async fn by_hand(program: Program) -> Result<(), Failure> {
     let wrong = |detail: String| breach(Rule::HandshakeByHand, detail);
     let output = timeout(STOP, child.wait_with_output())
         .await
-        .map_err(|_| wrong("it went on".to_owned()))?
+        .map_err(|_| wrong("the provider kept running".to_owned()))?
         .map_err(|error| Failure::Connection(error.to_string()))?;
     if !output.stdout.is_empty() {
         let said = String::from_utf8_lossy(&output.stdout).into_owned();
-        return Err(wrong(format!("it printed {said:?}")));
+        return Err(wrong(format!("the provider printed {said:?}")));
     }
     if output.status.code() != Some(1) {
-        return Err(wrong(format!("it ended with {}", output.status)));
+        return Err(wrong(format!("the provider exited with {}", output.status)));
     }
     if output.stderr.is_empty() {
-        return Err(wrong("it did not say what it is".to_owned()));
+        return Err(wrong(
+            "the provider did not explain that it is a plugin".to_owned(),
+        ));
     }
     Ok(())
 }

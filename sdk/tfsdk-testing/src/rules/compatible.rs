@@ -124,7 +124,10 @@ impl Check<'_> {
         match (planned, actual) {
             (Value::Unknown(refinement), _) => {
                 if !refinement.admits(actual) {
-                    self.breach(path, format!("{actual} is not what {planned} announced"));
+                    self.breach(
+                        path,
+                        format!("{actual} does not satisfy the planned {planned}"),
+                    );
                 }
             }
             (Value::Dynamic(a), Value::Dynamic(b)) => {

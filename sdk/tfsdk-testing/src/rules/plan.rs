@@ -78,7 +78,7 @@ fn block_valid(block: &Block, triple: Triple<'_>, path: &str, found: &mut Vec<Vi
                     block_valid(&nested.block, inner, &path, found);
                 }
                 _ if inner.planned.is_null() => {
-                    let detail = "no blocks are an empty collection, not null";
+                    let detail = "absent blocks must be an empty collection, not null";
                     found.push(Violation::new(Rule::PlanExistence, &path, detail));
                 }
                 // Terraform cannot pair the elements of sets and trusts the provider.

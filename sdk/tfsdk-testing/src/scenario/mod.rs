@@ -10,7 +10,7 @@ use crate::value::Value;
 use serde_json::Value as Json;
 use std::fmt;
 
-/// One step of a scenario: what is done, and what is expected.
+/// One step of a scenario: an operation and its expectations.
 ///
 /// ```no_run
 /// # async fn example(mut core: tfsdk_testing::Core) -> Result<(), tfsdk_testing::scenario::StepFailure> {
@@ -88,13 +88,13 @@ impl<'a> Step<'a> {
         Self::new(address, Kind::Plan(config))
     }
 
-    /// Reads what is really there.
+    /// Refreshes the object.
     pub fn refresh(address: &str) -> Self {
         Self::new(address, Kind::Refresh)
     }
 
-    /// Imports the object `id`. If the address is in the state, the imported object has to be the
-    /// stored one but for what is ignored; the stored one stays.
+    /// Imports the object `id`. If the address is in the state, the imported object must equal the stored
+    /// one, except for ignored attributes; the stored one is kept.
     pub fn import(address: &str, id: &str) -> Self {
         Self::new(address, Kind::Import(id.to_owned()))
     }
@@ -114,12 +114,12 @@ impl<'a> Step<'a> {
         Self::new(address, Kind::Start(instance))
     }
 
-    /// Something happens to the object behind Terraform's back: it changes or disappears.
+    /// Changes or deletes the object outside Terraform.
     pub fn outside(address: &str, change: impl FnOnce() + Send + 'a) -> Self {
         Self::new(address, Kind::Outside(Box::new(change)))
     }
 
-    /// After a step that failed: the state knows an object that is really there, and tells the truth.
+    /// After a failed step, expects an existing object to be recorded accurately in the state.
     pub fn failed(address: &str, exists: Existence) -> Self {
         Self::new(address, Kind::Failed(exists))
     }
@@ -129,7 +129,7 @@ impl<'a> Step<'a> {
         self
     }
 
-    /// The plan does this.
+    /// Expects the plan to have this action.
     #[must_use]
     pub fn action(self, action: Action) -> Self {
         self.check(Check::Action(action))
@@ -183,7 +183,7 @@ impl<'a> Step<'a> {
         self.check(Check::Identity(pointer.to_owned(), value))
     }
 
-    /// The read finds this.
+    /// Expects this result from the refresh.
     #[must_use]
     pub fn finds(self, refreshed: Refreshed) -> Self {
         self.check(Check::Refreshed(refreshed))
@@ -208,7 +208,7 @@ impl<'a> Step<'a> {
         self
     }
 
-    /// The step fails and says this; checks of the state still hold.
+    /// Expects the step to fail with this text. Checks of the state still apply.
     #[must_use]
     pub fn fails_with(mut self, text: &str) -> Self {
         self.fails = Some(text.to_owned());

@@ -7,12 +7,12 @@ use crate::rules::{Rule, Violation};
 use serde_json::Value as Json;
 use std::fmt;
 
-/// The first step that went otherwise than expected.
+/// The first step that did not meet its expectations.
 #[derive(Clone, PartialEq, Eq)]
 pub struct StepFailure {
     /// Which step, counted from 1.
     pub position: usize,
-    /// What it does.
+    /// A description of the step.
     pub step: String,
     /// What went wrong.
     pub why: String,
@@ -35,10 +35,10 @@ impl fmt::Debug for StepFailure {
 
 impl std::error::Error for StepFailure {}
 
-/// Goes through the steps in order.
+/// Runs the steps in order.
 ///
 /// # Errors
-/// The first step that goes otherwise than expected.
+/// The first step that does not meet its expectations.
 pub async fn run(core: &mut Core, steps: Vec<Step<'_>>) -> Result<(), StepFailure> {
     for (position, step) in steps.into_iter().enumerate() {
         let failed = |step: String, why: String, failure: Option<Failure>| StepFailure {
@@ -61,12 +61,12 @@ pub async fn run(core: &mut Core, steps: Vec<Step<'_>>) -> Result<(), StepFailur
         match (done, &fails) {
             (Ok(()), None) => {}
             (Ok(()), Some(text)) => {
-                let why = format!("expected a failure that says {text:?}, but it worked");
+                let why = format!("expected a failure containing {text:?}, but the step succeeded");
                 return Err(failed(name, why, None));
             }
             (Err(failure), Some(text)) if failure.to_string().contains(text.as_str()) => {}
             (Err(failure), Some(text)) => {
-                let why = format!("expected a failure that says {text:?}, but {failure}");
+                let why = format!("expected a failure containing {text:?}, but {failure}");
                 return Err(failed(name, why, Some(failure)));
             }
             (Err(failure), None) => {

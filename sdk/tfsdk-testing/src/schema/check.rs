@@ -28,7 +28,7 @@ pub fn check(schemas: &Schemas, found: &mut Vec<Violation>) {
     }
     for name in schemas.lists.keys() {
         let detail = if !schemas.resources.contains_key(name) {
-            "is listed, but is no resource"
+            "has a list resource, but is not a resource"
         } else if !schemas.identities.contains_key(name) {
             "is listed, but has no identity"
         } else {
@@ -38,7 +38,7 @@ pub fn check(schemas: &Schemas, found: &mut Vec<Violation>) {
     }
     for name in schemas.identities.keys() {
         if !schemas.resources.contains_key(name) {
-            let detail = "has an identity, but is no resource";
+            let detail = "has an identity, but is not a resource";
             found.push(Violation::new(Rule::SchemaIdentity, name, detail));
         }
     }
@@ -109,7 +109,7 @@ fn attributes(path: &str, all: &BTreeMap<String, Attribute>, found: &mut Vec<Vio
             found.push(Violation::new(Rule::SchemaPresence, &path, detail));
         }
         if attribute.write_only && computed {
-            let detail = "is computed, but nothing may be given back";
+            let detail = "is computed, but write-only values are never returned";
             found.push(Violation::new(Rule::SchemaWriteOnly, &path, detail));
         }
         if let Kind::Nested(nested) = &attribute.kind {
@@ -139,7 +139,7 @@ fn identifier(path: &str, name: &str, found: &mut Vec<Violation>) {
     let fits = first.is_some_and(|c| c.is_ascii_lowercase() || c == '_')
         && characters.all(|c| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '_');
     if !fits {
-        let detail = "is no lower-case identifier";
+        let detail = "is not a lower-case identifier";
         found.push(Violation::new(Rule::SchemaName, path, detail));
     }
 }

@@ -8,8 +8,7 @@ use std::collections::BTreeMap;
 /// Reads `json` by the schema: what is missing is null, blocks that are missing are empty.
 ///
 /// # Errors
-/// What Terraform itself would refuse: unsupported and missing arguments, and
-/// values of the wrong type.
+/// Anything that Terraform would reject: unsupported and missing arguments, and values of the wrong type.
 pub fn config(block: &Block, json: &Json) -> Result<Value, String> {
     match json {
         Json::Null => read_block(block, &Map::new()),

@@ -21,15 +21,15 @@ pub struct Schemas {
     pub functions: BTreeMap<String, Function>,
     /// Ephemeral resources by type name.
     pub ephemeral_resources: BTreeMap<String, Schema>,
-    /// What resources are listed by, by type name.
+    /// List resources by type name.
     pub lists: BTreeMap<String, Schema>,
     /// Actions by type name.
     pub actions: BTreeMap<String, Schema>,
     /// State stores by type name.
     pub state_stores: BTreeMap<String, Schema>,
-    /// What identifies the objects of a resource, by its type name.
+    /// Identity schemas by resource type name.
     pub identities: BTreeMap<String, IdentitySchema>,
-    /// Whether a plan is asked for when a resource is destroyed.
+    /// Whether the provider expects a plan request on destroy.
     pub plans_destroy: bool,
     /// Whether objects can move here from other resource types.
     pub moves: bool,
@@ -40,7 +40,7 @@ pub struct Schemas {
 /// The longest answer to `GetProviderSchema` that Terraform reads.
 const LONGEST: usize = 64 << 20;
 
-/// Reads the answer to `GetProviderSchema`. What cannot be read is a violation.
+/// Decodes the response of `GetProviderSchema`. Anything invalid is a violation.
 pub fn decode(response: &get_provider_schema::Response, found: &mut Vec<Violation>) -> Schemas {
     let each = |schemas: &BTreeMap<String, wire::Schema>, found: &mut Vec<Violation>| {
         schemas
@@ -88,7 +88,7 @@ pub fn decode(response: &get_provider_schema::Response, found: &mut Vec<Violatio
     }
 }
 
-/// Reads the answer to `GetResourceIdentitySchemas`, which follows the other schemas.
+/// Decodes the response of `GetResourceIdentitySchemas`, after the other schemas.
 pub fn decode_identities(
     response: &wire::get_resource_identity_schemas::Response,
     found: &mut Vec<Violation>,
@@ -180,11 +180,11 @@ fn computed_block(path: &str, nested: &schema::NestedBlock, found: &mut Vec<Viol
         .count()
         + inside.filter(|inner| !inner.computed).count();
     let detail = if given > 0 {
-        "is computed, but not all that is in it"
+        "is computed, but not all of its contents are"
     } else if nested.nesting() == NestingMode::Group {
         "is a computed group"
     } else if nested.min_items != 0 {
-        "is computed, but demanded of the configuration"
+        "is computed, but required in the configuration"
     } else {
         return;
     };

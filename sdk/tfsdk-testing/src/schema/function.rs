@@ -8,9 +8,9 @@ use tfplugin6::proto::{self as wire, function};
 /// A function of a provider.
 #[derive(Clone, Debug)]
 pub struct Function {
-    /// What is given by position.
+    /// The positional parameters.
     pub parameters: Vec<Parameter>,
-    /// What every further argument is.
+    /// The parameter for any further arguments.
     pub variadic: Option<Parameter>,
     /// The type of the result.
     pub result: Type,
@@ -43,13 +43,13 @@ pub(super) fn decode(name: &str, message: &wire::Function, found: &mut Vec<Viola
         found.push(Violation::new(
             Rule::SchemaFunction,
             &path,
-            "is called by no identifier",
+            "has a name that is not an identifier",
         ));
     }
     let mut names = BTreeSet::new();
     for parameter in message.parameters.iter().chain(&message.variadic_parameter) {
         let detail = if !is_identifier(&parameter.name) {
-            format!("parameter {:?} has no identifier as name", parameter.name)
+            format!("parameter name {:?} is not an identifier", parameter.name)
         } else if !names.insert(&parameter.name) {
             format!("two parameters are called `{}`", parameter.name)
         } else {

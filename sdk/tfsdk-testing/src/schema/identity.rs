@@ -5,7 +5,7 @@ use crate::value::Type;
 use std::collections::BTreeMap;
 use tfplugin6::proto as wire;
 
-/// What identifies the objects of a resource type.
+/// The identity schema of a resource type.
 #[derive(Clone, Debug)]
 pub struct IdentitySchema {
     /// The version of identities stored with it.
@@ -17,7 +17,7 @@ pub struct IdentitySchema {
 /// One part of an identity.
 #[derive(Clone, Debug)]
 pub struct IdentityAttribute {
-    /// A plain type, or a list of one.
+    /// A primitive type, or a list of one.
     pub ty: Type,
     /// Must be given to import by identity; it may be left out otherwise.
     pub required: bool,
@@ -59,10 +59,10 @@ pub(super) fn decode(
             plain => plain,
         };
         if !matches!(element, Type::Bool | Type::Number | Type::String) {
-            breach(&path, "is neither a plain value nor a list of them");
+            breach(&path, "is neither a primitive nor a list of primitives");
         }
         if each.required_for_import == each.optional_for_import {
-            breach(&path, "is not either required or optional for an import");
+            breach(&path, "must be either required or optional for import");
         }
         let required = each.required_for_import;
         let attribute = IdentityAttribute { ty, required };

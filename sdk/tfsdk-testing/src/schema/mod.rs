@@ -24,7 +24,7 @@ pub struct Schema {
     pub block: Block,
 }
 
-/// What a block holds.
+/// The attributes and nested blocks of a block.
 #[derive(Clone, Debug, Default)]
 pub struct Block {
     /// Attributes by name.
@@ -38,15 +38,15 @@ pub struct Block {
 pub struct NestedBlock {
     /// The contents.
     pub block: Block,
-    /// How many there may be.
+    /// The nesting mode.
     pub nesting: BlockNesting,
-    /// At least so many.
+    /// The minimum number of blocks.
     pub min_items: i64,
-    /// At most so many; 0 for any number.
+    /// The maximum number of blocks; 0 for no limit.
     pub max_items: i64,
 }
 
-/// How nested blocks are held.
+/// The nesting mode of a block.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BlockNesting {
     /// One or none.
@@ -90,13 +90,13 @@ pub enum Kind {
 /// A nested attribute's objects.
 #[derive(Clone, Debug)]
 pub struct Nested {
-    /// How they are held.
+    /// The nesting mode.
     pub nesting: Nesting,
     /// Their attributes.
     pub attributes: BTreeMap<String, Attribute>,
 }
 
-/// How the objects of a nested attribute are held.
+/// The nesting mode of a nested attribute.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Nesting {
     /// One.
@@ -159,7 +159,7 @@ fn types(attributes: &BTreeMap<String, Attribute>) -> BTreeMap<String, Type> {
 }
 
 impl Block {
-    /// The type of the object that stands for the block.
+    /// The object type of the block.
     pub fn ty(&self) -> Type {
         let mut members = types(&self.attributes);
         for (name, nested) in &self.blocks {

@@ -13,7 +13,7 @@ pub struct Mirror {
 }
 
 impl Mirror {
-    /// A mirror in `root`, which is made when needed.
+    /// A mirror in `root`, which is created when needed.
     pub fn new(root: impl Into<PathBuf>) -> Self {
         Self { root: root.into() }
     }
@@ -48,7 +48,7 @@ impl Mirror {
     }
 }
 
-/// This machine in Terraform's words: `linux_amd64`.
+/// This machine's Terraform platform, such as `linux_amd64`.
 pub fn platform() -> String {
     let os = match std::env::consts::OS {
         "macos" => "darwin",

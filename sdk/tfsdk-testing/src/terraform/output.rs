@@ -1,15 +1,15 @@
 //! What a run of `terraform` said.
 
-/// The end of a run.
+/// The result of a command.
 #[derive(Clone, Debug)]
 pub struct Output {
     /// The command line, for messages.
     pub command: String,
     /// The exit code; -1 when a signal ended it.
     pub code: i32,
-    /// What it printed.
+    /// Standard output.
     pub stdout: String,
-    /// What it complained.
+    /// Standard error.
     pub stderr: String,
 }
 
@@ -19,10 +19,10 @@ impl Output {
         format!("{}{}", self.stdout, self.stderr)
     }
 
-    /// The output of a run that must have worked.
+    /// Asserts that the command succeeded.
     ///
     /// # Panics
-    /// When it failed; the message holds everything it said.
+    /// When it failed; the message includes its output.
     #[track_caller]
     pub fn success(self) -> Self {
         assert!(
@@ -35,11 +35,11 @@ impl Output {
         self
     }
 
-    /// The output of a run that must have failed, saying `text`. Line breaks and the frame that
-    /// Terraform draws around messages do not matter.
+    /// Asserts that the command failed and printed `text`. Ignores line breaks and the frame that Terraform
+    /// draws around messages.
     ///
     /// # Panics
-    /// When it worked or said something else.
+    /// When it succeeded or did not print `text`.
     #[track_caller]
     pub fn failure(self, text: &str) -> Self {
         let words = |s: &str| {
@@ -48,7 +48,7 @@ impl Output {
         };
         assert!(
             self.code != 0 && words(&self.text()).contains(&words(text)),
-            "`{}` exited with {}, expected a failure that says {text:?}:\n{}",
+            "`{}` exited with {}, expected a failure containing {text:?}:\n{}",
             self.command,
             self.code,
             self.text()

@@ -19,7 +19,7 @@ impl Workspace {
     /// `dev_overrides`: no `init` is needed.
     ///
     /// # Panics
-    /// When the folder cannot be written, as all of this: a test cannot go on.
+    /// When the folder cannot be written. The other methods panic likewise.
     pub fn with_override(name: &str, binary: &Path) -> Self {
         let workspace = Self::new();
         let folder = workspace.path().join("override");
@@ -126,7 +126,7 @@ impl Workspace {
         ])
     }
 
-    /// Plans, and gives the plan as JSON.
+    /// Plans, and returns the plan as JSON.
     ///
     /// # Panics
     /// When planning fails.
@@ -138,7 +138,7 @@ impl Workspace {
         serde_json::from_str(&shown.stdout).expect("terraform shows JSON")
     }
 
-    /// Plans, and expects that nothing is to be done.
+    /// Asserts that the plan is empty.
     ///
     /// # Panics
     /// When there are changes, with the plan.
@@ -168,7 +168,7 @@ impl Workspace {
         self.run(&["import", "-no-color", "-input=false", address, id])
     }
 
-    /// The state as `terraform show -json` gives it.
+    /// The state as `terraform show -json` prints it.
     ///
     /// # Panics
     /// When the state cannot be shown.

@@ -11,10 +11,10 @@ use std::str::FromStr;
 pub(crate) const UNKNOWN: &str = "\u{0}unknown";
 pub(crate) const NUMBER: &str = "\u{0}number";
 
-/// A configured value, converted to `ty` as Terraform converts (numbers to text, and back).
+/// A configured value, converted to `ty` as Terraform does (numbers to strings, and back).
 ///
 /// # Errors
-/// A value that does not convert, with the place.
+/// A value that does not convert, with its path.
 pub fn from_json(json: &Json, ty: &Type) -> Result<Value, String> {
     let mismatch = || Err(format!(": {json} does not convert to {}", ty.to_json()));
     if let Some(marked) = marked(json) {
@@ -98,7 +98,7 @@ fn plain(number: &BigDecimal) -> String {
 fn decimal(text: &str) -> Result<Value, String> {
     BigDecimal::from_str(text)
         .map(Value::Number)
-        .map_err(|_| format!(": {text:?} is no number"))
+        .map_err(|_| format!(": {text:?} is not a number"))
 }
 
 fn each<'t>(items: &[Json], ty: impl Fn(usize) -> &'t Type) -> Result<Vec<Value>, String> {

@@ -33,7 +33,7 @@ pub enum Value {
     Bool(bool),
     /// An exact decimal.
     Number(BigDecimal),
-    /// Text.
+    /// A string.
     String(String),
     /// Elements of a list or tuple.
     List(Vec<Value>),
@@ -48,12 +48,12 @@ pub enum Value {
 }
 
 impl Value {
-    /// An unknown value of which nothing is known.
+    /// An unknown value without refinements.
     pub fn unknown() -> Self {
         Self::Unknown(Refinement::default())
     }
 
-    /// Text, in the normal form that Terraform brings all text to.
+    /// A string, in Terraform's Unicode normal form.
     pub fn text(text: &str) -> Self {
         Self::String(normalized(text))
     }
@@ -89,7 +89,7 @@ impl Value {
         self.first_unknown().is_none()
     }
 
-    /// Where the first unknown stands: `Some("")` when the value itself is unknown.
+    /// The path of the first unknown value: `Some("")` when the value itself is unknown.
     pub fn first_unknown(&self) -> Option<String> {
         if self.is_unknown() {
             return Some(String::new());
@@ -99,7 +99,7 @@ impl Value {
             .find_map(|(step, child)| child.first_unknown().map(|rest| format!("{step}{rest}")))
     }
 
-    /// The parts with the text of the step that leads to each.
+    /// The child values, each with its path step.
     pub fn children(&self) -> Vec<(String, &Value)> {
         match self {
             Self::List(list) => list
@@ -115,7 +115,7 @@ impl Value {
         }
     }
 
-    /// The same value with each unknown turned into what `replace` gives for it.
+    /// The same value with each unknown replaced by the result of `replace`.
     #[must_use]
     pub fn map_unknowns(&self, replace: &impl Fn(&Refinement) -> Value) -> Value {
         let each = |list: &[Value]| list.iter().map(|v| v.map_unknowns(replace)).collect();
@@ -153,7 +153,7 @@ impl Value {
         }
     }
 
-    /// What a JSON pointer (`/owner/emails/0`) leads to. Elements of sets count in their order here.
+    /// The value at a JSON pointer (`/owner/emails/0`). Set elements are indexed in sorted order.
     pub fn pointer(&self, pointer: &str) -> Option<&Value> {
         let Some(path) = pointer.strip_prefix('/') else {
             return pointer.is_empty().then_some(self);

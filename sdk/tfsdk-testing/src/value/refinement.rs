@@ -9,20 +9,20 @@ use std::fmt;
 pub struct Refinement {
     /// Certainly not null.
     pub not_null: bool,
-    /// The text will start so.
+    /// A known prefix of the string.
     pub prefix: Option<String>,
-    /// At least this, and whether the bound is included.
+    /// The lower bound, and whether it is inclusive.
     pub lower_bound: Option<(BigDecimal, bool)>,
-    /// At most this, and whether the bound is included.
+    /// The upper bound, and whether it is inclusive.
     pub upper_bound: Option<(BigDecimal, bool)>,
-    /// At least so many elements.
+    /// The minimum number of elements.
     pub min_length: Option<u64>,
-    /// At most so many elements.
+    /// The maximum number of elements.
     pub max_length: Option<u64>,
 }
 
 impl Refinement {
-    /// Whether `value` may be what the unknown turned out to be.
+    /// Whether `value` satisfies the refinement.
     pub fn admits(&self, value: &Value) -> bool {
         match value {
             Value::Unknown(_) => true,

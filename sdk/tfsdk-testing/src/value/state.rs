@@ -8,7 +8,7 @@ use tfsdk::value::json::Json;
 /// A stored value of `ty`. Attributes that are missing are null.
 ///
 /// # Errors
-/// A value of another type, with the place.
+/// A value of another type, with its path.
 pub fn from_state(json: &Json, ty: &Type) -> Result<Value, String> {
     match (json, ty) {
         (Json::Null, _) => Ok(Value::Null),
@@ -43,20 +43,20 @@ pub fn from_state(json: &Json, ty: &Type) -> Result<Value, String> {
         }
         (Json::Object(members), Type::Dynamic) => {
             let (Some(own), Some(item)) = (members.get("type"), members.get("value")) else {
-                return Err(": a value of any type comes with its type".to_owned());
+                return Err(": a dynamic value must include its type".to_owned());
             };
             let own = Type::parse(own.to_string().as_bytes())?;
             let inner = from_state(item, &own)?;
             Ok(Value::Dynamic(Box::new((own, inner))))
         }
-        (other, ty) => Err(format!(": {other} is no {}", ty.to_json())),
+        (other, ty) => Err(format!(": {other} is not a valid {}", ty.to_json())),
     }
 }
 
 fn digits(text: &str) -> Result<Value, String> {
     bigdecimal::BigDecimal::from_str(text)
         .map(Value::Number)
-        .map_err(|_| format!(": {text:?} is no number"))
+        .map_err(|_| format!(": {text:?} is not a number"))
 }
 
 fn each<'t>(items: &[Json], ty: impl Fn(usize) -> &'t Type) -> Result<Vec<Value>, String> {

@@ -30,14 +30,14 @@ impl Type {
     /// Reads the JSON form: `"string"`, `["list", "string"]`, `["object", {"a": "bool"}]`.
     ///
     /// # Errors
-    /// What is wrong with the text.
+    /// The JSON is not a valid type.
     pub fn parse(bytes: &[u8]) -> Result<Self, String> {
         let json: Json = serde_json::from_slice(bytes).map_err(|e| format!("not JSON: {e}"))?;
         Self::from_json(&json)
     }
 
     fn from_json(json: &Json) -> Result<Self, String> {
-        let unknown = || format!("{json} is no type");
+        let unknown = || format!("{json} is not a type");
         match json {
             Json::String(name) => match name.as_str() {
                 "bool" => Ok(Self::Bool),
@@ -85,7 +85,7 @@ impl Type {
         }
     }
 
-    /// Whether `any` stands somewhere in it.
+    /// Whether the type contains `any`.
     pub fn has_dynamic(&self) -> bool {
         match self {
             Self::Dynamic => true,

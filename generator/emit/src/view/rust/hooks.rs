@@ -95,7 +95,7 @@ pub fn stub(module: &str, type_name: &str, resource: &model::Resource) -> HookVi
                 &["Planning"],
             ),
             "after_read" => (
-                "An object in a response, before it becomes attributes.",
+                "Adjusts an object in a response before it is converted to attributes.",
                 &[("object", "&mut Json"), ("known", "Known<'_>")],
                 &["Json", "Known"],
             ),

@@ -8,7 +8,7 @@ mod write;
 pub use read::read;
 pub use write::write;
 
-/// Bytes that are no value of the type.
+/// Bytes that do not encode a value of the expected type.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{path}: {problem}")]
 pub struct CodecError {

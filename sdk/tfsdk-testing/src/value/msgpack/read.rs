@@ -10,7 +10,7 @@ use std::str::FromStr;
 /// Reads one value of type `ty` that fills `bytes`.
 ///
 /// # Errors
-/// Bytes that are no value of the type, or more bytes than one value.
+/// The bytes do not encode a value of the type, or there are trailing bytes.
 pub fn read(bytes: &[u8], ty: &Type) -> Result<Value, CodecError> {
     let mut reader = Reader {
         bytes,
@@ -204,7 +204,7 @@ impl<'a> Reader<'a> {
             };
             let value = self.value(ty).map_err(at(step(&key)))?;
             if members.insert(key.clone(), value).is_some() {
-                return fail(format!("key {key:?} stands there twice"));
+                return fail(format!("key {key:?} is duplicated"));
             }
         }
         Ok(members)
@@ -220,7 +220,7 @@ impl<'a> Reader<'a> {
         };
         match std::str::from_utf8(self.take(length)?) {
             Ok(text) => Ok(text.to_owned()),
-            Err(_) => fail("the text is not UTF-8"),
+            Err(_) => fail("the string is not UTF-8"),
         }
     }
 
@@ -304,7 +304,7 @@ impl<'a> Reader<'a> {
 /// A float stands for the shortest decimal that reads back as it.
 fn float(number: f64) -> Result<BigDecimal, CodecError> {
     if !number.is_finite() {
-        return fail("NaN and infinity are no numbers to Terraform");
+        return fail("Terraform does not support NaN or infinity");
     }
     decimal(&format!("{number}"))
 }
@@ -313,6 +313,6 @@ fn decimal(text: &str) -> Result<BigDecimal, CodecError> {
     match BigDecimal::from_str(text) {
         Ok(number) if number.fractional_digit_count().abs() <= DIGITS => Ok(number),
         Ok(_) => fail(format!("{text:?} has too many digits")),
-        Err(_) => fail(format!("{text:?} is no decimal number")),
+        Err(_) => fail(format!("{text:?} is not a decimal number")),
     }
 }

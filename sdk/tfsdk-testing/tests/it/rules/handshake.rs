@@ -138,7 +138,7 @@ async fn servers_that_terraform_does_not_trust() {
 #[tokio::test]
 async fn a_program_that_does_not_end_when_asked() -> Result<(), Failure> {
     for (end, detail) in [
-        ("exec sleep 60", "did not end"),
+        ("exec sleep 60", "did not exit"),
         ("sleep 1; exit 7", "exit status: 7"),
     ] {
         let place = Place::new();

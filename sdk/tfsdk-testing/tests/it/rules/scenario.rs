@@ -101,7 +101,7 @@ async fn what_was_not_expected_is_told() {
         (apply().replaced_by("name"), "because of name, found []"),
         (apply().tainted(), "not tainted"),
         (apply().absent(), "still has the address"),
-        (apply().fails_with("x"), "but it worked"),
+        (apply().fails_with("x"), "but the step succeeded"),
         (apply().leaves_changes(), "expected to have changes"),
         (apply().identity("/key", json!(1)), "no identity"),
         (
@@ -124,7 +124,7 @@ async fn what_was_not_expected_is_told() {
         ),
         (
             Step::plan("data.toy_box.a", json!({})),
-            "no managed resource",
+            "not a managed resource",
         ),
     ];
     for (step, text) in cases {
