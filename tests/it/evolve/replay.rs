@@ -86,7 +86,7 @@ fn shared_objects_cannot_loop_or_explode() {
     let plain = json!(super::drinks(None, "name: {type: string}", ""));
     let nested = |number: usize| json!({"wire": "a", "presence": "optional", "kind": {"object": format!("o{number}")}});
     for (count, last, expected) in [
-        (3, json!({"a": nested(0)}), "contains itself"),
+        (3, json!({"a": nested(0)}), "is recursive"),
         (3, json!({"a": nested(9)}), "no shared object `o9`"),
         (60, json!({}), "too many attributes"),
         (3_000, json!({}), "levels deep"),

@@ -31,7 +31,7 @@ pub(super) fn check(provider: &Provider, findings: &mut Findings) {
         if let Some(Expires::At(end) | Expires::In(end)) = &one.expires
             && !one.attributes.contains_key(end)
         {
-            let what = format!("its end is to be in `{end}`, and there is no such attribute");
+            let what = format!("the expiry attribute `{end}` does not exist");
             findings.add(name, "expires", &what);
         }
     }
@@ -43,7 +43,11 @@ fn settable(place: &str, attributes: &AttributeMap, findings: &mut Findings) {
         let place = format!("{place}.{name}");
         let computed = [Presence::Computed, Presence::OptionalComputed];
         if computed.contains(&attribute.presence) {
-            findings.add(&place, "computed", "an action answers nothing to Terraform");
+            findings.add(
+                &place,
+                "computed",
+                "an action cannot return values to Terraform",
+            );
         }
         if let Some(members) = attribute.kind.object() {
             settable(&place, members, findings);

@@ -23,7 +23,7 @@ pub(super) fn check(place: &str, attributes: &AttributeMap, owner: Owner, findin
     for (name, attribute) in attributes {
         let place = format!("{place}.{name}");
         if !naming::is_legal(name) {
-            findings.add(&place, "rename", "this is no legal name");
+            findings.add(&place, "rename", "this is not a valid Terraform name");
         }
         single(&place, attribute, owner, findings);
         if let Some(nested) = attribute.kind.object() {
@@ -38,23 +38,19 @@ fn single(place: &str, attribute: &Attribute, owner: Owner, findings: &mut Findi
         Presence::Computed | Presence::OptionalComputed
     );
     if attribute.wire.is_empty() {
-        findings.add(place, "from", "it has no name in the API");
+        findings.add(place, "from", "it has no API property name");
     }
     if owner == Owner::Resource {
         super::change::check(place, attribute, findings);
         let ruled = attribute.plan != PlanRule::AsConfigured;
         if computed && !ruled {
-            findings.add(
-                place,
-                "computed",
-                "a computed attribute needs a rule for plans",
-            );
+            findings.add(place, "computed", "a computed attribute needs a plan rule");
         }
         if !computed && ruled {
             findings.add(
                 place,
                 "stable",
-                "only a computed attribute has a rule for plans",
+                "only a computed attribute can have a plan rule",
             );
         }
         if attribute.write_only && computed {
@@ -68,7 +64,7 @@ fn single(place: &str, attribute: &Attribute, owner: Owner, findings: &mut Findi
             findings.add(
                 place,
                 "replace",
-                "nobody sets it, so its change cannot replace the object",
+                "it is read-only, so it cannot force replacement",
             );
         }
         let configured = matches!(
@@ -80,11 +76,11 @@ fn single(place: &str, attribute: &Attribute, owner: Owner, findings: &mut Findi
             findings.add(
                 place,
                 "replace",
-                "no update takes it, so a change must replace the object",
+                "no update request accepts it, so a change must replace the object",
             );
         }
         if attribute.presence == Presence::Computed && attribute.sent == Sent::OnUpdate {
-            findings.add(place, "computed", "nobody sets it, so it cannot be sent");
+            findings.add(place, "computed", "it is read-only, so it cannot be sent");
         }
     }
     let texts = attribute.kind.is_text() && attribute.kind != Kind::Json;
@@ -122,13 +118,14 @@ fn single(place: &str, attribute: &Attribute, owner: Owner, findings: &mut Findi
             findings.add(
                 place,
                 word,
-                &format!("its {called} is {found}, but it takes {wanted}"),
+                &format!("its {called} is {found}, but must be {wanted}"),
             );
         }
         for validator in &attribute.validators {
             if let Some(wanted) = validator.refuses(default) {
                 let found = literal_words(default);
-                let what = format!("its {called} is {found}, but {wanted}");
+                let what =
+                    format!("its {called} is {found}, which violates a constraint: {wanted}");
                 findings.add(place, word, &what);
             }
         }
@@ -159,7 +156,7 @@ fn single(place: &str, attribute: &Attribute, owner: Owner, findings: &mut Findi
                 None => Some(format!("its elements have no `{key}` to match them by")),
                 Some(kind) if is_single(kind) => None,
                 Some(kind) => Some(format!(
-                    "elements are matched by a single value, and `{key}` of its elements is {}",
+                    "elements must be matched by a scalar, but their `{key}` is {}",
                     type_words(kind)
                 )),
             };
@@ -172,16 +169,16 @@ fn single(place: &str, attribute: &Attribute, owner: Owner, findings: &mut Findi
                 Equality::Unordered | Equality::KeyedBy(_) | Equality::MatchedBy(_) => {
                     ("order", "lists and sets")
                 }
-                Equality::Json => ("equal", "JSON text"),
-                Equality::JsonText | Equality::Subset => ("equal", "text and values of any type"),
+                Equality::Json => ("equal", "JSON strings"),
+                Equality::JsonText | Equality::Subset => ("equal", "strings and dynamic values"),
                 Equality::Form(Form::Float32 | Form::Float64) => ("equal", "numbers"),
-                _ => ("equal", "text"),
+                _ => ("equal", "strings"),
             };
             let found = type_words(&attribute.kind);
             findings.add(
                 place,
                 key,
-                &format!("only {wanted} can be compared in this way, and it is {found}"),
+                &format!("this comparison applies only to {wanted}, but the attribute is {found}"),
             );
         }
     }
@@ -194,16 +191,18 @@ pub(super) fn check_reset(owner: &str, resource: &Resource, findings: &mut Findi
     };
     let mut wrong = |what: &str| findings.add(owner, "on_destroy", what);
     if resource.operations.update.is_none() {
-        wrong("it is to be reset, but no operation updates it");
+        wrong("resetting it on destroy needs an update operation");
     }
     for (name, value) in values {
         let Some(attribute) = resource.attributes.get(name) else {
-            wrong(&format!("it has no attribute `{name}` that could be reset"));
+            wrong(&format!("it has no attribute `{name}` to reset"));
             continue;
         };
         let null = *value == Literal::Json("null".to_owned());
         if attribute.presence == Presence::Computed || attribute.sent == Sent::OnCreate {
-            wrong(&format!("no update takes `{name}`, so it cannot be reset"));
+            wrong(&format!(
+                "no update request accepts `{name}`, so it cannot be reset"
+            ));
         } else if null && attribute.presence == Presence::Required {
             wrong(&format!(
                 "`{name}` is required, so it cannot be reset to null"
@@ -211,7 +210,7 @@ pub(super) fn check_reset(owner: &str, resource: &Resource, findings: &mut Findi
         } else if !null && !fits(value, &attribute.kind) {
             let (found, wanted) = (literal_words(value), type_words(&attribute.kind));
             wrong(&format!(
-                "`{name}` is to be reset to {found}, but it takes {wanted}"
+                "the reset value of `{name}` is {found}, but must be {wanted}"
             ));
         }
     }

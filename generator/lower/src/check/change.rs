@@ -33,7 +33,9 @@ fn impossible(change: &Change, attribute: &Attribute) -> Option<String> {
     let is_fixed = matches!(attribute.presence, Presence::Computed | Presence::Constant);
     let always = attribute.presence == Presence::Required || attribute.default.is_some();
     let why = match change {
-        _ if is_fixed || attribute.write_only => "no plan shows a configured change of it",
+        _ if is_fixed || attribute.write_only => {
+            "a change to its configuration never appears in a plan"
+        }
         Change::Set if always => "it always has a value, so it is never `set`",
         Change::Unset if attribute.presence != Presence::Optional => {
             "it keeps a value, so it is never `unset`"
@@ -41,14 +43,14 @@ fn impossible(change: &Change, attribute: &Attribute) -> Option<String> {
         Change::Set | Change::Unset => return None,
         Change::Shrinks | Change::Grows => match kind {
             Kind::List(_) | Kind::Set(_) if kind.object().is_some() && !is_keyed => {
-                "its elements need `order: {key: NAME}` to be told apart"
+                "its elements need `order: {key: NAME}` to identify them"
             }
             Kind::Integer | Kind::Number | Kind::List(_) | Kind::Set(_) | Kind::Map(_) => {
                 return None;
             }
             _ => "only numbers and collections shrink and grow",
         },
-        Change::Between { .. } if !is_single(kind) => "`from` and `to` are for single values",
+        Change::Between { .. } if !is_single(kind) => "`from` and `to` apply only to scalars",
         Change::Between { from, to } => {
             return from
                 .iter()
@@ -73,7 +75,7 @@ fn refused(value: &str, attribute: &Attribute) -> Option<String> {
             .validators
             .iter()
             .find_map(|check| check.refuses(&literal))?,
-        None => format!("it takes {}", type_words(&attribute.kind)),
+        None => format!("it must be {}", type_words(&attribute.kind)),
     };
     Some(format!("it is never `{value}`: {why}"))
 }

@@ -106,7 +106,7 @@ impl<'a> Findings<'a> {
                 .at(&resource.position.child(key), "decided here")
                 .help(advice(own, address, key)),
             (None, None, Some(home)) => diagnostic
-                .at(home, "it is made of this call")
+                .at(home, "generated from this operation")
                 .help(advice(own, address, key)),
             (None, None, None) => diagnostic.help(advice(own, address, key)),
         };
@@ -140,8 +140,8 @@ fn entry<'m>(
 fn typed(name: &str, key: &str) -> String {
     match key {
         "replace" => format!(
-            "remove `replace` from the entry of `{name}`; to change it in place, name an operation \
-             that takes it under `update` or `then`"
+            "remove `replace` from the entry of `{name}`; to update it in place, name an \
+             operation that accepts it under `update` or `then`"
         ),
         "default" => format!(
             "give `{name}` another default, or write `{name}: {{default: server}}` to let the \
@@ -155,14 +155,14 @@ fn typed(name: &str, key: &str) -> String {
 fn advice(resource: &str, address: Option<&str>, key: &str) -> String {
     match address {
         Some(address) => format!(
-            "say it in the mapping under `resources: {resource}: attributes: {address}: {key}:`, or \
-             leave the attribute out with `ignore: true`"
+            "set `resources: {resource}: attributes: {address}: {key}:` in the mapping, or omit \
+             the attribute with `ignore: true`"
         ),
         None if ["import", "identity", "upgrades", "moved_from"].contains(&key) => {
             format!("correct or remove `{key}`; docs/regeneration.md has examples")
         }
         None => format!(
-            "say it in the mapping under `resources: {resource}:`, or leave the resource out with \
+            "correct it in the mapping under `resources: {resource}:`, or omit the resource with \
              `ignore: [{resource}]`"
         ),
     }
@@ -171,12 +171,12 @@ fn advice(resource: &str, address: Option<&str>, key: &str) -> String {
 /// A type as a user would call it.
 pub(super) fn type_words(kind: &Kind) -> String {
     match kind {
-        Kind::String => "text".to_owned(),
-        Kind::Integer => "a whole number".to_owned(),
+        Kind::String => "a string".to_owned(),
+        Kind::Integer => "an integer".to_owned(),
         Kind::Number => "a number".to_owned(),
         Kind::Boolean => "`true` or `false`".to_owned(),
-        Kind::Scalar(_) => "text, a number or a boolean".to_owned(),
-        Kind::Json => "JSON text".to_owned(),
+        Kind::Scalar(_) => "a string, a number or a boolean".to_owned(),
+        Kind::Json => "a JSON string".to_owned(),
         Kind::Dynamic => "any value".to_owned(),
         Kind::List(element) => format!("a list, each element {}", type_words(element)),
         Kind::Set(element) => format!("a set, each element {}", type_words(element)),
@@ -188,7 +188,7 @@ pub(super) fn type_words(kind: &Kind) -> String {
 /// A default as a user would call it.
 pub(super) fn literal_words(literal: &Literal) -> String {
     match literal {
-        Literal::String(text) => format!("the text {}", serde_json::Value::from(text.as_str())),
+        Literal::String(text) => format!("the string {}", serde_json::Value::from(text.as_str())),
         Literal::Number(digits) => format!("the number {digits}"),
         Literal::Boolean(value) => format!("`{value}`"),
         Literal::Json(text) if text.starts_with('[') => "a list".to_owned(),

@@ -42,7 +42,7 @@ fn check_all(provider: &Provider, mut findings: Findings) {
         findings.add(
             &provider.name,
             "name",
-            "the provider's name is no legal name",
+            "the provider's name is not a valid Terraform name",
         );
     }
     for (name, resource) in &provider.resources {
@@ -61,7 +61,7 @@ fn check_all(provider: &Provider, mut findings: Findings) {
 
 fn type_name(provider: &Provider, name: &str, findings: &mut Findings) {
     if !naming::is_type_name(name) {
-        findings.add(name, "at", "this is no legal name");
+        findings.add(name, "at", "this is not a valid Terraform name");
     }
     let own = name
         .strip_prefix(provider.name.as_str())
@@ -107,9 +107,9 @@ fn check_resource(name: &str, resource: &Resource, findings: &mut Findings) {
     }
     for key in &resource.import {
         let what = match operation::at(key, &resource.attributes) {
-            None => "an import needs this attribute, and there is none",
+            None => "import needs this attribute, but it does not exist",
             Some(attribute) if attribute.write_only => {
-                "an import needs it, but a write-only attribute is not kept"
+                "import needs it, but write-only attributes are not stored"
             }
             Some(_) => continue,
         };
@@ -124,7 +124,7 @@ fn check_resource(name: &str, resource: &Resource, findings: &mut Findings) {
             let configured = !matches!(attribute.presence, Presence::Computed | Presence::Constant);
             let in_body = attribute.sent != Sent::Never;
             if configured && in_body && !attribute.replaces && !attribute.write_only {
-                let what = "nothing updates the resource, so a change must replace it";
+                let what = "the resource has no update operation, so a change must replace it";
                 findings.add(&format!("{name}.{attribute_name}"), "replace", what);
             }
         }
@@ -135,7 +135,7 @@ fn check_resource(name: &str, resource: &Resource, findings: &mut Findings) {
         findings.add(
             name,
             "on_destroy",
-            "it is to be deleted, but no operation deletes it",
+            "deleting it on destroy needs a delete operation",
         );
     }
 }
@@ -175,7 +175,11 @@ fn check_data_source(name: &str, data_source: &DataSource, findings: &mut Findin
         Lookup::Many(under) => {
             let taken = data_source.arguments.contains_key(under);
             if taken || !naming::is_legal(under) || naming::is_reserved(under) {
-                findings.add(name, "at", &format!("its list cannot be called `{under}`"));
+                findings.add(
+                    name,
+                    "at",
+                    &format!("its list attribute cannot be named `{under}`"),
+                );
             }
         }
     }
@@ -190,7 +194,7 @@ fn roots(name: &str, attributes: &AttributeMap, findings: &mut Findings) {
         findings.add(
             &format!("{name}.{reserved}"),
             "rename",
-            "Terraform keeps this name for itself",
+            "this name is reserved by Terraform",
         );
     }
 }

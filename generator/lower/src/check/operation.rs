@@ -27,7 +27,7 @@ pub(super) fn check(
             None => findings.add(
                 owner,
                 key,
-                &format!("no attribute stands for `{{{parameter}}}` of `{call}`"),
+                &format!("no attribute supplies `{{{parameter}}}` of `{call}`"),
             ),
             Some(name) => scalar((owner, key), &call, name, attributes, findings),
         }
@@ -65,7 +65,7 @@ pub(super) fn check(
             for name in mentioned(text) {
                 if !attributes.contains_key(name) {
                     let what = format!(
-                        "the body of `{call}` names `{{{name}}}`, and there is no such attribute"
+                        "the body of `{call}` refers to `{{{name}}}`, which is not an attribute"
                     );
                     findings.add(owner, key, &what);
                 }
@@ -84,7 +84,7 @@ pub(super) fn check(
         findings.add(
             owner,
             key,
-            &format!("`{pointer}` of `{call}` is no JSON pointer"),
+            &format!("`{pointer}` of `{call}` is not a JSON pointer"),
         );
     }
 }
@@ -103,7 +103,7 @@ fn scalar(
             &format!("{owner}.{name}"),
             key,
             &format!(
-                "`{call}` needs it as plain text, and it is {}",
+                "`{call}` needs it as a scalar, but it is {}",
                 type_words(other)
             ),
         ),
@@ -123,7 +123,7 @@ fn there<'a>(
         findings.add(
             &format!("{owner}.{name}"),
             "ignore",
-            &format!("`{call}` needs this attribute, and there is none"),
+            &format!("`{call}` needs this attribute, but it does not exist"),
         );
     }
     found.map(|attribute| &attribute.kind)

@@ -22,14 +22,14 @@ pub(super) fn check(name: &str, resource: &Resource, findings: &mut Findings) {
         findings.add(
             name,
             "identity",
-            &format!("this cannot be its identity: {why}"),
+            &format!("its resource identity is invalid: {why}"),
         );
     }
     if !(0..=LAST_VERSION).contains(&resource.schema_version) {
         findings.add(
             name,
             "schema_version",
-            &format!("versions go from 0 to {LAST_VERSION}"),
+            &format!("the schema version must be between 0 and {LAST_VERSION}"),
         );
     }
     let mut before = 0;
@@ -44,7 +44,7 @@ pub(super) fn check(name: &str, resource: &Resource, findings: &mut Findings) {
         before = upgrade.version;
         if let Some(step) = upgrade.steps().find(|step| !step.is_well_formed()) {
             let what = format!(
-                "the step for `{}` needs paths of attribute names, and cannot leave a map",
+                "the step for `{}` needs attribute paths, and cannot move a value out of a map",
                 step.source()
             );
             findings.add(name, "upgrades", &what);
@@ -91,7 +91,7 @@ fn identifies(names: &[&str], resource: &Resource) -> Result<(), String> {
         };
         if !attribute::is_single(&one.kind) || one.write_only || one.presence == Presence::Constant
         {
-            return Err(format!("`{name}` is not a single value of the state"));
+            return Err(format!("`{name}` is not a scalar stored in the state"));
         }
     }
     let is_known = |name: &str| names.contains(&name) || resource.from_provider.contains_key(name);

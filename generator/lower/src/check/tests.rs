@@ -57,23 +57,27 @@ fn broken_models_are_found() {
             r#""other_drink""#,
             "start with the provider",
         ),
-        (r#""kiosk_drink""#, r#""kiosk_Drink""#, "no legal name"),
+        (
+            r#""kiosk_drink""#,
+            r#""kiosk_Drink""#,
+            "not a valid Terraform name",
+        ),
         (
             r#""name": {"wire""#,
             r#""count": {"wire""#,
-            "keeps this name",
+            "reserved by Terraform",
         ),
-        (r#""name": {"wire""#, r#""Name": {"wire""#, "no legal name"),
+        (
+            r#""name": {"wire""#,
+            r#""Name": {"wire""#,
+            "not a valid Terraform name",
+        ),
         (
             r#""import": ["id"]"#,
             r#""import": ["key"]"#,
-            "`key` of `drink`: an import needs this attribute",
+            "`key` of `drink`: import needs this attribute",
         ),
-        (
-            r#", "plan": "keeps_prior_value""#,
-            "",
-            "needs a rule for plans",
-        ),
+        (r#", "plan": "keeps_prior_value""#, "", "needs a plan rule"),
         (
             r#""presence": "required""#,
             r#""presence": "required", "plan": "changes_on_update""#,
@@ -87,51 +91,51 @@ fn broken_models_are_found() {
         (
             r#""presence": "optional""#,
             r#""presence": "optional_computed", "plan": "keeps_prior_value", "default": {"string": "x"}"#,
-            "`tags` of `drink`: its default is the text \"x\", but it takes a list, each element text",
+            "`tags` of `drink`: its default is the string \"x\", but must be a list, each element a string",
         ),
         (
             r#"{"list": "string"}, "presence": "optional""#,
             r#"{"list": "integer"}, "presence": "optional", "equality": "json""#,
-            "only JSON text can be compared in this way, and it is a list",
+            "applies only to JSON strings, but the attribute is a list",
         ),
         (
             r#""wire": "name", "kind": "string""#,
             r#""wire": "name", "kind": "string", "equality": {"form": "float64"}"#,
-            "only numbers can be compared in this way, and it is text",
+            "applies only to numbers, but the attribute is a string",
         ),
         (
             r#""presence": "optional""#,
             r#""presence": "optional_computed", "plan": "keeps_prior_value", "default": {"json": "[]"},
                "validators": [{"size_at_least": 1}]"#,
-            "its default is a list, but it has at least 1 elements",
+            "its default is a list, which violates a constraint: it has at least 1 elements",
         ),
         (
             r#""name", "kind": "string", "presence": "required""#,
             r#""name", "kind": "string", "presence": "optional_computed", "plan": "keeps_prior_value",
                "default": {"string": "A 1"}, "validators": [{"pattern": "^[a-z]$"}]"#,
-            "its default is the text \"A 1\", but it matches `^[a-z]$`",
+            "its default is the string \"A 1\", which violates a constraint: it matches `^[a-z]$`",
         ),
         (
             r#""name", "kind": "string", "presence": "required""#,
             r#""name", "kind": "number", "presence": "optional_computed", "plan": "keeps_prior_value",
                "default": {"number": "0.3"}, "validators": [{"multiple_of": "0.25"}]"#,
-            "its default is the number 0.3, but it is a multiple of 0.25",
+            "its default is the number 0.3, which violates a constraint: it is a multiple of 0.25",
         ),
         (
             r#"{"list": "string"}, "presence": "optional""#,
             r#"{"list": {"object": {"key": {"wire": "key", "kind": {"list": "string"}, "presence": "required"}}}},
                "presence": "optional", "equality": {"keyed_by": "key"}"#,
-            "elements are matched by a single value, and `key` of its elements is a list",
+            "elements must be matched by a scalar, but their `key` is a list",
         ),
         (
             r#""path_parameters": {"id": "id"}"#,
             r#""path_parameters": {}"#,
-            "no attribute stands",
+            "no attribute supplies",
         ),
         (
             r#""path_parameters": {"id": "id"}"#,
             r#""path_parameters": {"id": "tags"}"#,
-            "plain text",
+            "needs it as a scalar",
         ),
         (
             r#""path_parameters": {"id": "id"}"#,
@@ -154,7 +158,7 @@ fn broken_models_are_found() {
             r#",
       "delete": {"method": "DELETE", "path": "/drinks/{id}", "path_parameters": {"id": "id"}}"#,
             "",
-            "no operation deletes it",
+            "needs a delete operation",
         ),
     ] {
         let messages = found(from, to);

@@ -25,7 +25,7 @@ pub fn record(model: &mut Provider, mapping: &Mapping, lock: &Lock, sink: &mut S
             None => sink.push(
                 Diagnostic::error(
                     Code::MappingUnmatched,
-                    format!("there is no resource `{name}` with a state"),
+                    format!("there is no resource `{name}` that has state"),
                 )
                 .at(&own.position, "described here")
                 .help("remove `import`, `identity`, `schema_version`, `upgrades` and `moved_from`"),
@@ -94,7 +94,7 @@ fn reused_names(previous: &Provider, model: &Provider, sink: &mut Sink) {
             .any(|other| made(other) == made(new))
         {
             let message = format!(
-                "`{name}` stood for `{}`, and now stands for the resource of `{}`",
+                "`{name}` used to be the resource at `{}`, and is now the resource at `{}`",
                 made(old),
                 made(new)
             );
@@ -218,7 +218,7 @@ fn upgrade(
 fn misfit(step: &Placed<Migration>, schema: &str, why: &str) -> Diagnostic {
     Diagnostic::error(
         Code::UpgradeMisfit,
-        format!("this step does not fit the {schema} schema"),
+        format!("this step does not match the {schema} schema"),
     )
     .at(&step.position, why)
     .help(format!(

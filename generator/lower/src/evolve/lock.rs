@@ -12,7 +12,8 @@ use std::sync::{Arc, Mutex, OnceLock};
 use std::thread::JoinHandle;
 
 /// The way out that messages about the lock offer, unless a newer `gen` wrote it.
-pub const AFRESH: &str = "if the provider is not released yet, `--no-lock` starts afresh";
+pub const AFRESH: &str =
+    "if the provider is not released yet, `--no-lock` ignores the previous model";
 
 /// Where the previous model is. The default has none. Clones share the model once it is read.
 #[derive(Clone, Debug, Default)]

@@ -22,7 +22,7 @@ fn type_name(kind: &Kind) -> String {
         Kind::Integer => "integer".to_owned(),
         Kind::Number => "number".to_owned(),
         Kind::Boolean => "boolean".to_owned(),
-        Kind::Json => "JSON text".to_owned(),
+        Kind::Json => "JSON string".to_owned(),
         Kind::Dynamic => "dynamic".to_owned(),
         Kind::Object(_) => "object".to_owned(),
         Kind::List(element) => format!("list of {}", type_name(element)),

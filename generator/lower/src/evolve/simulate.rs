@@ -30,7 +30,7 @@ fn missing(attributes: &AttributeMap, name: &str) -> String {
 /// `attributes` after `step`, or why the step does not fit them.
 pub(super) fn after(attributes: &Attributes, step: &Migration) -> Result<Attributes, String> {
     if !step.is_well_formed() {
-        return Err("it needs paths of attribute names, and cannot leave a map".to_owned());
+        return Err("it needs attribute paths, and cannot move a value out of a map".to_owned());
     }
     let from: Vec<&str> = step.source().split('.').collect();
     let to: Vec<&str> = step.target().unwrap_or(step.source()).split('.').collect();

@@ -98,7 +98,7 @@ impl Document<'_> {
         } else if self.is_record(proposal) {
             (
                 "create.record",
-                "creates what can be neither updated nor deleted",
+                "creates objects that cannot be updated or deleted",
             )
         } else if self.is_view(proposal, index) {
             ("create.view", "writes a part of another resource")

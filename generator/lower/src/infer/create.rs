@@ -54,7 +54,7 @@ pub fn ranked(api: &Api, item: &Group, around: Around) -> Vec<Scored> {
     }
     let mut all = search.usual();
     if let Some(index) = association(api, item).filter(|_| all.is_empty()) {
-        let because = "a request without a body that a DELETE undoes";
+        let because = "a request without a body that a DELETE reverses";
         return vec![Scored::new(index, ASSOCIATION, 4, because)];
     }
     if all.is_empty() {
@@ -67,12 +67,12 @@ pub fn ranked(api: &Api, item: &Group, around: Around) -> Vec<Scored> {
     score::ranked(all.into_iter().map(|one| {
         let id = api.operations[one.index].id.as_deref().unwrap_or_default();
         let same = search.returns_object(one.index);
-        one.with(same, 2, "returns what the read returns")
+        one.with(same, 2, "has the same response as the read")
             .with(mentions(id, &CREATING), 2, "named as a create")
             .with(
                 replaces_bulk,
                 1,
-                "the POST on the collection creates several",
+                "the POST on the collection is a bulk create",
             )
     }))
 }
@@ -121,7 +121,7 @@ impl Search<'_> {
             post.is_none_or(|post| last(post) != last(*index))
         };
         let on_collection = around.post.filter(is_collection);
-        let at_verb = "POST at a verb of the collection";
+        let at_verb = "POST on an action path of the collection";
         let rows = [
             (on_collection, COLLECTION, 10, "POST on the collection"),
             (around.create_verb, "create.verb", 10, at_verb),

@@ -71,7 +71,7 @@ pub fn item(api: &Api, item: &Group, around: Around) -> Option<Proposal> {
             around.delete_verb,
             "delete.verb",
             5,
-            "POST at a verb of the item",
+            "POST on an action path of the item",
         ),
     ];
     let delete = best(api, &deletes, &mut reasons);
@@ -175,11 +175,11 @@ pub fn collection_only(api: &Api, group: &Group) -> Option<Proposal> {
     } else if lists_objects(api, read) {
         let reason = reason(
             super::LISTS_ONLY,
-            "the path lists objects, and none reads one",
+            "the path lists objects, and no operation reads a single one",
         );
         (None, Some(read), Form::Item, reason)
     } else if lists_values {
-        let reason = reason(super::LISTS_ONLY, "the path lists single values");
+        let reason = reason(super::LISTS_ONLY, "the path lists scalars");
         (None, Some(read), Form::Item, reason)
     } else {
         return None;
@@ -208,7 +208,7 @@ fn update(
         (own(Method::Patch), 9, "PATCH on the item"),
         (own(Method::Put), 8, "PUT on the item"),
         (own(Method::Post), 6, "POST on the item"),
-        (around.update_verb, 5, "POST at a verb of the item"),
+        (around.update_verb, 5, "POST on an action path of the item"),
     ];
     let rows = rows.into_iter().filter_map(|(index, points, because)| {
         let index = index?;
@@ -234,7 +234,9 @@ fn update(
     let covered = rows.iter().map(|(covered, _)| *covered).max()?;
     let rows = rows.into_iter();
     let mut ranked =
-        score::ranked(rows.map(|(own, one)| one.with(own < covered, -5, "another takes more")));
+        score::ranked(rows.map(|(own, one)| {
+            one.with(own < covered, -5, "another operation accepts more fields")
+        }));
     if covered == 0 && !wanted.is_empty() {
         let operation = &api.operations[ranked[0].index];
         let body = api.schema(operation.body()?.schema.as_ref()?);
@@ -243,7 +245,7 @@ fn update(
         {
             return None;
         }
-        ranked[0] = ranked[0].clone().with(true, 1, "takes any object");
+        ranked[0] = ranked[0].clone().with(true, 1, "accepts any object");
         ranked[0].rule = "update.free_form";
     }
     score::winner(api, &ranked, reasons)

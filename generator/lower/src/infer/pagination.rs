@@ -231,14 +231,14 @@ struct Known<'a> {
 impl Known<'_> {
     fn pages(&mut self) -> Option<(Pages, &'static str, String)> {
         if let Some(pointer) = self.property(NEXT_URLS, |schema| is_address(self.api, schema)) {
-            let because = format!("the answer has the next page's address at `{pointer}`");
+            let because = format!("the response has the next page's URL at `{pointer}`");
             return Some((Pages::NextUrl(pointer), "next_url", because));
         }
         let cursor = self.parameter(CURSORS, |_| true);
         if let Some(parameter) = cursor
             && let Some(next) = self.property(NEXT_CURSORS, is_cursor)
         {
-            let because = format!("`{parameter}` takes what the answer has at `{next}`");
+            let because = format!("`{parameter}` is set from `{next}` in the response");
             return Some((Pages::Cursor { parameter, next }, "cursor", because));
         }
         let last = self.parameter(&["startingafter"], |_| true);
@@ -246,7 +246,7 @@ impl Known<'_> {
             && self.more().is_some()
             && let Some(property) = self.id()
         {
-            let because = format!("`{parameter}` takes `{property}` of the last object");
+            let because = format!("`{parameter}` is set from `{property}` of the last object");
             let pages = Pages::AfterLast {
                 parameter,
                 property,
@@ -258,7 +258,7 @@ impl Known<'_> {
         if let Some(parameter) = number.clone()
             && let Some(next) = self.property(&["nextpage"], is_number)
         {
-            let because = format!("`{parameter}` takes what the answer has at `{next}`");
+            let because = format!("`{parameter}` is set from `{next}` in the response");
             return Some((Pages::Cursor { parameter, next }, "cursor", because));
         }
         let responses = self.operation.responses.iter();
@@ -271,29 +271,28 @@ impl Known<'_> {
                 names.contains(&name.strip_prefix('x').unwrap_or(&name)) && name != "x"
             };
             if let (Some(parameter), Some(header)) = (parameter, headers.clone().find(named)) {
-                let because = format!("`{parameter}` takes what the header `{header}` has");
+                let because = format!("`{parameter}` is set from the response header `{header}`");
                 let next = format!("header:{header}");
                 return Some((Pages::Cursor { parameter, next }, "cursor", because));
             }
         }
         if headers.any(|header| header.eq_ignore_ascii_case("link")) {
-            let because = "the document names a header `Link` of the answer".to_owned();
+            let because = "the document declares a `Link` response header".to_owned();
             return Some((Pages::LinkHeader, "link_header", because));
         }
         if let Some(parameter) = number
             && let Some(first) = self.first(&parameter)
         {
-            let because = format!("`{parameter}` is the number of the page");
+            let because = format!("`{parameter}` is the page number");
             let pages = Pages::PageNumber { parameter, first };
             return Some((pages, "page_number", because));
         }
         let offset = self.parameter(OFFSETS, |schema| schema.is_none_or(is_number))?;
         let (first, because) = match self.start(&offset) {
-            None | Some(0) => (0, "is the number of objects to leave out"),
-            Some(1) if fold(&offset) == "startindex" && self.size(true).is_some() => (
-                1,
-                "is the number of the page's first object, and counting begins at 1",
-            ),
+            None | Some(0) => (0, "is the number of objects to skip"),
+            Some(1) if fold(&offset) == "startindex" && self.size(true).is_some() => {
+                (1, "is the 1-based index of the page's first object")
+            }
             // Where counting begins at 1, the offset may be none.
             Some(_) => return None,
         };

@@ -59,7 +59,10 @@ fn read_elsewhere(api: &Api, proposals: &mut Vec<Proposal>) {
         let writer = &mut proposals[*writer];
         (writer.read, writer.list) = (reader.read, writer.list.or(reader.list));
         writer.reasons.retain(|one| !one.rule.starts_with("read."));
-        let because = format!("`GET {}` returns what the create does", path(api, &reader));
+        let because = format!(
+            "`GET {}` has the same response as the create",
+            path(api, &reader)
+        );
         writer.reasons.push(reason("read.elsewhere", because));
     }
     for reader in pairs.keys().rev() {
@@ -145,7 +148,7 @@ fn update_below(api: &Api, paths: &Paths<'_>, proposal: &mut Proposal, create: u
     let reasons = &mut proposal.reasons;
     reasons.retain(|one| !one.rule.starts_with("update."));
     let call = api.operations[update].call();
-    let because = format!("`{call}` takes fields of the create, and the item has no update");
+    let because = format!("`{call}` accepts fields of the create, and the item has no update");
     reasons.push(reason(UPDATE_BELOW, because));
 }
 

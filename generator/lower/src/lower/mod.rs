@@ -154,16 +154,16 @@ fn report(
 fn nothing(mapping: &Mapping) -> Diagnostic {
     let diagnostic = Diagnostic::error(
         Code::NothingToGenerate,
-        "no resource and no data source can be made of this document",
+        "no resource or data source can be generated from this document",
     );
     match (mapping.ignore.first(), extent::takes_only_listed(mapping)) {
         (Some(ignored), _) => diagnostic
-            .at(&ignored.position, "with what is ignored from here on")
-            .help("ignore less"),
+            .at(&ignored.position, "these entries exclude operations")
+            .help("remove entries from `ignore`"),
         (None, true) => diagnostic
             .help("list something under `resources`, or leave `generate` out of the mapping"),
         (None, false) => diagnostic
-            .help("a resource needs an operation that makes an object and a GET that reads it"),
+            .help("a resource needs an operation that creates an object and a GET that reads it"),
     }
 }
 
@@ -205,7 +205,7 @@ pub(crate) fn name_in(
         sink.push(
             Diagnostic::error(
                 Code::Unnamed,
-                "no name for the provider can be made of the title or the file's name",
+                "no provider name can be derived from the title or the file name",
             )
             .at_value(&title, "the title")
             .help("give one: `--name acme`, or `provider: {name: acme}` in the mapping"),

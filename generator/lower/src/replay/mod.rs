@@ -27,7 +27,7 @@ pub fn read(sources: &Sources, number: usize, sink: &mut Sink) -> Result<Provide
         sink.push(message);
     }
     let mut model: Provider = source::typed(&file).map_err(|(message, bytes)| {
-        let help = "`gen model` prints a valid model; a document is given with `--spec`";
+        let help = "`gen model` prints a valid model; pass an OpenAPI document with `--spec`";
         let message = error(format!("this is not a model: {message}"));
         sink.push(message.at_bytes(number, bytes, "").help(help));
         Stopped
@@ -103,7 +103,7 @@ impl Faults<'_> {
     fn name(&mut self, at: &Pointer, name: &str) {
         if !naming::is_legal(name) {
             let help = "use lower-case letters, digits and underscores, and begin with a letter";
-            self.add(at, format!("`{name}` is not a legal name"), help);
+            self.add(at, format!("`{name}` is not a valid name"), help);
         }
     }
 
@@ -119,7 +119,7 @@ impl Faults<'_> {
         if known.iter().all(|one| one.as_ref() != name) {
             let help = match nearest(known, name) {
                 Some(near) => format!("did you mean `{}`?", near.as_ref()),
-                None => "add it, or remove what refers to it".to_owned(),
+                None => "add it, or remove the reference".to_owned(),
             };
             self.add(at, format!("there is no {what} `{name}`"), &help);
         }

@@ -85,8 +85,9 @@ pub(super) fn check(model: &Provider, faults: &mut Faults) {
             _ => faults.type_name(&entry(section, name), name),
         }
         if attributes.shared().is_some() {
-            let message = format!("`{name}` has a name in the place of its attributes");
-            faults.add(&entry(section, name), message, "write the attributes out");
+            let message =
+                format!("`{name}` refers to a shared object instead of listing its attributes");
+            faults.add(&entry(section, name), message, "list the attributes inline");
         }
     }
     for (name, source) in &model.data_sources {
@@ -102,7 +103,11 @@ pub(super) fn check(model: &Provider, faults: &mut Faults) {
         }
         if names_an_object(&source.arguments) {
             let message = "arguments of a data source cannot use shared objects";
-            faults.add(&at.child("arguments"), message, "write the attributes out");
+            faults.add(
+                &at.child("arguments"),
+                message,
+                "list the attributes inline",
+            );
         }
     }
     let mut walk = Walk {
@@ -125,7 +130,7 @@ pub(super) fn check(model: &Provider, faults: &mut Faults) {
         let own = walk.members(attributes, &at, 0).attributes;
         total = total.saturating_add(own);
         if own > MOST.0 || total > MOST.1 {
-            let message = "with shared objects written out, there are too many attributes";
+            let message = "the model has too many attributes once shared objects are expanded";
             return walk
                 .faults
                 .add(&at, message, "give large objects `kind: json`");
@@ -189,11 +194,8 @@ impl Walk<'_, '_> {
         if let Some(known) = self.shared.get(name.as_str()) {
             if known.is_none() {
                 let help = "Terraform has no recursive types: give this attribute `kind: json`";
-                self.faults.add(
-                    used_at,
-                    format!("the object `{name}` contains itself"),
-                    help,
-                );
+                self.faults
+                    .add(used_at, format!("the object `{name}` is recursive"), help);
             }
             return known.unwrap_or_default();
         }

@@ -61,7 +61,7 @@ pub(super) fn json(text: &str, at: &Pointer, faults: &mut Faults) {
         faults.add(
             at,
             format!("`{text}` is not JSON"),
-            "write JSON text in quotes",
+            "write the JSON as a quoted string",
         );
     }
 }

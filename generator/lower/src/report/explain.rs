@@ -139,7 +139,7 @@ fn entity<'a>(
         return Err(Unknown {
             message: format!("`{name}` is not generated: {}", doubts.join("; ")),
             help: format!(
-                "to have it, write `{name}: {}` under `resources`",
+                "to generate it, write `{name}: {}` under `resources`",
                 candidate.at
             ),
         });
@@ -153,9 +153,9 @@ fn entity<'a>(
                 entities.iter().map(|entity| analysis.short(entity.name)),
                 name,
             ) {
-                Some(nearest) => format!(
-                    "did you mean `{nearest}`? `gen coverage --verbose` lists what there is"
-                ),
+                Some(nearest) => {
+                    format!("did you mean `{nearest}`? `gen coverage --verbose` lists all types")
+                }
                 None => "all its types are written by hand".to_owned(),
             },
         })

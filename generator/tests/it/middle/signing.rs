@@ -144,7 +144,7 @@ fn what_matches_nothing_is_an_error() {
         ),
         (
             "{a: {scheme: oauth, env: {client: X, token_url: Y}}}",
-            "no value that is called `client`",
+            "no credential named `client`",
         ),
         ("{a: {flow: refresh_token}}", "add `token_url`"),
         ("{a: {skopes: [x]}}", "did you mean `scopes`?"),

@@ -173,7 +173,7 @@ fn value(old: &Attribute, new: &Attribute, path: &str, log: &mut Log) {
             ),
             false => (
                 "is now stored in the state",
-                "Stop giving it ephemeral values.",
+                "Stop assigning ephemeral values to it.",
             ),
         };
         log.breaking(path, Rule::Sensitive, what, advice);

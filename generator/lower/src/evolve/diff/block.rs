@@ -6,7 +6,7 @@ use crate::model::{Provider, Validator};
 
 pub(super) fn compare(old: &Provider, new: &Provider, log: &mut Log) {
     if old.name != new.name {
-        let what = format!("was called `{}`", old.name);
+        let what = format!("was renamed from `{}`", old.name);
         log.breaking(
             "",
             Rule::Renamed,

@@ -137,7 +137,7 @@ fn use_own_term(draft: &mut Draft, proposal: &Proposal, setting: &Setting<'_>) -
         return false;
     };
     noun.singular = phrase;
-    draft.why = ("name.term", "has the term of its schema, summary or tag");
+    draft.why = ("name.term", "uses the term from its schema, summary or tag");
     true
 }
 

@@ -151,7 +151,7 @@ pub fn assign(api: &Api, proposals: &mut [Proposal], is_conventional: bool) {
 
 const COLLISION: (&str, &str) = (
     "name.collision",
-    "has more of its path, because a shorter name is ambiguous",
+    "includes more path segments, because a shorter name is ambiguous",
 );
 
 impl Draft {
@@ -198,10 +198,10 @@ impl Draft {
             }
             (
                 "name.association",
-                "names both sides of a link and creates neither",
+                "names both sides of an association and creates neither",
             )
         } else if proposal.form == Form::Singleton && (is_child || before.is_group) {
-            ("name.singleton", "is named after what it belongs to")
+            ("name.singleton", "is named after its parent")
         } else if SCOPES.contains(&before.singular.as_str()) {
             return;
         } else if before.is_group {
@@ -211,11 +211,11 @@ impl Draft {
                 .last()
                 .filter(|word| word.is_group && word.is_plural);
             width += usize::from(is_kind && collection.is_some());
-            ("name.group", "begins with the group that its path is in")
+            ("name.group", "begins with the group of its path")
         } else if is_child && (namesakes > 0 || DEPENDENT.contains(&noun.singular.as_str())) {
             (
                 "name.parent",
-                "begins with its parent, because the noun alone says little",
+                "begins with its parent, because the noun alone is too generic",
             )
         } else {
             return;

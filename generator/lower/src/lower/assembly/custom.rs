@@ -36,8 +36,8 @@ fn names(
                 continue;
             }
             (true, _) => (
-                format!("`{name}` is generated from the document already"),
-                "list its path under `ignore`, or give what is written by hand another name",
+                format!("`{name}` is already generated from the document"),
+                "list its path under `ignore`, or rename the hand-written type",
             ),
             (false, true) => (format!("`{name}` is listed twice"), "remove one"),
         };

@@ -94,13 +94,13 @@ fn add_read_only(subject: Subject<'_>, because: &str, provider: &mut Provider, s
                 Code::ResourceIncomplete,
                 format!("`{}` cannot be a resource: {because}", proposal.name),
             )
-            .at(&own.position, "asked for here")
+            .at(&own.position, "requested here")
             .help(missing_create::help(context, proposal)),
         );
     }
     let what = match (found, proposal.read) {
         (true, Some(_)) => "only a data source",
-        (true, None) => "only a data source of all of them",
+        (true, None) => "only a plural data source",
         (false, _) => "neither resource nor data source",
     };
     // What the line of the call says is why, and all there is to say.

@@ -35,16 +35,16 @@ pub fn lower(
         .map_or(&own.position, |placed| &placed.position);
     let forms = variant_names(context.api, proposal, own);
     if forms.is_empty() {
-        let message = format!("`{}` has no forms to split it by", proposal.name);
+        let message = format!("`{}` has no variants to split it by", proposal.name);
         sink.push(
             Diagnostic::error(Code::MappingUnmatched, message)
-                .at(place, "asked for here")
+                .at(place, "requested here")
                 .help("remove `variants`"),
         );
         return Some(Vec::new());
     }
     for form in names.keys().filter(|form| !forms.contains(form)) {
-        let message = format!("`{}` has no form `{form}`", proposal.name);
+        let message = format!("`{}` has no variant `{form}`", proposal.name);
         let position = place.child("split").child(form);
         unmatched(sink, &position, message, form, forms.clone());
     }
@@ -77,7 +77,7 @@ pub fn lower(
                     Code::ResourceIncomplete,
                     format!("`{}` cannot be a resource: {because}", proposal.name),
                 )
-                .at(place, "asked for here")
+                .at(place, "requested here")
                 .help(missing_create::help(context, &proposal)),
             ),
         }
@@ -97,11 +97,11 @@ fn add(
     let (context, proposal) = (subject.context, subject.proposal);
     let type_name = subject.type_name(provider);
     if provider.resources.contains_key(&type_name) {
-        let message = format!("there is another resource `{}`", proposal.name);
+        let message = format!("resource `{}` already exists", proposal.name);
         sink.push(
             Diagnostic::error(Code::NameCollision, message)
-                .at(&own.position, "one of its forms has that name")
-                .help("give the form a name of its own: `variants: {split: {FORM: NAME}}`"),
+                .at(&own.position, "one of its variants has the same name")
+                .help("rename the variant: `variants: {split: {VARIANT: NAME}}`"),
         );
         return;
     }
@@ -207,7 +207,7 @@ fn report_unmatched(
     for (address, entry) in &own.attributes {
         if !matched.contains(address) {
             let message = format!(
-                "no form of `{}` has an attribute `{address}`",
+                "no variant of `{}` has an attribute `{address}`",
                 proposal.name
             );
             let known = addresses.iter().cloned().collect();
@@ -217,13 +217,13 @@ fn report_unmatched(
     for first in own.relations.iter().map(|one| &one.names[0].position) {
         if !matched.contains(first.pointer.as_str()) {
             let message = format!(
-                "no form of `{}` has all attributes of this relation",
+                "no variant of `{}` has all attributes of this relation",
                 proposal.name
             );
             sink.push(
                 Diagnostic::error(Code::MappingUnmatched, message)
                     .at(first, "")
-                    .help("name attributes of one form"),
+                    .help("list attributes of a single variant"),
             );
         }
     }

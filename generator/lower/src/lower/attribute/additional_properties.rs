@@ -57,12 +57,9 @@ pub fn add(api: &Api, shapes: &Shapes, scope: &Scope, attributes: &mut Attribute
     let (rule, because) = match is_all {
         true => (
             "kind.map",
-            "the request names no property, so all of it is this map",
+            "the request schema declares no properties, so this map is the whole body",
         ),
-        false => (
-            "kind.additional",
-            "the object may have more properties than it names",
-        ),
+        false => ("kind.additional", "the schema allows additional properties"),
     };
     let reason = infer::reason(rule, because);
     let attribute = Attribute {

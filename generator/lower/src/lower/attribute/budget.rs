@@ -124,14 +124,14 @@ pub fn lower(
                     Code::TooLarge,
                     format!(
                         "`{resource}` would have more than {MOST} attributes, so its deeper \
-                         objects are JSON text"
+                         objects become JSON strings"
                     ),
                 )
-                .at_value(&schema.position, "with all objects in it")
+                .at_value(&schema.position, "including all nested objects")
                 .help(format!(
-                    "leave out what nobody needs: `ATTRIBUTE: {{ignore: true}}` in the mapping \
-                     under `resources: {resource}: attributes:`, or `{{type: json}}` to have it \
-                     as JSON text"
+                    "omit unneeded attributes with `ATTRIBUTE: {{ignore: true}}` in the mapping \
+                     under `resources: {resource}: attributes:`, or make them JSON strings with \
+                     `{{type: json}}`"
                 )),
             );
         }

@@ -32,13 +32,13 @@ pub fn report(collisions: Vec<Collision>, resource: Option<&str>, sink: &mut Sin
     {
         let help = match resource {
             Some(resource) => format!(
-                "to take the other one, write `{address}: {{from: {}}}` in the mapping under \
-                 `resources: {resource}: attributes:`; to have both, give one a name of its own \
-                 there, as in `{address}_2: {{from: {}}}`",
+                "to use the other property, write `{address}: {{from: {}}}` in the mapping under \
+                 `resources: {resource}: attributes:`; to keep both, give one its own name there, \
+                 as in `{address}_2: {{from: {}}}`",
                 scalar(&left.wire),
                 scalar(&left.wire),
             ),
-            None => "one of the two needs another name in the document".to_owned(),
+            None => "rename one of the two in the document".to_owned(),
         };
         sink.push(
             Diagnostic::warning(
@@ -63,13 +63,14 @@ pub fn timeouts(resource: &str, own: Option<&ResourceMapping>, sink: &mut Sink) 
     let Some(entry) = own.attributes.values().find(renamed) else {
         return;
     };
-    let message =
-        format!("`{resource}` has another attribute `{NAME}`: how long its calls may take");
+    let message = format!(
+        "`{resource}` already has an attribute `{NAME}`, which holds its operation timeouts"
+    );
     let told = Diagnostic::error(Code::NameCollision, message)
         .at(&entry.position.child("rename"), "renamed here");
     let first = own.waiting.timeouts.values().next();
     let told = match first {
-        Some(limit) => told.at(&limit.position, "this is the other one"),
+        Some(limit) => told.at(&limit.position, "conflicts with this"),
         None => told,
     };
     sink.push(told.help("choose another name"));

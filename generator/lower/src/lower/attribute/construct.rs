@@ -82,7 +82,7 @@ pub fn path_parameter(operation: &openapi::Operation, parameter: &str) -> Attrib
 
 /// Why a call has no data source.
 pub fn unnamed(parameter: &str) -> String {
-    format!("no Terraform name can be made of `{{{parameter}}}`")
+    format!("no Terraform name can be derived from `{{{parameter}}}`")
 }
 
 /// An attribute of a resource as something to look it up by.

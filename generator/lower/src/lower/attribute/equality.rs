@@ -32,7 +32,7 @@ pub fn of_array(schema: &Schema, element: &Kind, wanted: Collections) -> (Order,
         true => (wanted.unique, Collection::Set),
         false => (wanted.arrays, Collection::List),
     };
-    let mapped = |order| (order, "collection.mapping", "`defaults.order` says so");
+    let mapped = |order| (order, "collection.mapping", "`defaults.order` sets it");
     let key = match element {
         Kind::Object(members) => key(schema, members),
         _ => None,
@@ -41,31 +41,32 @@ pub fn of_array(schema: &Schema, element: &Kind, wanted: Collections) -> (Order,
         _ if schema.extensions.contains_key(LIST_KEY) && key.is_some() => (
             Order::Keyed(key.unwrap_or_default()),
             "collection.extension_key",
-            "a vendor extension says what tells its elements apart",
+            "a vendor extension specifies the key of its elements",
         ),
         _ if wanted == Collection::Unordered => mapped(key.map_or(Order::Ignored, Order::Keyed)),
         _ if wanted == Collection::List => match key {
             Some(key) => (
                 Order::Matched(key),
                 "collection.matched",
-                "its elements have a key, by which they are found in answers of another order",
+                "its elements have a key, which matches them when a response reorders them",
             ),
             None => (
                 Order::Kept,
                 "collection.list",
-                "elements have an order unless the document forbids duplicates",
+                "elements are ordered unless the document forbids duplicates",
             ),
         },
         Kind::Json => (
             Order::Kept,
             "collection.list_of_json",
-            "equal texts of JSON can be written in many ways, so a set would have duplicates",
+            "equal JSON values can be formatted differently, so a set could hold duplicates",
         ),
         // Terraform finds an element of a set by all of it, also by what the API decides.
         Kind::Object(members) if members.values().any(is_set_by_api) => (
             key.map_or(Order::Ignored, Order::Keyed),
             "collection.computed_members",
-            "it has no duplicates, but the API completes its elements, which a set does not allow",
+            "it has no duplicates, but its elements have computed values, which a set does not \
+             allow",
         ),
         _ if wanted != usual => mapped(Order::Set),
         _ => (
@@ -148,7 +149,7 @@ pub fn of_json_text(shapes: &Shapes, kind: &Kind) -> Option<(Equality, Option<Re
     (*kind == Kind::Json && anything && text).then(|| {
         let reason = infer::reason(
             "equality.json_text",
-            "requests take any value, and answers have its text",
+            "requests accept any value, and responses return it as a string",
         );
         (Equality::JsonText, Some(reason))
     })

@@ -30,7 +30,7 @@ const SECRET: [&str; 4] = [
 
 /// The reason that an extension is.
 pub fn reason(name: &str) -> Reason {
-    infer::reason(RULE, format!("`{name}` says so"))
+    infer::reason(RULE, format!("`{name}` specifies it"))
 }
 
 fn text<'a>(said: &'a [Rc<Schema>], name: &str) -> Option<&'a str> {

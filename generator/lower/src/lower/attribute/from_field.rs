@@ -38,7 +38,7 @@ pub fn lower(
     }
     let Some(schema) = compatibility::widened(&usage.shapes) else {
         if parent.request().is_some() {
-            let because = "requests must not have it, and answers do not";
+            let because = "it is forbidden in requests and absent from responses";
             let mut dropped = scope.dropped.borrow_mut();
             dropped.push((field.wire.clone(), because.to_owned()));
         }

@@ -18,10 +18,10 @@ pub const DEEPEST: usize = 10;
 pub const ANYTHING: &str = "the schema allows any value";
 
 /// Why a schema that is met inside itself is JSON text.
-pub const RECURSION: &str = "the schema contains itself";
+pub const RECURSION: &str = "the schema is recursive";
 
 /// Why a schema far inside others is JSON text.
-pub const TOO_DEEP: &str = "it is nested too deep";
+pub const TOO_DEEP: &str = "it is nested too deeply";
 
 /// The kind of a value that the shapes describe, and why when it is JSON text. `name` is that of the
 /// attribute; an element or a value of a map has none.
@@ -73,7 +73,7 @@ pub fn lower(
             if element == Kind::Json && api.is_any_of(place) {
                 return (
                     Kind::Json,
-                    Some("each place of the list has a type of its own"),
+                    Some("it is a tuple, with a type for each position"),
                 );
             }
             let kind = match equality::of_array(schema, &element, scope.collections_of(name)).0 {
@@ -121,7 +121,7 @@ fn cut_off(shapes: &Shapes, schema: &Schema, scope: &Scope, name: &str) -> Optio
             Contradiction::clone(contradiction),
         ));
         if by == Contradicted::Request || contradiction.is_meant() {
-            return Some("no value can be what the document says of it");
+            return Some("no value satisfies its schema");
         }
     }
     None
@@ -177,13 +177,19 @@ fn object(
     schema: &Schema,
 ) -> (Kind, Option<&'static str>) {
     if scope.budget.ends_at(scope.open.len()) {
-        return (Kind::Json, Some("the whole would have too many attributes"));
+        return (
+            Kind::Json,
+            Some("the schema would have too many attributes"),
+        );
     }
     let attributes = scope
         .objects
         .lower(api, schema, shapes, &scope.inside(schema, name));
     match attributes.is_empty() {
-        true => (Kind::Json, Some("none of its properties can be named")),
+        true => (
+            Kind::Json,
+            Some("none of its properties yields a valid Terraform name"),
+        ),
         false => {
             let attributes = attributes.called(schema.name().as_deref());
             (Kind::Object(attributes), None)

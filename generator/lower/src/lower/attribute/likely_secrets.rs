@@ -34,9 +34,11 @@ pub fn report_under(
         return;
     };
     let message = match likely.len() {
-        1 => format!("`{first}` of `{resource}` may be a secret, and Terraform shows it"),
+        1 => format!("`{first}` of `{resource}` may be a secret, but is not marked sensitive"),
         count => {
-            format!("{count} attributes of `{resource}` may be secrets, and Terraform shows them")
+            format!(
+                "{count} attributes of `{resource}` may be secrets, but are not marked sensitive"
+            )
         }
     };
     let mut note = Diagnostic::note(Code::LikelySecret, message);
@@ -67,12 +69,12 @@ pub fn report_under(
 fn typed(address: &str, section: &str, resource: &str) -> String {
     if section == "rules" {
         return format!(
-            "add `{{match: \"{resource}:{address}\", sensitive: true}}` to the mapping's `rules` to hide it, \
-             or `sensitive: false` if it is none"
+            "add `{{match: \"{resource}:{address}\", sensitive: true}}` to the mapping's `rules` \
+             to hide it, or `sensitive: false` if it is not a secret"
         );
     }
     format!(
         "write `{address}: {{sensitive: true}}` in the mapping under `{section}: {resource}: \
-         attributes:` to hide it, or `{{sensitive: false}}` if it is none"
+         attributes:` to hide it, or `{{sensitive: false}}` if it is not a secret"
     )
 }

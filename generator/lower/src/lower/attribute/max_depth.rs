@@ -30,10 +30,10 @@ pub fn report(
         sink.push(
             Diagnostic::error(
                 Code::MappingUnmatched,
-                format!("`{address}` of `{resource}` does not contain itself"),
+                format!("`{address}` of `{resource}` is not recursive"),
             )
-            .at(&entry.position.child("max_depth"), "limits nothing")
-            .help("remove `max_depth`, or write it at an attribute whose schema contains itself"),
+            .at(&entry.position.child("max_depth"), "has no effect")
+            .help("remove `max_depth`, or move it to an attribute with a recursive schema"),
         );
     }
 }

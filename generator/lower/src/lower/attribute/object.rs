@@ -68,7 +68,7 @@ fn named(api: &Api, shapes: &Shapes, scope: &Scope) -> AttributeMap {
             Some(name) => claims.entry(name).or_default().push(field),
             None => dropped.push((
                 field.wire.clone(),
-                "no Terraform name can be made of it".to_owned(),
+                "no Terraform name can be derived from it".to_owned(),
             )),
         }
     }

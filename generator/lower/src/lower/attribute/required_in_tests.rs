@@ -23,7 +23,7 @@ pub fn note_first_form(api: &Api, create: &Schema, attributes: &mut AttributeMap
     if attributes.values().any(Attribute::is_form) {
         return;
     }
-    let because = "the first form of the create's body requires it";
+    let because = "the first variant of the create request requires it";
     if let Some(first) = choice(create).and_then(|choice| choice.branches.first()) {
         let first = api.schema(&first.position);
         mark(attributes, because, |one| requires(&first, one));

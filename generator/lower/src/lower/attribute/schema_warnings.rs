@@ -53,19 +53,20 @@ fn json_fallback(seen: &Seen, address: &str) -> Option<Diagnostic> {
     let (code, message) = match seen.why_json? {
         kind::RECURSION => (
             Code::Recursion,
-            format!("`{address}` contains itself, so it is JSON text from there on"),
+            format!("`{address}` is recursive, so it becomes a JSON string where it repeats"),
         ),
         kind::TOO_DEEP => (
             Code::TooLarge,
-            format!("`{address}` is nested so deep that it is JSON text from there on"),
+            format!("`{address}` is nested too deeply, so it becomes a JSON string"),
         ),
-        why @ (layout::TOO_MANY | layout::TOO_DEEP) => {
-            (Code::TooLarge, format!("`{address}` is JSON text: {why}"))
-        }
+        why @ (layout::TOO_MANY | layout::TOO_DEEP) => (
+            Code::TooLarge,
+            format!("`{address}` is a JSON string: {why}"),
+        ),
         _ => return None,
     };
     let note = Diagnostic::note(code, message).at(&seen.schema.position, "this schema");
-    Some(note.help("write it with jsonencode; nothing is lost"))
+    Some(note.help("set it with `jsonencode`; no data is lost"))
 }
 
 /// Requests that disagree with each other, and `readOnly` beside `writeOnly`.
@@ -77,12 +78,10 @@ fn conflicts(seen: &Seen, address: &str, notes: &mut Vec<Diagnostic>) {
         notes.push(
             Diagnostic::warning(
                 Code::Conflict,
-                format!(
-                    "`{address}` has one type where it is made and another where it is changed"
-                ),
+                format!("`{address}` has different types in the create and update requests"),
             )
-            .at(&schema.position, "sent like this, always")
-            .at(&changed.position, "not like this")
+            .at(&schema.position, "this type is always sent")
+            .at(&changed.position, "this type is ignored")
             .help("give both the same type"),
         );
     }
@@ -92,23 +91,28 @@ fn conflicts(seen: &Seen, address: &str, notes: &mut Vec<Diagnostic>) {
         notes.push(
             Diagnostic::warning(
                 Code::Conflict,
-                format!("`{address}` is one constant in the create and another in the update"),
+                format!(
+                    "`{address}` has different constant values in the create and update requests"
+                ),
             )
-            .at(&schema.position, "sent like this, always")
-            .at(&changed.position, "not like this")
-            .help(
-                "state the body of the update in the mapping: `update: {body: {NAME: VALUE, …}}`",
-            ),
+            .at(&schema.position, "this value is always sent")
+            .at(&changed.position, "this value is ignored")
+            .help("set the update body in the mapping: `update: {body: {NAME: VALUE, …}}`"),
         );
     }
     if schema.read_only && schema.write_only {
         notes.push(
             Diagnostic::warning(
                 Code::Conflict,
-                format!("`{address}` is read-only and write-only at once, so neither counts"),
+                format!(
+                    "`{address}` is both read-only and write-only, so both keywords are ignored"
+                ),
             )
             .at(&schema.position, "both `readOnly` and `writeOnly`")
-            .help("remove one of them from the document, or say in the mapping who sets it"),
+            .help(
+                "remove one of them from the document, or set `computed`, `optional` or \
+                 `required` in the mapping",
+            ),
         );
     }
 }
@@ -119,20 +123,18 @@ fn unchecked_patterns(seen: &Seen, address: &str, notes: &mut Vec<Diagnostic>) {
     for why in patterns.filter_map(|pattern| pattern::unfit(pattern, schema.max_length)) {
         let (message, help) = match why {
             Unfit::Malformed => (
-                format!("the pattern of `{address}` is no regular expression of ECMA-262"),
-                "correct it; until then any text is accepted",
+                format!("the pattern of `{address}` is not a valid ECMA-262 regular expression"),
+                "correct it; until then any string is accepted",
             ),
             Unfit::Endless => (
-                format!("matching the pattern of `{address}` may take for ever, so it is left out"),
-                "let each loop in it read a text in one way only, as `(a+b)*` and not `(a+)*`; until \
-                 then any text is accepted",
+                format!("the pattern of `{address}` can backtrack exponentially, so it is ignored"),
+                "remove ambiguous repetition, as in `(a+b)*` instead of `(a+)*`; until then any \
+                 string is accepted",
             ),
             Unfit::Slow => (
-                format!(
-                    "matching a long text with the pattern of `{address}` takes too long, so it is left out"
-                ),
-                "say how long the text may be with a `maxLength` of up to 1000, or let fewer loops in it \
-                 read the same characters; until then any text is accepted",
+                format!("the pattern of `{address}` is too slow on long strings, so it is ignored"),
+                "add a `maxLength` of at most 1000, or use fewer repetitions that match the same \
+                 characters; until then any string is accepted",
             ),
         };
         notes.push(
@@ -151,25 +153,27 @@ fn unusable_keywords(seen: &Seen, address: &str, notes: &mut Vec<Diagnostic>) {
         notes.push(
             Diagnostic::warning(
                 Code::Conflict,
-                format!("the value `{value}` that `{address}` lists is one that its schema forbids: {fault}"),
+                format!("the enum value `{value}` of `{address}` violates its schema: {fault}"),
             )
-            .at(&seen.inner.position, "only what it lists is checked")
-            .help("correct the list, or what is said beside it"),
+            .at(&seen.inner.position, "only the enum is checked")
+            .help("correct the enum or the constraints beside it"),
         );
     }
     for (place, why) in patterns_of_names(seen.api, schema) {
         let (message, help) = match why {
             Unfit::Malformed => (
                 format!(
-                    "the names of members of `{address}` have a pattern that is no regular expression of ECMA-262"
+                    "the property name pattern of `{address}` is not a valid ECMA-262 regular \
+                     expression"
                 ),
                 "correct it; until then any name is accepted",
             ),
             Unfit::Endless | Unfit::Slow => (
                 format!(
-                    "matching the names of members of `{address}` may take for ever, so that is left out"
+                    "the property name pattern of `{address}` is too slow to match, so it is \
+                     ignored"
                 ),
-                "let each loop in it read a text in one way only; until then any name is accepted",
+                "remove ambiguous repetition from the pattern; until then any name is accepted",
             ),
         };
         notes.push(
@@ -185,18 +189,21 @@ fn unusable_keywords(seen: &Seen, address: &str, notes: &mut Vec<Diagnostic>) {
                 Code::FormatContradicted,
                 format!("`{address}` has the format `{format}` and the {keyword} `{value}`"),
             )
-            .at_value(&seen.inner.position.child(keyword), "has another form")
-            .help("correct one of them; until then any value is accepted, as its plain type says"),
+            .at_value(
+                &seen.inner.position.child(keyword),
+                "does not match the format",
+            )
+            .help("correct one of them; until then any value of its type is accepted"),
         );
     }
     if let Some(fault) = seen.default_fault {
         notes.push(
             Diagnostic::warning(
                 Code::Conflict,
-                format!("the default of `{address}` is no value that its schema allows: {fault}"),
+                format!("the default of `{address}` violates its schema: {fault}"),
             )
             .at_value(&schema.position.child("default"), "the default")
-            .help("correct the default or the schema; the server decides until then"),
+            .help("correct the default or the schema; until then the server chooses the value"),
         );
     }
 }

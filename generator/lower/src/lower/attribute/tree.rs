@@ -52,7 +52,7 @@ impl AttributeTree {
         contradiction::leave_out(&mut self.attributes, &impossible)?;
         Ok(impossible
             .iter()
-            .map(|address| left_out(address, "no value of it is allowed"))
+            .map(|address| left_out(address, "its schema allows no value"))
             .collect())
     }
 

@@ -25,7 +25,7 @@ pub fn properties(api: &Api, schema: &Schema, is_named: impl Fn(&str) -> bool) -
     let warn = |wire: &String| {
         match schema.property(wire) {
         None if closed => Some(
-            Diagnostic::warning(Code::Malformed, format!("`{wire}` is required and is none of the properties, so requests may lack it"))
+            Diagnostic::warning(Code::Malformed, format!("`{wire}` is required but not listed in `properties`, so requests may lack it"))
                 .at(&schema.position, "this schema")
                 .help("describe it under `properties`, with an overlay if the document is not yours"),
         ),
@@ -77,7 +77,7 @@ pub fn add_undescribed(create: Option<&Schema>, noun: &str, attributes: &mut Att
                     .to_owned(),
                 reasons: vec![reason(
                     NEEDED,
-                    "the create's body requires it without describing it",
+                    "the create request requires it without describing it",
                 )]
                 .into(),
                 ..construct::plain()
@@ -92,11 +92,14 @@ pub fn parameter(parameter: &Parameter) -> Option<Diagnostic> {
     (parameter.required && parameter.location != Location::Path).then(|| {
         unnamed(&parameter.name)
             .at(&parameter.position, "this parameter")
-            .help("give it a fixed value in the mapping, under `query`, `headers` or `cookies` of the call")
+            .help(
+                "give it a fixed value in the mapping, under `query`, `headers` or `cookies` of \
+                 the operation",
+            )
     })
 }
 
 fn unnamed(wire: &str) -> Diagnostic {
-    let message = format!("`{wire}` is required, and no Terraform name can be made of it");
+    let message = format!("`{wire}` is required, but no Terraform name can be derived from it");
     Diagnostic::warning(Code::Unnamed, message)
 }

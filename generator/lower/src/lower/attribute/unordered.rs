@@ -108,13 +108,13 @@ pub fn because(api: &Api, field: &Field, name: &str, shapes: &Shapes) -> Option<
     let is_scalar = matches!(element.shape, Shape::String | Shape::Integer);
     let last = name.rsplit('_').next().unwrap_or_default();
     let because = if prose::is_unordered(&array.description) {
-        return Some("its description says that the order has no meaning");
+        return Some("its description says that the order does not matter");
     } else if MEMBERSHIPS.contains(&last) || is_scalar && SCALARS.contains(&last) {
-        "servers keep collections of this name in an order of their own"
+        "servers often reorder collections of this name"
     } else if is_scalar && field.wire.contains("/*/") {
-        "it refers to other objects, which servers return in an order of their own"
+        "it refers to other objects, which servers often reorder"
     } else if element.shape == Shape::String && element.values.len() > 1 {
-        "it is a choice of several listed values"
+        "its elements are enum values"
     } else {
         return None;
     };

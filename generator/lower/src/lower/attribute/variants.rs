@@ -82,8 +82,8 @@ pub fn add(
 
 fn reasons(variant: &Variant, why_json: Option<&str>) -> Vec<Reason> {
     let because = match variant.whole {
-        true => "it is one of several forms that the value may have",
-        false => "it is one of several forms that the object may have",
+        true => "it is one of the value's variants",
+        false => "it is one of the object's variants",
     };
     let json = why_json.map(|because| reason("kind.json", because));
     [reason("kind.variant", because)]
@@ -96,7 +96,7 @@ fn reasons(variant: &Variant, why_json: Option<&str>) -> Vec<Reason> {
 pub fn add_tag(tag: &Tag, members: &mut AttributeMap) {
     let reason = reason(
         "presence.tells_apart",
-        "its value says which form the object has",
+        "its value selects the object's variant",
     );
     let constant = construct::constant(&tag.property, tag.value.clone(), reason);
     let name = hidden(&tag.property, members);

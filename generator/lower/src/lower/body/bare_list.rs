@@ -95,7 +95,7 @@ impl BareList {
             }
             attribute.reasons.push(infer::reason(
                 "field.bare_list",
-                "the response is this list and nothing else",
+                "the whole response is this list",
             ));
         }
     }

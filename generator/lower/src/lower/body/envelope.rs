@@ -121,8 +121,8 @@ pub fn report(api: &Api, operation: &Operation, own: Option<&OperationMapping>, 
     let call = operation.call();
     let mut lacks = |key: &str, what: &str, name: &str, known: Vec<String>| {
         let message = format!(
-            "the {what} of `{call}` has no property `{name}` (`undocumented: true` says that \
-             the API has it all the same)"
+            "the {what} of `{call}` has no property `{name}` (set `undocumented: true` if the API \
+             has it anyway)"
         );
         unmatched(sink, &own.position.child(key), message, name, known);
     };
@@ -139,7 +139,7 @@ pub fn report(api: &Api, operation: &Operation, own: Option<&OperationMapping>, 
             json_pointer::schema_at(api, schema, &json_pointer::normalize(name)).is_none()
         }) {
             let known = schema.map(|schema| json_pointer::suggestions(api, schema, name));
-            lacks("unwrap", "answer", name, known.unwrap_or_default());
+            lacks("unwrap", "response", name, known.unwrap_or_default());
         }
     }
 }
@@ -161,14 +161,14 @@ pub fn report_list(api: &Api, list: &Operation, own: &OperationMapping, sink: &m
         Some(inner) => {
             let what = response_property::words(&infer::flat(api, &inner).shape);
             let message = format!(
-                "`{name}` in the answer of `{}` is {what}, and a list of objects is needed here",
+                "`{name}` in the response of `{}` is {what}, but must be a list of objects",
                 list.call()
             );
             sink.push(
                 Diagnostic::error(Code::MappingUnmatched, message)
                     .at_value(&place, "")
                     .at(&inner, "described here")
-                    .help("name the place of the list, with `/` between names where it is deeper"),
+                    .help("give the property path of the list, with `/` between nested names"),
             );
         }
         None => report(api, list, Some(own), sink),
@@ -200,15 +200,15 @@ pub fn doubt(
     if inside > 0 {
         let name = &possible.name;
         let message = format!(
-            "what `{resource}` is made of may be in `{name}` of the answer of `{}`",
+            "the `{resource}` object may be wrapped in `{name}` in the response of `{}`",
             read.call()
         );
         sink.push(
             Diagnostic::warning(Code::Envelope, message)
-                .at(&possible.schema, "read as one property among others")
+                .at(&possible.schema, "treated as an ordinary property")
                 .help(format!(
-                    "if it is there, write `read: {{unwrap: {name}}}` in the mapping under \
-                     `resources: {resource}:`; if not, `read: {{unwrap: \"\"}}` says so"
+                    "if so, write `read: {{unwrap: {name}}}` in the mapping under `resources: \
+                     {resource}:`; otherwise write `read: {{unwrap: \"\"}}`"
                 )),
         );
     }

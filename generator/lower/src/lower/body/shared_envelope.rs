@@ -78,8 +78,7 @@ fn report<'a>(
     let schemas = calls.filter_map(Operation::success);
     let known = schemas.flat_map(|schema| json_pointer::suggestions(api, schema, name));
     let message = format!(
-        "no response has a property `{name}` (`undocumented: true` says that the API has it all \
-         the same)"
+        "no response has a property `{name}` (set `undocumented: true` if the API has it anyway)"
     );
     unmatched(sink, &said.position, message, name, known.collect());
 }

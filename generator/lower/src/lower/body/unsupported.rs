@@ -14,10 +14,10 @@ pub fn body_value<'a>(create: &Operation, read: &'a Operation) -> Option<&'a Med
 pub fn unreadable(read: &Operation) -> String {
     match read.unsupported() {
         Some(name) if name.contains("xml") => {
-            format!("the answer of its GET is `{name}`, and XML is not supported")
+            format!("its GET returns `{name}`, and XML is not supported")
         }
-        Some(name) => format!("the answer of its GET is `{name}`, which is no JSON"),
-        None => "the answer of its GET has no JSON schema".to_owned(),
+        Some(name) => format!("its GET returns `{name}`, which is not JSON"),
+        None => "the response of its GET has no JSON schema".to_owned(),
     }
 }
 
@@ -28,7 +28,7 @@ pub fn unsendable(operation: &Operation) -> Option<String> {
     let name = content.first().filter(|_| nothing)?.name.as_str();
     let why = match name.contains("xml") {
         true => "and XML is not supported",
-        false => "which cannot be made of attributes",
+        false => "which cannot be built from attributes",
     };
     Some(format!("`{}` takes `{name}`, {why}", operation.call()))
 }
@@ -37,12 +37,12 @@ pub fn unsendable(operation: &Operation) -> Option<String> {
 pub fn instead(schema: &Schema) -> &'static str {
     match &schema.shape {
         Shape::Union(choice) if choice.branches.is_empty() => {
-            "one of several forms, none of which is an object"
+            "one of several variants, none of which is an object"
         }
-        Shape::Union(_) => "one of several forms, and a value does not tell which",
+        Shape::Union(_) => "one of several variants that cannot be distinguished",
         Shape::Array(_) => "a list",
         Shape::Any => "any value",
-        _ => "no object",
+        _ => "a value that is not an object",
     }
 }
 
@@ -63,15 +63,15 @@ pub fn non_object_variants(
             infer::reason(
                 "attribute.dropped",
                 format!(
-                    "`{}` also {verb} {}, which is left out: the other forms are objects",
+                    "`{}` also {verb} {}, which is left out: the other variants are objects",
                     operation.call(),
                     match whole.name {
                         "list" => "a list",
                         "map" => "a map",
-                        "text" => "a text",
+                        "text" => "a string",
                         "boolean" => "a boolean",
                         "number" => "a number",
-                        _ => "a single value",
+                        _ => "a scalar",
                     }
                 ),
             )

@@ -32,22 +32,26 @@ impl Undeleted {
             return;
         };
         let message = match all.len() {
-            1 => format!("no operation deletes `{first}`, so `terraform destroy` only forgets it"),
+            1 => format!(
+                "no operation deletes `{first}`, so `terraform destroy` only removes it from the \
+                 state"
+            ),
             count => format!(
-                "no operation deletes {count} resources, so `terraform destroy` only forgets them"
+                "no operation deletes {count} resources, so `terraform destroy` only removes them \
+                 from the state"
             ),
         };
         let mut warning = Diagnostic::warning(Code::NoDelete, message);
         for (name, create) in all.iter().take(MOST) {
             let label = match all.len() {
-                1 => "what this makes stays".to_owned(),
-                _ => format!("the `{name}` that this makes stays"),
+                1 => "objects created here are never deleted".to_owned(),
+                _ => format!("`{name}` objects created here are never deleted"),
             };
             warning = warning.at(create, label);
         }
         let mut help = format!(
-            "when that is right, say so in the mapping: `resources: {first}: {{on_destroy: \
-             forget}}`; otherwise name the operation: `delete: {{call: …}}`"
+            "if that is intended, write `resources: {first}: {{on_destroy: forget}}` in the \
+             mapping; otherwise name the operation: `delete: {{call: …}}`"
         );
         if let Some(others) = all.get(MOST..).filter(|others| !others.is_empty()) {
             let others: Vec<String> = others.iter().map(|(name, _)| format!("`{name}`")).collect();

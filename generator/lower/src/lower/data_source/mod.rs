@@ -74,7 +74,7 @@ fn one(provider: &mut Provider, type_name: &str, resource: &Resource) {
         soft_delete: resource.soft_delete.clone(),
         reasons: vec![reason(
             "data_source.resource",
-            "it reads what the resource reads",
+            "it uses the read operation of the resource",
         )],
     };
     provider.data_sources.insert(type_name.to_owned(), one);

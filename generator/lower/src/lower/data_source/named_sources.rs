@@ -73,7 +73,7 @@ pub fn add(
         let type_name = format!("{}_{name}", provider.name);
         if provider.data_sources.contains_key(&type_name) {
             sink.push(
-                Diagnostic::error(Code::NameCollision, format!("there is another data source `{name}`"))
+                Diagnostic::error(Code::NameCollision, format!("data source `{name}` already exists"))
                     .at(&own.position, "")
                     .help("choose another name, or drop the other with `data_sources: false` at its resource"),
             );

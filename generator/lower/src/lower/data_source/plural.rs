@@ -50,14 +50,14 @@ pub fn add(
     tree.prune(&name, sink)?;
     let (mut read, mut arguments, reasons) = list_request(subject, list, pointer, sink)?;
     if tree.attributes.is_empty() {
-        return Err("the schema of its elements names no property".to_owned());
+        return Err("the schema of its elements declares no properties".to_owned());
     }
     context
         .objects
         .pinned
         .free_list_name(&type_name, &mut read, &mut arguments);
     let items = items(&proposal.noun, &arguments)
-        .ok_or("its parameters have all names that the list could have")?;
+        .ok_or("its parameters use every candidate name for the list attribute")?;
     let mut source = DataSource {
         description: description::clean(&list.summary),
         lookup: Lookup::Many(items),
@@ -77,10 +77,10 @@ pub fn add(
 
 fn plural_name(Subject { proposal, own, .. }: Subject<'_>) -> Result<String, String> {
     if own.is_some_and(|own| matches!(own.data_sources.many, Lookups::None)) {
-        return Err("the mapping wants no data source of all of them".to_owned());
+        return Err("the mapping disables the plural data source".to_owned());
     }
     if proposal.form != Form::Item {
-        return Err(format!("`{}` is the only one of its kind", proposal.name));
+        return Err(format!("`{}` is a singleton", proposal.name));
     }
     Ok(match naming::plural(&proposal.name) {
         _ if own.is_some_and(|own| own.is_data_source) => proposal.name.clone(),
@@ -100,9 +100,9 @@ fn add_as_object(
 ) -> Result<(), String> {
     let response = context.api.operations[list].success();
     if response.is_some_and(|response| infer::elements(context.api, response).is_some()) {
-        return Err("it lists neither objects nor single values".to_owned());
+        return Err("it lists neither objects nor scalars".to_owned());
     }
-    let because = "its answer is no list, so all of it is one object";
+    let because = "its response is not a list, so it is read as one object";
     let proposal = &Proposal {
         noun: name.clone(),
         name,
@@ -118,7 +118,7 @@ fn add_as_object(
         .data_sources
         .contains_key(&subject.type_name(provider))
     {
-        return Err(format!("there is another data source `{}`", proposal.name));
+        return Err(format!("data source `{}` already exists", proposal.name));
     }
     singular::add(subject, list, provider, sink)
 }

@@ -50,7 +50,10 @@ pub fn add(subject: Subject<'_>, resource: &Resource, source: &mut DataSource, s
         match possible.contains(&name.value) {
             true => by.push(name.value.clone()),
             false => {
-                let message = format!("no list shows a `{}` of `{}`", name.value, proposal.name);
+                let message = format!(
+                    "no list operation returns the `{}` of `{}`",
+                    name.value, proposal.name
+                );
                 let known = [keys.clone(), possible.clone()].concat();
                 unmatched(sink, &name.position, message, &name.value, known);
             }
@@ -77,7 +80,7 @@ pub fn add(subject: Subject<'_>, resource: &Resource, source: &mut DataSource, s
             None => "data_source.search.name".to_owned(),
         },
         because: format!(
-            "`GET {}` shows the `{}` of all objects",
+            "`GET {}` returns the `{}` of all objects",
             call.path,
             by.join("`, `")
         ),

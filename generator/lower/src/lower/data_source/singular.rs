@@ -40,7 +40,7 @@ pub fn add(
     let (unwraps, answer) = envelope::answer(api, answer, &noun.into(), own_read);
     let schema = infer::flat(api, &answer);
     if !matches!(schema.shape, Shape::Object(_)) {
-        return Err(format!("it answers {}", unsupported::instead(&schema)));
+        return Err(format!("it returns {}", unsupported::instead(&schema)));
     }
     let shapes = Shapes::read_only(schema.clone());
     let scope = context.scope(vec![schema.position.clone()], noun, own);
@@ -51,7 +51,7 @@ pub fn add(
     settings.apply(&mut tree.attributes, sink);
     tree::record_dropped(provider, &type_name, &tree.take_dropped());
     tree.prune(name, sink)?;
-    let variants = unsupported::non_object_variants(api, read, "answers", Some(&answer));
+    let variants = unsupported::non_object_variants(api, read, "returns", Some(&answer));
     tree::record_dropped(provider, &type_name, &variants);
     let AttributeTree {
         mut attributes,
@@ -63,7 +63,7 @@ pub fn add(
         .then(|| entries(api, &schema, &scope))
         .flatten();
     if attributes.is_empty() && entries.is_none() {
-        return Err("the schema of its answer names no property".to_owned());
+        return Err("its response schema declares no properties".to_owned());
     }
     let (mut call, arguments) = read_request(subject, read, &mut attributes, sink)?;
     call.unwraps = unwraps;
@@ -133,7 +133,7 @@ fn add_entries(
     let names = [plural.as_str(), "entries", "all_entries"];
     let mut names = names.into_iter();
     let free = names.find(|name| !attributes.contains_key(*name));
-    let free = free.ok_or("its parameters have all names that its answer could have")?;
+    let free = free.ok_or("its parameters use every candidate name for the result attribute")?;
     let wire = free.to_owned();
     attributes.insert(free.to_owned(), Attribute { wire, ..entries });
     Ok(())
@@ -153,7 +153,7 @@ fn entries(api: &Api, schema: &Rc<Schema>, scope: &Scope) -> Option<Attribute> {
         description: "The entries of the response, by key.".to_owned(),
         reasons: vec![infer::reason(
             "kind.map",
-            "the answer names no property, and tells what each entry is like",
+            "the response is a map: it declares a schema for its values and no properties",
         )]
         .into(),
         ..construct::plain()

@@ -70,19 +70,24 @@ impl Finding<'_> {
     fn said(&self, own: &OperationMapping, sink: &mut Sink) -> Option<Operation> {
         let list = listed(self.api, own, self.list, sink)?;
         let Some((pointer, element)) = list_response::elements(self.api, list, Some(own)) else {
-            let message = format!("`{}` does not answer a list of objects", list.call());
+            let message = format!("`{}` does not return a list of objects", list.call());
             sink.push(
                 Diagnostic::error(Code::MappingUnmatched, message)
                     .at(&own.position, "")
-                    .help("name a call that does; `unwrap` says where the list is in its answer"),
+                    .help(
+                        "name a list operation, or locate the list in the response with `unwrap`",
+                    ),
             );
             return None;
         };
         if own.same.is_empty() {
             sink.push(
-                Diagnostic::error(Code::MappingValue, "nothing says what tells the object")
-                    .at(&own.position, "")
-                    .help("add `where: {PROPERTY: ATTRIBUTE}`"),
+                Diagnostic::error(
+                    Code::MappingValue,
+                    "no property is known to identify the object in the list",
+                )
+                .at(&own.position, "")
+                .help("add `where: {PROPERTY: ATTRIBUTE}`"),
             );
             return None;
         }
@@ -90,13 +95,13 @@ impl Finding<'_> {
         let same = list_match::said(own, &element, self.attributes, sink);
         let Some(mut call) = self.call(list, Some(own)) else {
             let message = format!(
-                "no attribute of the resource stands for a parameter of `{}`",
+                "a path parameter of `{}` has no matching attribute in the resource",
                 list.path
             );
             sink.push(
                 Diagnostic::error(Code::MappingUnmatched, message)
                     .at(&own.position, "")
-                    .help("name a list whose path has no other parameters than the object's"),
+                    .help("name a list operation whose path uses only the object's parameters"),
             );
             return None;
         };
@@ -133,7 +138,7 @@ pub fn listed<'a>(
     let Some(named) = &own.list else {
         if known.is_none() {
             sink.push(
-                Diagnostic::error(Code::MappingValue, "no call lists such objects")
+                Diagnostic::error(Code::MappingValue, "no operation lists these objects")
                     .at(&own.position, "")
                     .help("name one: `list: GET /…`"),
             );

@@ -40,7 +40,7 @@ pub fn decide(
     let may_upsert =
         id.is_some() && context.mapping.follows(Rule::ProvedIdentity) && returns_existing(create);
     let need = match (is_unknown, may_upsert) {
-        (true, _) => Some("the answer to a create need not tell the id"),
+        (true, _) => Some("the create response may lack the id"),
         (_, true) => Some("the create may return an existing object"),
         _ => None,
     };
@@ -147,11 +147,11 @@ pub fn follow_upsert(operations: &mut Operations, attributes: &AttributeMap) {
 /// Reports `on_conflict` of a resource whose existing objects cannot be looked up.
 fn refuse_on_conflict(own: Option<&ResourceMapping>, sink: &mut Sink) {
     if let Some(said) = own.and_then(|own| own.identity.on_conflict.as_ref()) {
-        let message = "an object that exists already cannot be found: the API chooses its id";
+        let message = "an existing object cannot be looked up, because the API assigns its id";
         sink.push(
             Diagnostic::error(Code::MappingValue, message)
                 .at(&said.position, "")
-                .help("say how: `find: {list: GET /…, where: {PROPERTY: ATTRIBUTE}}`"),
+                .help("add a lookup: `find: {list: GET /…, where: {PROPERTY: ATTRIBUTE}}`"),
         );
     }
 }

@@ -43,7 +43,8 @@ pub fn among(
     match property {
         Some(property) => Ok(others.chain([(property, name)]).collect()),
         None => Err(format!(
-            "no operation reads one, and the elements of `{}` do not have its `{{{last}}}`",
+            "no operation reads a single object, and the elements of `{}` do not have its \
+             `{{{last}}}`",
             reading.call.call()
         )),
     }
@@ -62,7 +63,7 @@ pub fn keys(reading: &Reading, among: &BTreeMap<String, String>, attributes: &mu
             key.replaces = true;
             key.reasons.push(infer::reason(
                 "identity.where",
-                "it tells the object from the others of its list",
+                "it identifies the object in its list",
             ));
         }
     }
@@ -93,7 +94,7 @@ pub fn said(
         } else {
             let single = |(name, _): (&String, &Attribute)| name.clone();
             let known = attributes.iter().map(single);
-            let message = format!("the resource has no attribute `{name}` with a single value");
+            let message = format!("the resource has no scalar attribute `{name}`");
             unmatched(sink, &place, message, name, known.collect());
         }
     }
@@ -106,7 +107,7 @@ pub fn reason(reading: &Reading) -> Option<Reason> {
     Some(infer::reason(
         "read.list",
         format!(
-            "no call reads one, and `{}` lists all of them",
+            "no operation reads a single object, and `{}` lists all of them",
             reading.call.call()
         ),
     ))

@@ -27,14 +27,14 @@ pub fn rebind(
     };
     if names.len() > parameters.len() {
         let message = format!(
-            "the path has {} parameters, and this names {} attributes",
+            "the path has {} parameters, but this lists {} attributes",
             parameters.len(),
             names.len()
         );
         sink.push(
             Diagnostic::error(Code::MappingUnmatched, message)
                 .at(&said.position, "")
-                .help("name an attribute for each parameter, the last one last"),
+                .help("list one attribute for each parameter, in path order"),
         );
         return;
     }
@@ -62,7 +62,7 @@ pub fn rebind(
             identify(attribute);
             attribute.reasons.push(infer::reason(
                 "identity.mapping",
-                format!("the mapping says that `{{{parameter}}}` is filled from it"),
+                format!("the mapping fills `{{{parameter}}}` from it"),
             ));
         }
     }
@@ -97,7 +97,7 @@ pub fn nested(
         identify(attribute);
         attribute.reasons.push(infer::reason(
             "identity.metadata",
-            format!("`{{{parameter}}}` of the path is filled from it"),
+            format!("it fills the path parameter `{{{parameter}}}`"),
         ));
     }
     for value in bound.values_mut().filter(|value| **value == old) {

@@ -28,28 +28,28 @@ pub fn report(
     let said = own.and_then(|own| own.identity.id.as_ref());
     let label = match create.unsupported().filter(|media| !media.is_empty()) {
         Some(media) => {
-            format!("it answers with `{media}`, which is no JSON, so nothing has `{{{parameter}}}`")
+            format!("it returns `{media}`, which is not JSON, so `{{{parameter}}}` cannot be read")
         }
-        None => format!("nothing that it answers has `{{{parameter}}}`"),
+        None => format!("its response has no `{{{parameter}}}`"),
     };
     let mut diagnostic = Diagnostic::warning(
         Code::IdUntold,
         format!(
-            "`{{{parameter}}}` of `{}` is in no request and in no answer to `{}`, so nothing tells \
-             which `{resource}` was made",
+            "`{{{parameter}}}` of `{}` is in neither the request nor the response of `{}`, so a \
+             new `{resource}` cannot be identified",
             named.path,
             create.call()
         ),
     )
     .at(&create.position, label);
     if let Some(said) = said {
-        diagnostic = diagnostic.at(&said.position, "and this is not in it either");
+        diagnostic = diagnostic.at(&said.position, "not found here either");
     }
     sink.push(diagnostic.help(format!(
-        "say where it is: `resources: {resource}: {{id: …}}` with the attribute that has it, \
-         `header:Location`, or a pointer into the answer as `/data/id`; `attributes: {{NAME: {{from: \
-         PROPERTY}}}}` if a property has another name; or `find: {{list: GET /…, where: {{PROPERTY: \
-         ATTRIBUTE}}}}` if only a list has it"
+        "set `resources: {resource}: {{id: …}}` to an attribute, `header:Location`, or a pointer \
+         into the response such as `/data/id`; use `attributes: {{NAME: {{from: PROPERTY}}}}` if \
+         the property has another name, or `find: {{list: GET /…, where: {{PROPERTY: \
+         ATTRIBUTE}}}}` if only a list returns it"
     )));
 }
 
@@ -66,7 +66,7 @@ pub fn require(id: &mut Attribute) -> bool {
         (id.presence, id.plan, id.default) = (Presence::Required, PlanRule::AsConfigured, None);
         id.reasons.push(infer::reason(
             "identity.only_configured",
-            "nothing would tell which object was made without it",
+            "a new object cannot be identified without it",
         ));
     }
     is_taken

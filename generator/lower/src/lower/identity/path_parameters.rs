@@ -189,7 +189,7 @@ impl Paths<'_> {
         if is_in_body && id_evidence::is_server_assigned(self, name, attribute) {
             leave_to_server(attribute);
         } else if is_in_body && id_evidence::is_renamable(self, name, attribute) {
-            let because = "the update takes it as an option, so a rename keeps the object";
+            let because = "the update accepts a new value, so a rename keeps the object";
             attribute
                 .reasons
                 .push(infer::reason("replace.renamed", because));
@@ -224,7 +224,7 @@ impl Paths<'_> {
             true => "identity.path_parameter",
             false => "parent.path_parameter",
         };
-        let because = format!("`{{{parameter}}}` of the path is filled from it");
+        let because = format!("it fills the path parameter `{{{parameter}}}`");
         attribute.reasons.push(infer::reason(rule, because));
     }
 }
@@ -273,7 +273,7 @@ fn parent_of_create(
     }
     let attribute = attributes.get_mut(&name)?;
     require(attribute);
-    let because = format!("`{{{parameter}}}` of the create's path is filled from it");
+    let because = format!("it fills the create's path parameter `{{{parameter}}}`");
     attribute
         .reasons
         .push(infer::reason("parent.path_parameter", because));
@@ -398,7 +398,7 @@ fn made(read: &Operation, parameter: &str, by_server: bool) -> Attribute {
         attribute.plan = PlanRule::KeepsPriorValue;
     }
     attribute.replaces = !by_server;
-    let because = "it is part of the path and of no body";
+    let because = "it is a path parameter and appears in no body";
     attribute
         .reasons
         .push(infer::reason("attribute.path_parameter", because));
@@ -417,7 +417,7 @@ pub fn unbound(operations: &Operations) -> Result<(), String> {
         for parameter in infer::parameters(&operation.path) {
             if !operation.path_parameters.contains_key(&parameter) {
                 return Err(format!(
-                    "no attribute stands for `{{{parameter}}}` of `{} {}`",
+                    "no attribute supplies `{{{parameter}}}` of `{} {}`",
                     operation.method.as_str(),
                     operation.path
                 ));

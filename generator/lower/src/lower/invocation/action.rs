@@ -49,7 +49,7 @@ pub fn add(
                     Code::ResourceIncomplete,
                     format!("`{name}` cannot be an action: {because}"),
                 )
-                .at(&own.position, "asked for here"),
+                .at(&own.position, "requested here"),
             ),
         }
     }
@@ -97,7 +97,7 @@ fn lower(
         Some(_) => ("action.mapping", "the mapping lists it"),
         None => (
             "action.post",
-            "a POST below an object that makes no other one",
+            "it is a POST below an object that creates no new object",
         ),
     };
     let mut reasons = vec![reason(rule.0, rule.1)];
@@ -119,8 +119,8 @@ fn lower(
     if accepted && waits.is_empty() {
         reasons.push(reason(
             "wait.undecided",
-            "the call answers 202, and nothing tells for certain when it is done: `wait` in the \
-             mapping can say it",
+            "the operation returns 202, and its completion cannot be detected: set `wait` in the \
+             mapping",
         ));
     }
     let limit = own.and_then(|own| own.timeout);
@@ -214,16 +214,16 @@ fn check(api: &Api, operation: &Operation, place: &Placed<String>, sink: &mut Si
             Diagnostic::error(
                 Code::MappingValue,
                 format!(
-                    "`{}` may be a secret, and what is told is seen by everybody",
+                    "`{}` may be a secret, and `tell` prints values in Terraform's output",
                     place.value
                 ),
             )
             .at_value(&place.position, "")
-            .help("leave it out; an ephemeral resource can hand it on"),
+            .help("remove it from `tell`; use an ephemeral resource to pass on a secret"),
         ),
         None => {
             let message = format!(
-                "the answer to `{}` has no single value at `{}`",
+                "the response of `{}` has no scalar at `{}`",
                 operation.call(),
                 place.value
             );

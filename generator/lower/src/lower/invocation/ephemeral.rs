@@ -55,7 +55,7 @@ pub fn add(context: Context<'_>, provider: &mut Provider, used: &mut [bool], sin
                     Code::ResourceIncomplete,
                     format!("`{name}` cannot be an ephemeral resource: {because}"),
                 )
-                .at(&own.position, "asked for here"),
+                .at(&own.position, "requested here"),
             ),
         }
     }
@@ -74,7 +74,7 @@ pub fn lower(
     let open = &api.operations[index];
     if open.success().is_none() {
         return Err(format!(
-            "nothing is known of the answer to `{}`",
+            "the response of `{}` is not described",
             open.call()
         ));
     }
@@ -102,11 +102,11 @@ pub fn lower(
     reasons.extend(invocation.dropped);
     let expires = expires(own, &invocation.attributes, &mut reasons, sink);
     if own.renew.is_some() && expires.is_none() && own.expires.is_none() {
-        let message = format!("nothing tells when `{name}` ends, so it is never renewed");
+        let message = format!("`{name}` has no known expiry time, so it is never renewed");
         sink.push(
             Diagnostic::error(Code::MappingValue, message)
                 .at(&own.position.child("renew"), "")
-                .help("name the attribute of the answer that does: `expires: ATTRIBUTE`"),
+                .help("name the response attribute that holds it: `expires: ATTRIBUTE`"),
         );
     }
     Ok(Some(Ephemeral {
@@ -163,7 +163,7 @@ impl Following<'_> {
             });
             let Some(name) = name else {
                 let message = format!(
-                    "no attribute of `{}` stands for `{{{parameter}}}` of `{}`",
+                    "no attribute of `{}` supplies `{{{parameter}}}` of `{}`",
                     self.name,
                     call.call()
                 );
@@ -226,7 +226,7 @@ fn expires(
                 attribute.is_some_and(|attribute| address::is_id_kind(&attribute.kind))
             };
             if !single(&said.value) {
-                let message = format!("there is no attribute `{}` of a single value", said.value);
+                let message = format!("there is no scalar attribute `{}`", said.value);
                 let known = attributes.keys().filter(|name| single(name));
                 let known = known.cloned().collect();
                 unmatched(sink, &said.position, message, &said.value, known);
@@ -244,7 +244,7 @@ fn expires(
             let name = ENDS.iter().find(answered)?;
             reasons.push(reason(
                 "expires.name",
-                format!("`{name}` of the answer can only tell the end"),
+                format!("`{name}` in the response is named like an expiry time"),
             ));
             (*name).to_owned()
         }

@@ -65,7 +65,7 @@ pub fn lower(
         && !matches!(schema.shape, Shape::Object(_))
     {
         return Err(format!(
-            "`{}` takes a body that is no JSON object",
+            "the request body of `{}` is not a JSON object",
             call.call()
         ));
     }
@@ -143,7 +143,7 @@ fn bind_path(
         let attribute = in_path(context, call, &parameter, name);
         let Some((mut name, attribute)) = attribute else {
             return Err(format!(
-                "no Terraform name can be made of `{{{parameter}}}`"
+                "no Terraform name can be derived from `{{{parameter}}}`"
             ));
         };
         let computed = |one: &Attribute| one.presence == Presence::Computed;

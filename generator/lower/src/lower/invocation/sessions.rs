@@ -64,7 +64,7 @@ pub fn add(
             .retain(|reason| reason.rule != "ephemeral.mapping");
         made.reasons.push(infer::reason(
             "ephemeral.session",
-            "a POST answers a secret that ends or can be given back",
+            "a POST returns a secret that expires or can be revoked",
         ));
         context.share(&mut made.attributes);
         provider.ephemeral.insert(type_name, made);

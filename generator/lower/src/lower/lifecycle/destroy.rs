@@ -56,9 +56,9 @@ pub fn protect(
         sink.push(
             Diagnostic::error(
                 Code::NameCollision,
-                format!("the API has a `{PROTECTION}` of its own"),
+                format!("the resource already has an attribute `{PROTECTION}` from the API"),
             )
-            .at(&own.position.child("protect"), "asked for here")
+            .at(&own.position.child("protect"), "requested here")
             .help("remove `protect`, or rename the other attribute"),
         );
         return String::new();
@@ -72,7 +72,7 @@ pub fn protect(
         description: "Prevents Terraform from destroying or replacing the resource. It is not \
                       sent to the API."
             .to_owned(),
-        reasons: vec![infer::reason("mapping.protect", "the mapping says so")].into(),
+        reasons: vec![infer::reason("mapping.protect", "the mapping sets it")].into(),
         wire: PROTECTION.to_owned(),
         kind: Kind::Boolean,
         ..construct::plain()

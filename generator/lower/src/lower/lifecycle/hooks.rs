@@ -45,7 +45,7 @@ pub fn decide(subject: Subject<'_>, resource: &Resource, sink: &mut Sink) -> Vec
             continue;
         }
         let name = &subject.proposal.name;
-        let message = format!("`{name}` has no place `{value}` for a hook");
+        let message = format!("`{name}` has no hook point `{value}`");
         let of_attributes = resource.attributes.keys().flat_map(|attribute| {
             OF_ATTRIBUTES
                 .iter()

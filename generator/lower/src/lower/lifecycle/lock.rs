@@ -21,10 +21,10 @@ pub fn decide(
     let named = said.value.split('{').skip(1);
     for attribute in named.filter_map(|part| Some(part.split_once('}')?.0)) {
         if !known.iter().any(|known| known == attribute) {
-            let text = format!("`{name}` has no attribute `{attribute}` of a single value");
+            let text = format!("`{name}` has no scalar attribute `{attribute}`");
             unmatched(sink, &said.position, text, attribute, known.clone());
         }
     }
-    reasons.push(infer::reason("mapping.lock", "the mapping says so"));
+    reasons.push(infer::reason("mapping.lock", "the mapping sets it"));
     said.value.clone()
 }

@@ -46,11 +46,11 @@ impl Begun<'_> {
                         sink,
                     );
                 } else if !self.answers(text) {
-                    let message = format!("no answer that the document describes has `{text}`");
-                    let help = "an answer without it has begun nothing";
+                    let message = format!("no documented response has `{text}`");
+                    let help = "check the name: if a response lacks it, the provider does not poll";
                     sink.push(
                         response_property::doubt(message, help)
-                            .at_value(&url, "where an operation would be told"),
+                            .at_value(&url, "expected to hold the URL to poll"),
                     );
                 }
             }
@@ -59,13 +59,14 @@ impl Begun<'_> {
                     let known = address::has_scalar(self.attributes, &name);
                     if !known && !self.answers(&name) {
                         let message = format!(
-                            "`{{{name}}}` is neither an attribute nor in an answer that the document \
-                             describes"
+                            "`{{{name}}}` is neither an attribute nor a property of a documented \
+                             response"
                         );
-                        let help = "an answer without it has begun nothing";
+                        let help =
+                            "check the name: if a response lacks it, the provider does not poll";
                         sink.push(
                             response_property::doubt(message, help)
-                                .at_value(&url, "filled from there"),
+                                .at_value(&url, "used in this URL"),
                         );
                     }
                 }
@@ -99,13 +100,13 @@ impl Begun<'_> {
             let known: Vec<String> = all.by_ref().map(|one| one.path.clone()).collect();
             let help = match nearest(known, path) {
                 Some(nearest) => format!("did you mean `{nearest}`?"),
-                None => "the document has none at all".to_owned(),
+                None => "the document has no GET operations".to_owned(),
             };
             let message = format!("the document has no GET at `{path}`");
             let place = place.child("url");
             sink.push(
                 response_property::doubt(message, &help)
-                    .at_value(&place, "asked what becomes of the operation"),
+                    .at_value(&place, "polled for the operation's status"),
             );
             return;
         };
@@ -127,11 +128,12 @@ impl Begun<'_> {
             };
             let (pointer, place) = (response_property::pointer(text), place.child(key));
             if response_property::find(self.api, answer, &pointer) == Found::Missing {
-                let message = format!("the answer of `{}` has no property `{text}`", call.call());
+                let message = format!("the response of `{}` has no property `{text}`", call.call());
                 let known = json_pointer::suggestions(self.api, answer, &pointer);
-                let help = format!("the document names `{}`", known.join("`, `"));
+                let help = format!("the document lists `{}`", known.join("`, `"));
                 sink.push(
-                    response_property::doubt(message, &help).at(&place, "read of the operation"),
+                    response_property::doubt(message, &help)
+                        .at(&place, "read from the polled response"),
                 );
                 continue;
             }
@@ -160,7 +162,7 @@ impl Begun<'_> {
             for (index, state) in states.iter().enumerate() {
                 if !values.contains(state) {
                     let text = format!(
-                        "`{field}` in the answer of `{}` is never `{state}`",
+                        "`{field}` in the response of `{}` is never `{state}`",
                         call.call()
                     );
                     let place = place.child(key).child(&index.to_string());

@@ -56,11 +56,11 @@ impl Followed<'_> {
         for entry in own {
             if entry.when.is_of_deletion() && operations.delete.is_none() {
                 let position = entry.operation.position.child("when");
-                let message = "no operation deletes the object, so no call goes with it";
+                let message = "this step runs on delete, but the resource has no delete operation";
                 sink.push(
                     Diagnostic::error(Code::MappingValue, message)
                         .at(&position, "")
-                        .help("name the `delete` of the resource, or remove this call"),
+                        .help("name the `delete` of the resource, or remove this step"),
                 );
                 continue;
             }

@@ -248,7 +248,7 @@ fn mask(
             .map(|parameter| parameter.name.clone());
         let known = in_query.chain(properties.iter().map(|property| property.name.clone()));
         let message = format!(
-            "`{}` has neither a parameter of the query nor a text in its body called `{name}`",
+            "`{}` has no query parameter or string body property named `{name}`",
             update.call()
         );
         unmatched(

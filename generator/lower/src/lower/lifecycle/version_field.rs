@@ -39,18 +39,18 @@ pub fn settle(
         Some((said, Etag::Field(name))) => {
             let known = address::scalars(attributes);
             if !known.contains(name) {
-                let text = format!("there is no attribute `{name}` of a single value");
+                let text = format!("there is no scalar attribute `{name}`");
                 return unmatched(sink, &said.position.child("field"), text, name, known);
             }
             if operations.update.is_none() {
-                let text = "nothing changes this resource, so no call can name a version";
+                let text = "`etag` does not apply: this resource has no update operation";
                 return sink.push(
                     Diagnostic::error(Code::MappingUnmatched, text)
-                        .at_value(&said.position, "said here")
+                        .at_value(&said.position, "set here")
                         .help("remove `etag`"),
                 );
             }
-            (name.clone(), "the mapping says so".to_owned())
+            (name.clone(), "the mapping sets it".to_owned())
         }
         Some((_, Etag::Never | Etag::Required)) => return,
         Some((_, Etag::Auto)) | None => {
@@ -65,7 +65,8 @@ pub fn settle(
             let Some((name, _)) = attributes.iter().find(certain) else {
                 return;
             };
-            let because = "each update requires it, no create takes it, and answers have it";
+            let because =
+                "updates require it, the create does not accept it, and responses return it";
             (name.clone(), because.to_owned())
         }
     };

@@ -129,7 +129,7 @@ fn timeouts(
     }
     for (step, limit) in own.map(|own| own.timeouts.iter()).into_iter().flatten() {
         if !has(*step) {
-            let message = format!("`{}` has no such step of its life", facts.name);
+            let message = format!("`{}` has no such lifecycle operation", facts.name);
             let known = all
                 .into_iter()
                 .filter(|step| has(*step))
@@ -142,9 +142,9 @@ fn timeouts(
             sink.push(
                 Diagnostic::error(
                     Code::NameCollision,
-                    format!("`{}` has an attribute `timeouts` of its own", facts.name),
+                    format!("`{}` already has an attribute `timeouts`", facts.name),
                 )
-                .at(&limit.position, "asked for here")
+                .at(&limit.position, "requested here")
                 .help("rename the attribute, or remove `timeouts`"),
             );
         }
@@ -177,10 +177,7 @@ fn check(facts: Facts<'_>, wait: &Placed<Wait>, sink: &mut Sink) {
     for (key, name) in named.into_iter().filter(|(_, name)| !name.is_empty()) {
         let known = address::scalars(facts.attributes);
         if !known.contains(name) {
-            let text = format!(
-                "`{}` has no attribute `{name}` of a single value",
-                facts.name
-            );
+            let text = format!("`{}` has no scalar attribute `{name}`", facts.name);
             unmatched(sink, &wait.position.child(key), text, name, known);
         }
     }
@@ -282,7 +279,7 @@ fn inferred(facts: Facts<'_>, reasons: &mut Vec<Reason>) -> Vec<Wait> {
         going = Some("the deletion may return 202, and is still in progress then".to_owned());
     }
     if facts.delete.is_some_and(accepted) {
-        going = Some("the deletion answers 202, so it is under way then".to_owned());
+        going = Some("the delete returns 202, so deletion is asynchronous".to_owned());
     }
     if let Some(because) = going
         && facts.operations.delete.is_some()
@@ -298,8 +295,8 @@ fn inferred(facts: Facts<'_>, reasons: &mut Vec<Reason>) -> Vec<Wait> {
     {
         reasons.push(infer::reason(
             "wait.undecided",
-            "the create answers 202, and nothing tells for certain when it is done: \
-                      `wait` in the mapping can say it",
+            "the create returns 202, and its completion cannot be detected: set `wait` in the \
+             mapping",
         ));
     }
     waits

@@ -101,7 +101,7 @@ fn of_read(context: Context<'_>, proposal: &Proposal, resource: &Resource) -> Op
         .filter(|one| one.sent != Sent::Never)
         .peekable();
     let is_blind = sent.peek().is_some() && sent.all(|one| one.returned == Returned::Never);
-    let because = format!("`{call}` returns nothing of what is sent, so drift goes unnoticed");
+    let because = format!("`{call}` returns none of the arguments, so drift goes unnoticed");
     if is_blind {
         return Some(medium("read.unrelated", because, lines));
     }

@@ -65,7 +65,7 @@ fn low_confidence(provider: &Provider, severity: Severity, sink: &mut Sink) {
             .collect();
         push(
             format!(
-                "`{name}` is too doubtful to be generated: {}",
+                "`{name}` is not generated because of low confidence: {}",
                 doubts.join("; ")
             ),
             format!(
@@ -106,7 +106,10 @@ pub fn report_deletes(provider: &Provider, mapping: &Mapping, sink: &mut Sink) {
                     Code::MappingContradiction,
                     format!("destroying one `{name}` may delete all of them"),
                 )
-                .at(&delete.position, "this request does not name the object")
+                .at(
+                    &delete.position,
+                    "this request does not identify the object",
+                )
                 .help("name an operation whose path, parameters or `body` have the id"),
             );
         }

@@ -29,11 +29,14 @@ pub fn record(
         reasons.push(reason(rule, format!("`{name}` fills `{{{parameter}}}`")));
     }
     if own.is_some_and(|own| own.waiting.waits.is_some()) {
-        reasons.push(reason("wait.mapping", "the mapping says what to wait for"));
+        reasons.push(reason(
+            "wait.mapping",
+            "the mapping specifies what to wait for",
+        ));
     } else if !reasons.iter().any(|one| one.rule.starts_with("wait.")) {
         reasons.push(reason(
             "wait.none",
-            "neither a status code nor a state calls for a wait",
+            "no status code or status property indicates an asynchronous operation",
         ));
     }
     if let (Some(list), Some(read)) = (proposal.list, &resource.operations.read) {
@@ -47,12 +50,7 @@ pub fn record(
             &mut read.clone(),
             &mut Sink::default(),
         );
-        let none = || {
-            reason(
-                "pagination.none",
-                "the list shows no known way to a next page",
-            )
-        };
+        let none = || reason("pagination.none", "the list has no recognized pagination");
         reasons.push(paged.unwrap_or_else(none));
     }
     resource.reasons = reasons;

@@ -53,7 +53,7 @@ pub fn report(context: Context<'_>, provider: &mut Provider, before: Before<'_>)
             false => before.decided[index],
         };
         let left_out = (chosen && before.called.contains(call))
-            .then_some("the mapping's `generate` leaves out what would call it");
+            .then_some("the mapping's `generate` excludes the type that would use it");
         let decided = decided.or(left_out);
         provider.skipped.push(Skipped {
             subject: operation.call(),
@@ -70,7 +70,7 @@ pub fn report(context: Context<'_>, provider: &mut Provider, before: Before<'_>)
         .extend(api.bodiless.iter().map(|call| Skipped {
             subject: call.clone(),
             deliberate: true,
-            reason: "it shows no object and changes none".to_owned(),
+            reason: "it neither reads nor changes an object".to_owned(),
         }));
 }
 
@@ -79,7 +79,7 @@ fn unused(api: &Api, operation: &openapi::Operation) -> String {
     let body = operation.body().and_then(|body| body.schema.as_ref());
     let in_bulk = body.is_some_and(|body| matches!(api.schema(body).shape, Shape::Array(_)));
     if in_bulk && operation.commands().is_none() {
-        return "it takes a list of objects, and a resource is one".to_owned();
+        return "it takes a list of objects, but a resource manages a single object".to_owned();
     }
     if let Some(union) = body.map(|body| infer::flat(api, body))
         && matches!(union.shape, Shape::Union(_))
@@ -98,16 +98,15 @@ fn unused(api: &Api, operation: &openapi::Operation) -> String {
     }
     let at_item = operation.path.trim_end_matches('/').ends_with('}');
     match (operation.method, operation.unsupported()) {
-        (openapi::Method::Get, Some(name)) => format!("its answer is `{name}`, which is no JSON"),
+        (openapi::Method::Get, Some(name)) => format!("it returns `{name}`, which is not JSON"),
         (openapi::Method::Get, None) => {
-            "its answer is neither one JSON object nor a list of objects or single values"
-                .to_owned()
+            "its response is neither a JSON object nor a list of objects or scalars".to_owned()
         }
         (openapi::Method::Post, _) if !at_item => {
-            format!("`{last}` is an action: nothing below its path is one object that it makes")
+            format!("`{last}` is an action: it creates no object below its path")
         }
         (method, _) => format!(
-            "no resource needs this {}; the mapping can name it as an operation of one",
+            "no resource uses this {}; the mapping can assign it to one",
             method.as_str()
         ),
     }

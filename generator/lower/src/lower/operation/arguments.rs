@@ -66,7 +66,7 @@ impl<'a> Parameters<'a> {
             };
             let (rule, because) = match parameter.required {
                 true => (REQUIRED, format!("`{}` requires it", operation.call())),
-                false => (WANTED, "the mapping wants this parameter".to_owned()),
+                false => (WANTED, "the mapping selects this parameter".to_owned()),
             };
             let reason = infer::reason(rule, because);
             let presence = match parameter.required {
@@ -176,8 +176,8 @@ impl<'a> Parameters<'a> {
         for entry in self.own.iter().flat_map(|own| &own.parameters) {
             if !all().any(|parameter| is_named(entry, parameter)) {
                 let message = format!(
-                    "the operations of this resource have no parameter `{}` in a query, header or \
-                     cookie",
+                    "the operations of this resource have no query, header or cookie parameter \
+                     `{}`",
                     entry.value
                 );
                 let known = all().map(|parameter| parameter.name.clone()).collect();
@@ -196,7 +196,7 @@ pub fn report(api: &Api, mapping: &Mapping, sink: &mut Sink) {
     for entry in &mapping.parameters {
         if !all().any(|parameter| is_named(entry, parameter)) {
             let message = format!(
-                "no operation has a parameter `{}` in a query, header or cookie",
+                "no operation has a query, header or cookie parameter `{}`",
                 entry.value
             );
             let known = all().map(|parameter| parameter.name.clone()).collect();

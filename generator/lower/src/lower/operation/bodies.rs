@@ -82,7 +82,7 @@ impl<'a> Bodies<'a> {
         dropped.extend(unsupported::non_object_variants(
             api,
             read,
-            "answers",
+            "returns",
             Some(&position),
         ));
         let mut bodies = Self {
@@ -123,7 +123,7 @@ impl<'a> Bodies<'a> {
         match bodies.object.shape {
             Shape::Object(_) => Ok(bodies),
             _ => Err(format!(
-                "its GET answers {}",
+                "its GET returns {}",
                 unsupported::instead(&bodies.object)
             )),
         }

@@ -70,11 +70,10 @@ pub fn settle(
     match said.map(|said| &said.value) {
         Some(Etag::Required) if changes.is_empty() => {
             if let Some(said) = said {
-                let text =
-                    "nothing changes or deletes this resource, so no call can name a version";
+                let text = "`etag` does not apply: this resource has no update or delete operation";
                 sink.push(
                     Diagnostic::error(Code::MappingUnmatched, text)
-                        .at_value(&said.position, "said here")
+                        .at_value(&said.position, "set here")
                         .help("remove `etag`"),
                 );
             }

@@ -90,7 +90,7 @@ pub fn asked_for(
         .filter(|name| !arguments.contains_key(&name.value))
     {
         let message = format!(
-            "`{}` cannot be asked for `{}`",
+            "`{}` has no filter parameter `{}`",
             operation.call(),
             name.value
         );

@@ -35,10 +35,7 @@ pub fn decide(
         call.paging = Some(paging);
         return Some(reason);
     };
-    let mut reason = infer::reason(
-        "pagination.mapping",
-        "the mapping says how the list goes on",
-    );
+    let mut reason = infer::reason("pagination.mapping", "the mapping specifies the pagination");
     let mut paging = match (&own.pages, inferred) {
         (Some(pages), inferred) => {
             let same = |paging: &Paging| kind(&paging.pages) == kind(pages);
@@ -118,15 +115,16 @@ fn report(
                 }
                 parameter(api, operation, name, position, sink);
                 if list.query.contains_key(name) {
-                    let message =
-                        format!("`{name}` turns the pages, and `query` gives it one value");
+                    let message = format!(
+                        "pagination parameter `{name}` cannot also be a constant in `query`"
+                    );
                     sink.push(
                         Diagnostic::error(Code::MappingContradiction, message)
                             .at(
                                 &list.position.child("query").child(name),
-                                "one value for all pages",
+                                "constant for all pages",
                             )
-                            .at(position, "another one for each")
+                            .at(position, "changes with each page")
                             .help("remove one of the two"),
                     );
                 }
@@ -184,11 +182,11 @@ fn parameter(api: &Api, operation: &Operation, name: &str, position: &Position, 
     let counts = !["after", "cursor"].contains(&position.pointer.last().as_str());
     if schema.shape == Shape::String && schema.values.is_empty() && counts {
         let message =
-            format!("the query parameter `{name}` is a text, and a number turns pages here");
+            format!("query parameter `{name}` is a string, but this pagination sends numbers");
         sink.push(
             Diagnostic::warning(Code::MappingUnmatched, message)
                 .at(position, "")
-                .help("if the API takes numbers there, nothing is wrong here"),
+                .help("ignore this if the API accepts numbers there"),
         );
     }
     // Documents often say that numbers are texts, but not that they are one of a few words.
@@ -199,14 +197,15 @@ fn parameter(api: &Api, operation: &Operation, name: &str, position: &Position, 
     );
     if words || other {
         let what = match words {
-            true => "one of a few words",
+            true => "an enum",
             false => response_property::words(&schema.shape),
         };
-        let message = format!("the query parameter `{name}` is {what}, so it cannot turn pages");
+        let message =
+            format!("query parameter `{name}` is {what}, so it cannot be a pagination parameter");
         sink.push(
             Diagnostic::error(Code::MappingUnmatched, message)
                 .at(position, "")
-                .help("name the parameter that does"),
+                .help("name the parameter that selects the page"),
         );
     }
 }
@@ -227,8 +226,8 @@ fn length(
     let schema = api.schema(schema);
     let bound = |digits: &Option<String>| digits.as_ref()?.parse::<u64>().ok();
     let message = match (bound(&schema.minimum), bound(&schema.maximum)) {
-        (Some(least), _) if length < least => format!("`{name}` is at least {least}"),
-        (_, Some(most)) if length > most => format!("`{name}` is at most {most}"),
+        (Some(least), _) if length < least => format!("`{name}` must be at least {least}"),
+        (_, Some(most)) if length > most => format!("`{name}` must be at most {most}"),
         _ => return,
     };
     sink.push(

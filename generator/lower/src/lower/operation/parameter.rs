@@ -91,9 +91,7 @@ pub fn faulty_default(api: &Api, parameter: &Parameter) -> Option<Diagnostic> {
     let schema = api.schema(parameter.schema.as_ref()?);
     let fault = values::fault(api, schema.default.as_ref()?, &schema)?;
     let name = &parameter.name;
-    let message = format!(
-        "the default of the parameter `{name}` is no value that its schema allows: {fault}"
-    );
+    let message = format!("the default of parameter `{name}` violates its schema: {fault}");
     Some(
         Diagnostic::warning(Code::Conflict, message)
             .at_value(&schema.position.child("default"), "the default")

@@ -196,7 +196,7 @@ fn tell_of_path(
     sink: &mut Sink,
 ) {
     let message = format!(
-        "`{}` of the path, `{}` of the {} and that of the {} are taken for one value",
+        "path parameter `{}` and the parameters `{}` in the {} and the {} are treated as one value",
         holder.name,
         parameter.name,
         word(parameter.location),
@@ -205,7 +205,7 @@ fn tell_of_path(
     sink.push(
         Diagnostic::note(Code::NameCollision, message)
             .at(&parameter.position, format!("filled in from `{name}`"))
-            .help("if they may differ, give them other names in the document"),
+            .help("if they can differ, rename them in the document"),
     );
 }
 
@@ -213,14 +213,14 @@ fn tell_of_path(
 fn tell_of_body(parameter: &Parameter, (name, own): (&str, &str), sink: &mut Sink) {
     let place = word(parameter.location);
     let message = format!(
-        "`{}` is a parameter of the {place} and a property with other values, and both would be the \
-         attribute `{name}`",
+        "`{}` is both a {place} parameter and a property with different values, and both would be \
+         the attribute `{name}`",
         parameter.name
     );
     sink.push(
         Diagnostic::warning(Code::NameCollision, message)
             .at(&parameter.position, format!("becomes `{own}`"))
-            .help("leave it, or give one of the two another name in the document"),
+            .help("keep the generated name, or rename one of the two in the document"),
     );
 }
 
@@ -232,20 +232,21 @@ fn tell(
 ) {
     let help = match owner {
         Owner::Resource => format!(
-            "give it a name that says what it is: `{own}: {{rename: NAME}}` in the mapping, among the \
-             `attributes` of the resource"
+            "give it a descriptive name: `{own}: {{rename: NAME}}` in the mapping, under the \
+             resource's `attributes`"
         ),
         Owner::DataSource => {
-            "leave it, or give one of the two another name in the document".to_owned()
+            "keep the generated name, or rename one of the two in the document".to_owned()
         }
     };
     let message = match kept.name == other.name {
         true if kept.location == other.location => format!(
-            "the parameter `{}` has other values in each of two calls",
+            "parameter `{}` allows different values in two operations",
             kept.name
         ),
         true => format!(
-            "`{}` is a parameter of the {} and of the {}, and both would be the attribute `{name}`",
+            "`{}` is both a {} parameter and a {} parameter, and both would be the attribute \
+             `{name}`",
             kept.name,
             word(kept.location),
             word(other.location)

@@ -22,18 +22,18 @@ pub fn misfit(attribute: &Attribute, checks: &[Validator]) -> Option<&'static st
     let single = innermost(&attribute.kind);
     let is_number = matches!(single, Kind::Integer | Kind::Number);
     checks.iter().find_map(|check| match check {
-        _ if attribute.presence == Presence::Computed => Some("it is never configured"),
+        _ if attribute.presence == Presence::Computed => Some("it is read-only"),
         Validator::AtLeast(_) | Validator::AtMost(_) => {
-            (!is_number).then_some("`min` and `max` are for numbers")
+            (!is_number).then_some("`min` and `max` apply only to numbers")
         }
         Validator::SizeAtLeast(_) | Validator::SizeAtMost(_) => (*single == attribute.kind)
-            .then_some("`min_items` and `max_items` are for lists, sets and maps"),
+            .then_some("`min_items` and `max_items` apply only to lists, sets and maps"),
         Validator::OneOf(_) => matches!(single, Kind::Object(_) | Kind::Json | Kind::Dynamic)
-            .then_some("`one_of` is for single values"),
+            .then_some("`one_of` applies only to scalars"),
         Validator::Pattern(text) if pattern::unfit(text, None).is_some() => {
             Some("the pattern is malformed, or too slow to match")
         }
-        _ => (*single != Kind::String).then_some("lengths and patterns are for strings"),
+        _ => (*single != Kind::String).then_some("lengths and patterns apply only to strings"),
     })
 }
 

@@ -39,7 +39,7 @@ pub fn apply(attributes: &mut AttributeMap, resource: &str, entries: &Entries, s
             Err(Refusal::Misfit(key, why)) => sink.push(
                 Diagnostic::error(
                     Code::ModelInvariant,
-                    format!("`{key}` does not fit `{address}` of `{resource}`: {why}"),
+                    format!("`{key}` does not apply to `{address}` of `{resource}`: {why}"),
                 )
                 .at(&entry.position.child(key), "decided here")
                 .help(format!("change or remove `{key}`")),
@@ -53,7 +53,7 @@ pub fn apply(attributes: &mut AttributeMap, resource: &str, entries: &Entries, s
                 Diagnostic::error(
                     Code::ModelInvariant,
                     format!(
-                        "`{address}` of `{resource}` cannot have `{word}`: no request takes it"
+                        "`{address}` of `{resource}` cannot have `{word}`: no request accepts it"
                     ),
                 )
                 .at(&entry.position.child(word), "decided here")
@@ -62,7 +62,7 @@ pub fn apply(attributes: &mut AttributeMap, resource: &str, entries: &Entries, s
             Err(Refusal::Taken(name)) => sink.push(
                 Diagnostic::error(
                     Code::NameCollision,
-                    format!("`{resource}` has another attribute `{name}`"),
+                    format!("`{resource}` already has an attribute `{name}`"),
                 )
                 .at(&entry.position, "renamed here")
                 .help("choose another name, or rename or ignore the other attribute"),
@@ -268,7 +268,10 @@ fn at(
     };
     if rest.is_empty() {
         if entry.extra && attributes.contains_key(*name) {
-            return Err(Refusal::Misfit("extra", "the API has this attribute"));
+            return Err(Refusal::Misfit(
+                "extra",
+                "the document already describes this attribute",
+            ));
         }
         let found = attributes
             .remove(*name)
@@ -487,11 +490,11 @@ pub fn warn_if_required(
     if address::find(attributes, address)
         .is_some_and(|one| one.presence == Presence::Required && one.sent != Sent::Never)
     {
-        let message = format!("`{address}` of `{resource}` is ignored, but requests must have it");
+        let message = format!("`{address}` of `{resource}` is ignored, but requests require it");
         sink.push(
             Diagnostic::warning(Code::MappingContradiction, message)
                 .at(position, "")
-                .help("`{const: …, hide: true}` sends one value and does not show it"),
+                .help("use `{const: …, hide: true}` to send a fixed value without an attribute"),
         );
     }
 }

@@ -26,7 +26,7 @@ pub fn of_element(own: &ResourceMapping, sink: &mut Sink) {
             sources.iter().any(|one| matches!(one, Lookups::By(_))),
         ),
     ];
-    let of = "an element, which has no calls of its own";
+    let of = "an element, which has no operations of its own";
     refuse(own, &said, of, "remove it, or remove `element`", sink);
 }
 
@@ -48,7 +48,7 @@ pub fn of_association(own: &ResourceMapping, is_read: bool, sink: &mut Sink) {
         ("variants", own.variants.is_some()),
         ("etag", matches!(etag, Some(Etag::Field(_)))),
     ];
-    let of = "an association, which has nothing but its parameters";
+    let of = "an association, which has only parameters";
     refuse(own, &said, of, "remove it", sink);
     let said = [(
         "wait",
@@ -73,15 +73,22 @@ pub fn of_association(own: &ResourceMapping, is_read: bool, sink: &mut Sink) {
             ),
             ("etag", matches!(etag, Some(Etag::Required))),
         ];
-        let help = "remove it, or name a list that has it: `read: {list: GET /…, where: …}`";
-        refuse(own, &said, "an association that nothing reads", help, sink);
+        let help = "remove it, or name a list that returns the association: `read: {list: GET /…, where: \
+             …}`";
+        refuse(
+            own,
+            &said,
+            "an association without a read operation",
+            help,
+            sink,
+        );
     }
 }
 
 fn refuse(own: &ResourceMapping, said: &[(&str, bool)], of: &str, help: &str, sink: &mut Sink) {
     for (key, _) in said.iter().filter(|(_, is_said)| *is_said) {
         sink.push(
-            Diagnostic::error(Code::MappingKey, format!("`{key}` says nothing of {of}"))
+            Diagnostic::error(Code::MappingKey, format!("`{key}` does not apply to {of}"))
                 .at(&own.position.child(key), "")
                 .help(help),
         );
@@ -92,8 +99,7 @@ fn refuse(own: &ResourceMapping, said: &[(&str, bool)], of: &str, help: &str, si
 pub fn of_invocation(own: &ResourceMapping, name: &str, sink: &mut Sink) {
     for (address, entry) in &own.attributes {
         for key in state_keys(entry) {
-            let message =
-                format!("`{key}` says nothing of `{address}`: `{name}` is called, and not kept");
+            let message = format!("`{key}` does not apply to `{address}`: `{name}` has no state");
             sink.push(
                 Diagnostic::error(Code::MappingKey, message)
                     .at(&entry.position.child(key), "")

@@ -26,9 +26,9 @@ pub fn listed(
             Some((why, help)) => sink.push(
                 Diagnostic::error(
                     Code::ModelInvariant,
-                    format!("`{address}` cannot be owned in part: {why}"),
+                    format!("`{address}` cannot be partially managed: {why}"),
                 )
-                .at(&entry.position.child("own"), "asked for here")
+                .at(&entry.position.child("own"), "requested here")
                 .help(help),
             ),
             None => {
@@ -72,7 +72,7 @@ fn why_not(
     let Some(attribute) = attribute else {
         return Some((
             "it is inside an element of a list, set or map",
-            "remove `own: listed`: it is for attributes of the resource and of its objects",
+            "remove `own: listed`, or move it to an attribute outside any collection",
         ));
     };
     let keyed = matches!(
@@ -81,21 +81,18 @@ fn why_not(
     );
     match &attribute.kind {
         _ if attribute.presence == Presence::Computed => Some((
-            "nobody configures it",
+            "it is read-only",
             "remove `own: listed`, or leave the attribute out with `ignore: true`",
         )),
         Kind::List(element) | Kind::Set(element) if element.object().is_some() && !keyed => Some((
-            "nothing tells which of its elements are Terraform's",
-            "add `order: {key: NAME}`, with the attribute that tells elements apart",
+            "its elements have no key that identifies the ones Terraform manages",
+            "add `order: {key: NAME}`, with the attribute that identifies an element",
         )),
         Kind::List(_) | Kind::Set(_) | Kind::Map(_) if operations.read.is_some() => None,
         Kind::List(_) | Kind::Set(_) | Kind::Map(_) => Some((
-            "no operation reads the object, so what others have in it would be lost",
+            "no operation reads the object, so unmanaged elements would be lost",
             "remove `own: listed`",
         )),
-        _ => Some((
-            "it is no list, set or map",
-            "remove `own: listed`: it has no elements",
-        )),
+        _ => Some(("it is not a list, set or map", "remove `own: listed`")),
     }
 }

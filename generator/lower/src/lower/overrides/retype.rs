@@ -33,7 +33,7 @@ pub fn retype(attribute: &mut Attribute, of: Typed, around: Around) -> Result<()
             attribute.default = attribute.default.take().map(as_json);
         }
         Typed::Dynamic if around == Around::Collection => {
-            return Err("in collections, Terraform has no values of any type");
+            return Err("Terraform does not allow dynamic types inside collections");
         }
         Typed::Dynamic => {
             attribute.kind = Kind::Dynamic;
@@ -49,7 +49,7 @@ pub fn retype(attribute: &mut Attribute, of: Typed, around: Around) -> Result<()
         }
         Typed::Text => match texts(&mut attribute.kind) {
             true => return Ok(()),
-            false => return Err("the document allows no text there beside other single values"),
+            false => return Err("its schema is not a union of string and other scalars"),
         },
     }
     attribute.validators.clear();

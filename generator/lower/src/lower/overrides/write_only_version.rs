@@ -37,7 +37,7 @@ pub fn add(
             Err(Refusal::Taken) => sink.push(
                 Diagnostic::error(
                     Code::NameCollision,
-                    format!("there is another attribute `{version}` beside `{address}`"),
+                    format!("attribute `{version}` already exists beside `{address}`"),
                 )
                 .at(&entry.position.child("version"), "named here")
                 .help("choose another name"),
@@ -47,7 +47,7 @@ pub fn add(
                     Code::ModelInvariant,
                     format!("`{address}` cannot have a version: {why}"),
                 )
-                .at(&entry.position.child("version"), "asked for here")
+                .at(&entry.position.child("version"), "requested here")
                 .help(help),
             ),
         }
@@ -68,20 +68,19 @@ fn beside(attributes: &mut AttributeMap, steps: &[String], version: &str) -> Res
     if !rest.is_empty() {
         return match &mut attribute.kind {
             _ if attribute.write_only => Err(Refusal::No(
-                "what is around it is write-only",
-                "give the outermost write-only attribute the version",
+                "it is inside a write-only attribute",
+                "set `version` on the outermost write-only attribute",
             )),
             Kind::Object(inner) => beside(inner, rest, version),
             _ => Err(Refusal::No(
-                "elements of a list, set or map change their places, and their write-only values \
-                 with them",
+                "it is inside a list, set or map, whose elements can change position",
                 "give the whole list, set or map `write_only: true` and a version",
             )),
         };
     }
     if !attribute.write_only {
         return Err(Refusal::No(
-            "Terraform stores it, so its changes are seen",
+            "it is stored in the state, so Terraform already detects its changes",
             "remove `version`, or add `write_only: true`",
         ));
     }
@@ -99,7 +98,7 @@ fn beside(attributes: &mut AttributeMap, steps: &[String], version: &str) -> Res
             "The version of `{first}`, which Terraform does not store. It increases automatically when \
              that value changes. If you set it, change it to send a new value."
         ),
-        reasons: vec![infer::reason("mapping.version", "the mapping says so")].into(),
+        reasons: vec![infer::reason("mapping.version", "the mapping sets it")].into(),
         wire: version.to_owned(),
         kind: Kind::Integer,
         ..construct::plain()

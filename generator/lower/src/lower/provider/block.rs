@@ -67,7 +67,7 @@ pub fn report(provider: &Provider, mapping: &ProviderMapping, sink: &mut Sink) {
             sink.push(
                 Diagnostic::error(
                     Code::NameCollision,
-                    format!("the provider block has another attribute `{name}`"),
+                    format!("the provider block already has an attribute `{name}`"),
                 )
                 .at(&mapping.position.child("auth").child(name), "")
                 .help("give the entry another name"),
@@ -90,7 +90,7 @@ pub fn report(provider: &Provider, mapping: &ProviderMapping, sink: &mut Sink) {
                 Diagnostic::error(
                     Code::MappingContradiction,
                     format!(
-                        "`{environment}` stands in for two attributes of the provider block, \
+                        "environment variable `{environment}` is used by two provider attributes, \
                          `{owner}` and `{name}`"
                     ),
                 )
@@ -123,7 +123,7 @@ pub fn report_variables(api: &Api, mapping: &ProviderMapping, sink: &mut Sink) {
             .child(name);
         let Some(variable) = known.iter().find(|known| known.name == *name) else {
             let names = known.iter().map(|known| known.name.clone()).collect();
-            let message = format!("no address of the API has a variable `{name}`");
+            let message = format!("no server URL has a variable `{name}`");
             unmatched(sink, &place, message, name, names);
             continue;
         };
@@ -132,7 +132,7 @@ pub fn report_variables(api: &Api, mapping: &ProviderMapping, sink: &mut Sink) {
             && !values.is_empty()
             && !values.contains(default)
         {
-            let message = format!("`{name}` is never `{default}`");
+            let message = format!("`{name}` does not allow the value `{default}`");
             unmatched(sink, &place, message, default, values.clone());
         }
     }

@@ -22,7 +22,7 @@ pub fn lower(
     let mut parameters = BTreeMap::new();
     for (key, said) in &mapping.parameters {
         let Ok(name) = naming::attribute(key) else {
-            let message = format!("no Terraform name can be made of `{key}`");
+            let message = format!("no Terraform name can be derived from `{key}`");
             sink.push(Diagnostic::error(Code::MappingValue, message).at(&said.position, ""));
             continue;
         };
@@ -41,7 +41,7 @@ pub fn lower(
                 .flat_map(|operation| parents(&operation.path))
                 .filter_map(|parent| naming::attribute(&parent).ok())
                 .collect();
-            let message = format!("no path has a part `{{{key}}}` with more behind it");
+            let message = format!("no path has a parameter `{{{key}}}` before its last segment");
             let known = known.into_iter().collect();
             unmatched(sink, &said.position, message, &name, known);
             continue;
@@ -60,11 +60,11 @@ pub fn lower(
 }
 
 fn twice(name: &str, position: &Position, sink: &mut Sink) {
-    let message = format!("`{name}` stands here twice, spelled in two ways");
+    let message = format!("`{name}` is listed twice with different spellings");
     sink.push(
         Diagnostic::error(Code::MappingContradiction, message)
             .at(position, "")
-            .help("leave one of them out"),
+            .help("remove one of them"),
     );
 }
 
@@ -129,7 +129,7 @@ fn describe(attribute: &mut Attribute, source: &str) {
     };
     attribute.reasons.push(infer::reason(
         "provider.parameter",
-        format!("`{source}` of the provider block stands in for it"),
+        format!("it defaults to the provider's `{source}`"),
     ));
 }
 

@@ -63,12 +63,12 @@ pub fn ambiguous(api: &Api, call: &str, position: &Position, sink: &mut Sink) {
         sink.push(
             Diagnostic::error(
                 Code::MappingUnmatched,
-                format!("`{call}` is the name of `{one}` and of `{other}`"),
+                format!("operation id `{call}` is used by both `{one}` and `{other}`"),
             )
-            .at(position, "one of them is meant")
+            .at(position, "ambiguous reference")
             .at(&first.position, "this one")
             .at(&second.position, "or this one")
-            .help(format!("name the call itself: `{one}` or `{other}`")),
+            .help(format!("use the method and path: `{one}` or `{other}`")),
         );
     }
 }

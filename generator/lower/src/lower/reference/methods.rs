@@ -11,7 +11,7 @@ pub fn report(verb: &str, operation: &Operation, position: &Position, sink: &mut
     let does = match operation.method {
         Get => "reads",
         Delete => "deletes",
-        Put | Patch => "changes",
+        Put | Patch => "updates",
         Post => return,
     };
     let diagnostic = match (verb, operation.method) {
@@ -19,34 +19,24 @@ pub fn report(verb: &str, operation: &Operation, position: &Position, sink: &mut
             Diagnostic::error(
                 Code::MappingContradiction,
                 format!(
-                    "`{}` {does}, so it cannot {} objects",
-                    operation.call(),
-                    what(verb)
+                    "`{}` {does} objects, so it cannot {verb} them",
+                    operation.call()
                 ),
             )
-            .help("name the call that does")
+            .help("name an operation with a suitable HTTP method")
         }
         ("create" | "update" | "delete", Get) => Diagnostic::warning(
             Code::MappingContradiction,
             format!(
-                "`{}` {does}, and is to {} objects",
-                operation.call(),
-                what(verb)
+                "`{}` {does} objects, but is mapped to {verb} them",
+                operation.call()
             ),
         )
         .help(
-            "if the API really means that, nothing is wrong here; caches and proxies may still \
-             answer a GET without asking it",
+            "ignore this if the API works that way, but caches and proxies may serve a GET \
+             without forwarding it",
         ),
         _ => return,
     };
-    sink.push(diagnostic.at(position, format!("named for `{verb}`")));
-}
-
-fn what(verb: &str) -> &str {
-    match verb {
-        "create" => "make",
-        "update" => "change",
-        verb => verb,
-    }
+    sink.push(diagnostic.at(position, format!("mapped to `{verb}`")));
 }

@@ -72,7 +72,7 @@ pub fn report(
         Found::Open => return,
         Found::Missing => {
             let message = format!(
-                "the answer of `{}` has no property `{pointer}`",
+                "the response of `{}` has no property `{pointer}`",
                 call.call()
             );
             let known = json_pointer::suggestions(api, answer, pointer);
@@ -83,7 +83,7 @@ pub fn report(
     let schema = infer::flat(api, &found);
     if let Some(needed) = needed(&schema.shape, wanted) {
         let message = format!(
-            "`{pointer}` in the answer of `{}` is {}, and {needed} is needed here",
+            "`{pointer}` in the response of `{}` is {}, but must be {needed}",
             call.call(),
             words(&schema.shape)
         );
@@ -91,7 +91,7 @@ pub fn report(
             Diagnostic::error(Code::MappingUnmatched, message)
                 .at_value(position, "")
                 .at(&found, "described here")
-                .help("name another place, or let an overlay correct its type"),
+                .help("name another property, or correct its type with an overlay"),
         );
     }
 }
@@ -101,7 +101,7 @@ fn needed(shape: &Shape, wanted: Wanted) -> Option<&'static str> {
     let several = matches!(shape, Shape::Array(_) | Shape::Object(_));
     match wanted {
         Wanted::Anything => None,
-        Wanted::Single => several.then_some("a single value"),
+        Wanted::Single => several.then_some("a scalar"),
         Wanted::Number => (several || *shape == Shape::Boolean).then_some("a number"),
         Wanted::Flag => {
             let number = matches!(shape, Shape::Integer | Shape::Number);
@@ -109,7 +109,7 @@ fn needed(shape: &Shape, wanted: Wanted) -> Option<&'static str> {
         }
         Wanted::Text => {
             let other = matches!(shape, Shape::Integer | Shape::Number | Shape::Boolean);
-            (several || other).then_some("a text")
+            (several || other).then_some("a string")
         }
     }
 }
@@ -120,7 +120,7 @@ pub fn words(shape: &Shape) -> &'static str {
         Shape::Any | Shape::Union(_) | Shape::Scalar(_) => "a value of several types",
         Shape::Boolean => "a boolean",
         Shape::Integer | Shape::Number => "a number",
-        Shape::String => "a text",
+        Shape::String => "a string",
         Shape::Array(_) => "a list",
         Shape::Object(_) => "an object",
     }
@@ -155,16 +155,15 @@ pub fn header(call: &Operation, name: &str, position: &Position, sink: &mut Sink
     }
     let headers: Vec<&str> = headers.into_iter().map(String::as_str).collect();
     let message = format!(
-        "the document names no header `{name}` of an answer to `{}`",
+        "the document declares no response header `{name}` for `{}`",
         call.call()
     );
-    let help = format!("the document names `{}`", headers.join("`, `"));
+    let help = format!("the document lists `{}`", headers.join("`, `"));
     sink.push(doubt(message, &help).at_value(position, ""));
 }
 
 /// A warning of what the document does not have, and the API may have all the same.
 pub fn doubt(message: String, help: &str) -> Diagnostic {
-    Diagnostic::warning(Code::MappingUnmatched, message).help(format!(
-        "if the API has it all the same, nothing is wrong here; {help}"
-    ))
+    Diagnostic::warning(Code::MappingUnmatched, message)
+        .help(format!("ignore this if the API returns it anyway; {help}"))
 }

@@ -91,13 +91,13 @@ fn bind(
     match &read {
         Some(read) if !read.among.is_empty() => reasons.push(infer::reason(
             "read.list",
-            "no call reads one, and a list has all of them",
+            "no operation reads a single association, but a list returns all of them",
         )),
         Some(_) => {}
         None => {
             reasons.push(infer::reason(
                 "read.nothing",
-                "no call reads it or lists all of them",
+                "no operation reads or lists it",
             ));
             unread(proposal, create, own, sink);
         }
@@ -163,16 +163,15 @@ fn unread(
     sink: &mut Sink,
 ) {
     let name = &proposal.name;
-    let message = format!(
-        "nothing reads `{name}`, so Terraform does not notice when it is taken away elsewhere"
-    );
+    let message =
+        format!("no operation reads `{name}`, so its removal outside Terraform is not detected");
     let position = own.map_or(&create.position, |own| &own.position);
     sink.push(
         Diagnostic::warning(Code::NoRead, message)
-            .at(position, "what this makes cannot be looked up")
+            .at(position, "the association created here cannot be read")
             .help(format!(
-                "if a list has it, name the call: `resources: {name}: {{read: {{list: GET /…, where: \
-                 {{PROPERTY: ATTRIBUTE}}}}}}`"
+                "if a list returns it, name that operation: `resources: {name}: {{read: {{list: \
+                 GET /…, where: {{PROPERTY: ATTRIBUTE}}}}}}`"
             )),
     );
 }

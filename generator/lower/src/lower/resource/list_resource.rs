@@ -94,7 +94,7 @@ pub fn add(
     resource.reasons.push(infer::reason(
         "list.resource",
         format!(
-            "the elements of `{} {}` tell which objects they are",
+            "the elements of `{} {}` contain the ids of their objects",
             listing.call.method.as_str(),
             listing.call.path
         ),

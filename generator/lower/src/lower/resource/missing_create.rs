@@ -6,7 +6,7 @@ use crate::lower::context::Context;
 use crate::openapi::{Api, Method, Operation, Schema, Shape};
 
 /// What is said where no operation even tries.
-pub const NOTHING: &str = "no operation makes it";
+pub const NOTHING: &str = "no operation creates it";
 
 /// Why no operation makes the object.
 pub fn create(context: Context<'_>, proposal: &Proposal) -> String {
@@ -40,7 +40,7 @@ fn makers(api: &Api, proposal: &Proposal) -> [(Method, String); 2] {
 /// What to do about that.
 pub fn help(context: Context<'_>, proposal: &Proposal) -> &'static str {
     match proposal.create.is_none() && candidate(context, proposal).is_some() {
-        true => "let an overlay describe its body as an object, or remove the entry",
+        true => "describe its body as an object with an overlay, or remove the entry",
         false => "name the missing operation here, or remove the entry",
     }
 }

@@ -69,7 +69,7 @@ impl<'a> Root<'a> {
         settings.settle_secrets(&attributes, &scope);
         likely_secrets::report(&scope, name, own, sink);
         if attributes.is_empty() {
-            return Err("its schemas name no property".to_owned());
+            return Err("its schemas declare no properties".to_owned());
         }
         Ok(Self {
             attributes,

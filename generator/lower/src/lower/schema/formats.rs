@@ -23,91 +23,93 @@ const TEXTS: &[(&[&str], Form, Check, &str)] = &[
         &["date-time", "datetime", "rfc3339", "timestamp"],
         Form::Timestamp,
         Lenient,
-        "many servers also take times without a zone or with a space, so only instants are compared",
+        "many servers also accept times without a zone or with a space, so values are only \
+         compared as instants",
     ),
     (
         &["date", "full-date"],
         Form::Date,
         Lenient,
-        "many servers also take a time of that day, so only days are compared",
+        "many servers also accept a time of day, so values are only compared as dates",
     ),
     (
         &["duration", "google-duration", "timespan"],
         Form::Duration,
         Lenient,
-        "documents mean ISO 8601 or Go's spelling by it, so only lengths are compared",
+        "the format may mean ISO 8601 or Go syntax, so values are only compared as durations",
     ),
     (
         &["guid", "uuid", "uuid1", "uuid3", "uuid4", "uuid5", "uuid7"],
         Form::Uuid,
         Strict,
-        "32 digits in one of a few spellings, which all servers read alike",
+        "a UUID has 32 hex digits in a few equivalent notations",
     ),
     (
         &["ip", "ip-address", "ipaddress", "ipvanyaddress"],
         Form::Ip,
         Strict,
-        "an address has a fixed grammar",
+        "an IP address has a fixed syntax",
     ),
     (
         &["ipv4"],
         Form::Ipv4,
         Strict,
-        "an address has a fixed grammar",
+        "an IP address has a fixed syntax",
     ),
     (
         &["ipv6"],
         Form::Ipv6,
         Strict,
-        "an address has a fixed grammar",
+        "an IP address has a fixed syntax",
     ),
     (
         &["cidr", "ip-network", "ipvanyinterface", "ipvanynetwork"],
         Form::Cidr,
         Strict,
-        "a range has a fixed grammar; a single address passes too",
+        "a CIDR range has a fixed syntax; a single address is also accepted",
     ),
     (
         &["cidr-v4", "ipv4-cidr", "ipv4interface", "ipv4network"],
         Form::Ipv4Cidr,
         Strict,
-        "a range has a fixed grammar; a single address passes too",
+        "a CIDR range has a fixed syntax; a single address is also accepted",
     ),
     (
         &["cidr-v6", "ipv6-cidr", "ipv6interface", "ipv6network"],
         Form::Ipv6Cidr,
         Strict,
-        "a range has a fixed grammar; a single address passes too",
+        "a CIDR range has a fixed syntax; a single address is also accepted",
     ),
     (
         &["mac", "mac-address", "macaddress"],
         Form::MacAddress,
         Strict,
-        "a hardware address has a fixed grammar",
+        "a MAC address has a fixed syntax",
     ),
     (
         &["base64", "base64url", "byte"],
         Form::Base64,
         Lenient,
-        "tools put it on plain text too, so only bytes are compared",
+        "the format is also used for plain text, so values are only compared as bytes",
     ),
     (
         &["decimal"],
         Form::Decimal,
         Lenient,
-        "documents put it on amounts with a unit too, so only numbers are compared",
+        "the format is also used for amounts with a unit, so values are only compared as numbers",
     ),
     (
         &["iri", "uri", "url"],
         Form::Url,
         Lenient,
-        "relative references and names of templates go by it too, so only whole URLs are compared",
+        "the format is also used for relative references and template names, so only absolute \
+         URLs are normalized",
     ),
     (
         &["int32", "int64", "uint32", "uint64"],
         Form::Int64,
         Lenient,
-        "numbers as text may be of any size, so only their values are compared",
+        "numeric strings can be of any size, so they are only compared as numbers",
     ),
 ];
 
@@ -117,37 +119,37 @@ const NUMBERS: &[(&str, Form, Check, &str)] = &[
         "int32",
         Form::Int32,
         Strict,
-        "the server keeps so many bits",
+        "the format limits the integer's range",
     ),
     (
         "int64",
         Form::Int64,
         Strict,
-        "the server keeps so many bits",
+        "the format limits the integer's range",
     ),
     (
         "uint32",
         Form::Uint32,
         Strict,
-        "the server keeps so many bits",
+        "the format limits the integer's range",
     ),
     (
         "uint64",
         Form::Uint64,
         Strict,
-        "the server keeps so many bits",
+        "the format limits the integer's range",
     ),
     (
         "float",
         Form::Float32,
         Lenient,
-        "the server rounds it, so only what it keeps is compared",
+        "the server rounds it, so values are compared at that precision",
     ),
     (
         "double",
         Form::Float64,
         Lenient,
-        "the server rounds it, so only what it keeps is compared",
+        "the server rounds it, so values are compared at that precision",
     ),
 ];
 
@@ -177,12 +179,12 @@ pub fn meaning(schema: &Schema, kind: &Kind) -> Meaning {
         Kind::String if schema.format == "json" => Meaning {
             equality: Equality::Json,
             check: None,
-            reason: reason("it is text of JSON, of which the spelling has no meaning"),
+            reason: reason("it is a JSON string, so formatting is ignored"),
         },
         Kind::String if CASELESS.contains(&schema.format.as_str()) => Meaning {
             equality: Equality::CaseInsensitive,
             check: None,
-            reason: reason("servers write it in small letters, and that means the same"),
+            reason: reason("servers convert it to lower case, so case is ignored"),
         },
         _ => match found(schema, kind) {
             Some((form, check, because)) => Meaning {
@@ -215,12 +217,12 @@ pub fn by_convention(schema: &Schema, kind: &Kind) -> Option<Meaning> {
         "hostname" | "idn-hostname" | "fqdn" | "domain" | "domain-name" | "dns-name" => (
             Form::DnsName,
             "format.dns_name",
-            "letter case and a final dot have no meaning in a DNS name",
+            "case and a trailing dot are insignificant in a DNS name",
         ),
         format if format == "quantity" || is_quantity() => (
             Form::Quantity,
             "format.quantity",
-            "servers choose another suffix, so only amounts are compared",
+            "servers may change the unit suffix, so values are compared as quantities",
         ),
         _ => return None,
     };

@@ -24,22 +24,23 @@ pub fn add_one(relation: &Relation, attributes: &mut AttributeMap) {
         Relation::Requires(..) => (
             Validator::Requires(others),
             "together.requires",
-            "the document requires others with it",
+            "the document requires other properties with it",
         ),
         Relation::Conflict(_) => (
             Validator::ConflictsWith(others),
             "together.conflicts",
-            "the document forbids others with it",
+            "the document forbids other properties with it",
         ),
         Relation::AtLeastOne(_) => (
             Validator::AtLeastOneOf(others),
             "together.at_least_one",
-            "each form of the object requires another one of them",
+            "each variant of the object requires a different one of them",
         ),
         Relation::ExactlyOne(_) => (
             Validator::ExactlyOneOf(others),
             "together.exactly_one",
-            "each form of the object requires another one of them, and it has one form",
+            "each variant of the object requires a different one of them, and exactly one variant \
+             applies",
         ),
     };
     if let Some(attribute) = attributes.get_mut(first) {

@@ -23,7 +23,7 @@ fn inner(api: &Api, value: &Tree, schema: &Schema, depth: usize) -> Option<Strin
     let scalar = !matches!(value, Tree::Array(_) | Tree::Object(_));
     let open = schema.extensions.contains_key("x-extensible-enum");
     if scalar && !open && !schema.values.is_empty() && !schema.values.contains(value) {
-        return Some("it is none of the values that are listed".to_owned());
+        return Some("it is not one of the enum values".to_owned());
     }
     match value {
         Tree::String(text) if schema.shape == Shape::String => of_text(text, schema),
@@ -137,7 +137,7 @@ fn of_number(digits: &str, schema: &Schema) -> Option<String> {
         let times = number / divisor;
         // Decimals are rounded here; only what is clearly none is called so.
         if (times - times.round()).abs() > 1e-6 * times.abs().max(1.0) {
-            return Some(format!("it is no multiple of {told}"));
+            return Some(format!("it is not a multiple of {told}"));
         }
     }
     None
@@ -178,7 +178,7 @@ fn words(value: &Tree) -> &'static str {
         Tree::Null => "null",
         Tree::Boolean(_) => "`true` or `false`",
         Tree::Number(_) => "a number",
-        Tree::String(_) => "text",
+        Tree::String(_) => "a string",
         Tree::Array(_) => "a list",
         Tree::Object(_) => "an object",
     }

@@ -106,7 +106,7 @@ fn entities(api: &Api, sink: &mut Sink) -> Entities {
                         let first = *entity.entry(step).or_insert(index);
                         if first != index {
                             let call = api.operations[first].call();
-                            let because = format!("`{name}` has `{call}` for that already");
+                            let because = format!("`{name}` already uses `{call}` for that");
                             unused(&place, &because, sink);
                         }
                     }
@@ -116,14 +116,16 @@ fn entities(api: &Api, sink: &mut Sink) -> Entities {
                     unused(&place, &because, sink);
                 }
                 Some(Err(Unread::Further)) => {
-                    unused(&place, "each step of a resource is one call", sink);
+                    unused(
+                        &place,
+                        "a resource uses one operation for each lifecycle step",
+                        sink,
+                    );
                 }
                 Some(Err(Unread::Malformed)) | None => sink.push(
                     Diagnostic::warning(
                         Code::Malformed,
-                        format!(
-                            "`{OPERATION}` names an entity and what the operation does with it"
-                        ),
+                        format!("`{OPERATION}` must name an entity and a lifecycle operation"),
                     )
                     .at_value(&place, "has no effect")
                     .help("write `Pet#create`, with `create`, `read`, `update` or `delete`"),
@@ -141,7 +143,7 @@ fn unused(place: &Position, because: &str, sink: &mut Sink) {
             format!("`{OPERATION}` has no effect: {because}"),
         )
         .at_value(place, "")
-        .help("leave it, or name the operation that is to be called in the mapping"),
+        .help("ignore this, or name the operation to use in the mapping"),
     );
 }
 

@@ -71,7 +71,7 @@ fn keep<T>(
         if !kept {
             skipped.push(Skipped {
                 subject: name.clone(),
-                reason: format!("the mapping's `generate` leaves this {what} out"),
+                reason: format!("the mapping's `generate` excludes this {what}"),
                 deliberate: true,
             });
         }

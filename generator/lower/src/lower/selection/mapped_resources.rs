@@ -21,7 +21,7 @@ pub fn empty(name: &str) -> Proposal {
         noun: name.to_owned(),
         reasons: vec![infer::reason(
             "operations.mapping",
-            "the mapping names each of its calls",
+            "the mapping names each of its operations",
         )],
         ..Proposal::default()
     }

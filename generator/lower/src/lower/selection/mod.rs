@@ -47,11 +47,11 @@ pub fn select(
             sink.push(
                 Diagnostic::error(
                     Code::MappingContradiction,
-                    format!("`{other}` and `{name}` are the same object of the API"),
+                    format!("`{other}` and `{name}` manage the same API object"),
                 )
                 .at(&mapping.resources[other].position, "described here")
                 .at(&resource.position, "and here")
-                .help("put both entries together"),
+                .help("merge the two entries"),
             );
         }
         let proposal = &mut proposals[index];
@@ -219,7 +219,7 @@ fn replace_operations(
                 *slot = None;
             }
             if own.call.is_none() && own.list.is_none() && slot.is_none() {
-                let message = format!("no operation was found that could {verb} `{name}`");
+                let message = format!("no operation was found to {verb} `{name}`");
                 sink.push(
                     Diagnostic::error(Code::MappingUnmatched, message)
                         .at(&own.position, "described here")
@@ -229,7 +229,7 @@ fn replace_operations(
                 );
             }
             if let Some(index) = before.filter(|_| before != *slot) {
-                decided[index] = Some("the mapping calls another operation instead");
+                decided[index] = Some("the mapping uses another operation instead");
             }
         }
     }
@@ -250,10 +250,10 @@ fn refuse_deleting_then(
             sink.push(
                 Diagnostic::error(
                     Code::MappingContradiction,
-                    format!("`{name}` would be deleted as soon as it is there"),
+                    format!("`{name}` would be deleted right after it is created"),
                 )
-                .at(&then.operation.position, "this is the call that deletes it")
-                .help("name a call that completes the object"),
+                .at(&then.operation.position, "this is its delete operation")
+                .help("name an operation that finishes setting up the object"),
             );
         }
     }

@@ -15,10 +15,10 @@ const MOST: usize = 60;
 pub const DEEPEST: usize = 2;
 
 /// Why a choice among more variants than anybody can choose from is JSON text.
-pub const TOO_MANY: &str = "it may have one of too many forms";
+pub const TOO_MANY: &str = "it has too many variants";
 
 /// Why a choice inside other choices is JSON text.
-pub const TOO_DEEP: &str = "it is a choice among forms inside too many others";
+pub const TOO_DEEP: &str = "it is a union nested in too many other unions";
 
 /// How the variants of an object become attributes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -38,7 +38,7 @@ pub fn why_json(choice: &Choice, variants: usize) -> &'static str {
     match choice.can_be_told {
         true if choice.branches.len() > MOST => TOO_MANY,
         true if variants >= DEEPEST => TOO_DEEP,
-        _ => "the schema allows several shapes",
+        _ => "the schema allows several types",
     }
 }
 

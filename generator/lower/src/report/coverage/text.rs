@@ -112,7 +112,7 @@ impl Coverage {
                     .collect(),
             ),
             (
-                "Likely secrets that plans show",
+                "Likely secrets not marked sensitive",
                 self.unmarked_secrets.clone(),
             ),
             ("Unused operations", self.with(Status::Unused)),

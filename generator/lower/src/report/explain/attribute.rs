@@ -39,7 +39,7 @@ pub fn explain(
             .and_then(|own| stated(analysis, &own.position, &["rename", "rename_from", "from"])),
         ..Decision::new(
             "name.wire",
-            &format!("the API calls it `{}`", attribute.wire),
+            &format!("its API name is `{}`", attribute.wire),
         )
     }];
     let of_lifecycle = |reason: &&Reason| {
@@ -55,7 +55,7 @@ pub fn explain(
         && !chain.iter().any(|member| member.attribute.replaces)
         && attribute.replaces_when.is_empty()
     {
-        decisions.push(Decision::new("replace.never", "a change is made in place"));
+        decisions.push(Decision::new("replace.never", "it is updated in place"));
     }
     let calls = entity.calls.iter();
     let in_path = calls
@@ -65,7 +65,7 @@ pub fn explain(
     if managed && in_path && attribute.replaces {
         decisions.push(Decision::new(
             "replace.path",
-            "another value would address another object",
+            "a different value identifies a different object",
         ));
     }
     if attribute.kind.is_text() && !chain.iter().any(|member| member.attribute.sensitive) {

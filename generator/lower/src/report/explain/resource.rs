@@ -187,7 +187,7 @@ pub fn explain(analysis: &Analysis, entity: &Entity<'_>) -> Explanation {
             .filter_map(|(role, call)| located(role, call))
             .collect(),
         mapping: entry.position.map(|position| Location::at(position, "")),
-        ..Decision::new("operations", "what it calls")
+        ..Decision::new("operations", "the API operations it uses")
     }];
     decisions.extend(
         entity
@@ -198,7 +198,7 @@ pub fn explain(analysis: &Analysis, entity: &Entity<'_>) -> Explanation {
     );
     decisions.extend(entity.doubts.iter().map(|doubt| Decision {
         change: doubt.alternatives.clone(),
-        ..Decision::new(&doubt.rule, &format!("in doubt: {}", doubt.because))
+        ..Decision::new(&doubt.rule, &format!("uncertain: {}", doubt.because))
     }));
     Explanation {
         subject: entity.address(),

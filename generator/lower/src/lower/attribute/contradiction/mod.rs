@@ -42,8 +42,8 @@ pub fn report(
             Contradicted::Request if own.is_none() => {
                 left_out.push(address.clone());
                 let help = format!(
-                    "{}; until then it is left out, as `{address}: {{ignore: true}}` says in the mapping \
-                     under `resources: {resource}: attributes:`",
+                    "{}; until then it is left out, as with `{address}: {{ignore: true}}` in the \
+                     mapping under `resources: {resource}: attributes:`",
                     found.help
                 );
                 (Diagnostic::warning(Code::Conflict, found.message), help)
@@ -59,16 +59,16 @@ pub fn report(
             Contradicted::Answer => (
                 Diagnostic::warning(Code::Conflict, found.message),
                 format!(
-                    "{}; until then the last member counts for `{address}`",
+                    "{}; until then `{address}` uses the last member",
                     found.help
                 ),
             ),
         };
         let diagnostic = match found.is_meant() {
-            true => diagnostic.at(&found.first, "this one"),
+            true => diagnostic.at(&found.first, "this schema"),
             false => diagnostic
-                .at(&found.first, "this is one of them")
-                .at(&found.second, "this one disagrees"),
+                .at(&found.first, "this schema")
+                .at(&found.second, "conflicts with this one"),
         };
         sink.push(diagnostic.help(help));
     }
@@ -84,7 +84,7 @@ pub fn leave_out(attributes: &mut AttributeMap, addresses: &[String]) -> Result<
         let segments: Vec<&str> = address.split('.').collect();
         if take(attributes, &segments) == Loss::OfOwner {
             return Err(format!(
-                "no value of `{address}` is allowed, and it must have one"
+                "`{address}` is required, but its schema allows no value"
             ));
         }
     }

@@ -39,47 +39,49 @@ const fn rule<T>(
 const PRESENCE: &[Rule<Presence>] = &[
     rule(
         "presence.shown_once",
-        "only the answer to the create has it, so Terraform keeps it from there",
+        "only the create response has it, so Terraform keeps that value",
         |facts, _| (facts.read_back == ReadBack::Once).then_some(Presence::Computed),
     ),
-    rule("presence.answer_only", "no request takes it", |facts, _| {
-        (!facts.in_create && !facts.in_update).then_some(Presence::Computed)
-    }),
+    rule(
+        "presence.answer_only",
+        "no request accepts it",
+        |facts, _| (!facts.in_create && !facts.in_update).then_some(Presence::Computed),
+    ),
     rule(
         "presence.form",
-        "another form may be given instead",
+        "another variant may be set instead",
         |facts, _| facts.is_form.then_some(Presence::Optional),
     ),
     rule(
         "presence.constant",
-        "requests must have it, and only one value is allowed",
+        "requests require it, and only one value is allowed",
         |facts, _| (facts.required && is_constant(facts.schema)).then_some(Presence::Constant),
     ),
     rule(
         "presence.required_default",
-        "requests must have it, and the document says which value it has otherwise",
+        "requests require it, and the document specifies a default",
         |facts, _| {
             (facts.required && facts.default.is_some()).then_some(Presence::OptionalComputed)
         },
     ),
     rule(
         "presence.required",
-        "the request that makes the object requires it",
+        "the create request requires it",
         |facts, _| (facts.required && !facts.schema.nullable).then_some(Presence::Required),
     ),
     rule(
         "presence.request_only",
-        "requests may have it and answers never do",
+        "it is optional in requests and never returned",
         |facts, _| (!facts.read_back.detects_drift()).then_some(Presence::Optional),
     ),
     rule(
         "presence.server_default",
-        "the document names a default, which the server fills in",
+        "the document specifies a default, which the server fills in",
         |facts, _| (facts.schema.default.is_some()).then_some(Presence::OptionalComputed),
     ),
     rule(
         "presence.all_optional",
-        "the mapping says that the server chooses what is optional",
+        "the mapping specifies that the server fills in optional attributes",
         |facts, _| {
             let all = facts.server_defaults == ServerDefaults::AllOptional;
             all.then_some(Presence::OptionalComputed)
@@ -87,7 +89,7 @@ const PRESENCE: &[Rule<Presence>] = &[
     ),
     rule(
         "presence.nullable",
-        "requests may have it, and null stands for nothing",
+        "it is optional in requests, and null means unset",
         |facts, _| {
             (facts.schema.nullable && facts.read_back != ReadBack::Always)
                 .then_some(Presence::Optional)
@@ -95,7 +97,7 @@ const PRESENCE: &[Rule<Presence>] = &[
     ),
     rule(
         "presence.no_server_default",
-        "the mapping says that the server chooses nothing",
+        "the mapping specifies that the server fills in no defaults",
         |facts, _| {
             let never = facts.server_defaults == ServerDefaults::Never;
             never.then_some(Presence::Optional)
@@ -103,7 +105,7 @@ const PRESENCE: &[Rule<Presence>] = &[
     ),
     rule(
         "presence.optional_in_answer",
-        "requests may have it, and answers show what the server chose otherwise",
+        "it is optional in requests, and responses return the server's value if it is omitted",
         |_, _| Some(Presence::OptionalComputed),
     ),
 ];
@@ -112,7 +114,7 @@ const PRESENCE: &[Rule<Presence>] = &[
 const PLAN: &[Rule<PlanRule>] = &[
     rule(
         "plan.configured",
-        "the configuration decides",
+        "the planned value is the configured value",
         |_, presence| {
             let decided = [Presence::Required, Presence::Optional, Presence::Constant];
             decided
@@ -122,12 +124,12 @@ const PLAN: &[Rule<PlanRule>] = &[
     ),
     rule(
         "plan.default_sent",
-        "what the configuration leaves out is its default",
+        "its default is planned when it is not configured",
         |facts, _| facts.required.then_some(PlanRule::KeepsPriorValue),
     ),
     rule(
         "plan.touched_name",
-        "a server sets what is called so with each change, although requests list it",
+        "servers set properties of this name on every update, although requests list it",
         |facts, presence| {
             let chosen = presence == Presence::OptionalComputed;
             let is_lock_version = server_fields::is_lock_version(facts.name)
@@ -140,22 +142,22 @@ const PLAN: &[Rule<PlanRule>] = &[
     ),
     rule(
         "plan.server_keeps",
-        "the server keeps what it chose until somebody sets it",
+        "the server keeps the value it chose until it is configured",
         |_, presence| (presence == Presence::OptionalComputed).then_some(PlanRule::KeepsPriorValue),
     ),
     rule(
         "plan.shown_once",
-        "no later answer can tell another value",
+        "no later response returns it",
         |facts, _| (facts.read_back == ReadBack::Once).then_some(PlanRule::KeepsPriorValue),
     ),
     rule(
         "plan.never_updated",
-        "nothing changes the object once it is there",
+        "the object is never updated",
         |facts, _| (facts.updatable == Updatable::No).then_some(PlanRule::KeepsPriorValue),
     ),
     rule(
         "plan.stable_name",
-        "a server sets what is called so once",
+        "servers set properties of this name only once",
         |facts, _| {
             // The runtime keeps a link to the object itself, whatever its name.
             let is_free_form = matches!(facts.kind, Kind::Json | Kind::Dynamic | Kind::Map(_));
@@ -175,7 +177,7 @@ const PLAN: &[Rule<PlanRule>] = &[
     ),
     rule(
         "plan.volatile",
-        "a change of the object may change it too",
+        "an update of the object may change it",
         |_, _| Some(PlanRule::ChangesOnUpdate),
     ),
 ];
@@ -188,12 +190,12 @@ const REPLACES: &[Rule<bool>] = &[
     }),
     rule(
         "replace.create_only",
-        "the request that makes the object takes it, and the one that changes it does not",
+        "the create request accepts it, and the update request does not",
         |facts, _| (facts.in_create && !facts.in_update).then_some(true),
     ),
     rule(
         "replace.extension",
-        "a vendor extension says that it cannot be changed",
+        "a vendor extension marks it as immutable",
         |facts, _| (facts.in_create && facts.schema.create_only).then_some(true),
     ),
 ];
@@ -202,7 +204,7 @@ const REPLACES: &[Rule<bool>] = &[
 const SENT: &[Rule<Sent>] = &[
     rule(
         "sent.on_create",
-        "only the request that makes the object takes it",
+        "only the create request accepts it",
         |facts, _| {
             let only = facts.in_create && !facts.in_update && facts.updatable == Updatable::Yes;
             only.then_some(Sent::OnCreate)
@@ -210,7 +212,7 @@ const SENT: &[Rule<Sent>] = &[
     ),
     rule(
         "sent.on_update",
-        "only the request that changes the object takes it, so that follows a create",
+        "only the update request accepts it, so an update follows the create",
         |facts, _| (!facts.in_create && facts.in_update).then_some(Sent::OnUpdate),
     ),
 ];
@@ -218,7 +220,7 @@ const SENT: &[Rule<Sent>] = &[
 /// What is sent when it has no value.
 const CLEAR: &[Rule<Clear>] = &[rule(
     "clear.required_nullable",
-    "requests must have it and it may be null, which a required attribute cannot be",
+    "it is required but nullable, and a required Terraform attribute cannot be null",
     |facts, _| {
         let null = facts.required && facts.schema.nullable && facts.default.is_none();
         null.then_some(Clear::AlwaysNull)
@@ -229,12 +231,12 @@ const CLEAR: &[Rule<Clear>] = &[rule(
 const RETURNED: &[Rule<Returned>] = &[
     rule(
         "kind.disagrees",
-        "answers give it another type than requests take",
+        "its type differs between requests and responses",
         |facts, _| (facts.read_back == ReadBack::OtherType).then_some(Returned::Never),
     ),
     rule(
         "returned.masked",
-        "answers show a mask in its place, so what was configured is kept",
+        "responses mask it, so the configured value is kept",
         |facts, presence| {
             (facts.masked && presence != Presence::Computed).then_some(Returned::Never)
         },
@@ -253,7 +255,7 @@ const SENSITIVE: &[Rule<bool>] = &[
     }),
     rule(
         "sensitive.format",
-        "the document calls it a password",
+        "the document marks it as a password",
         |facts, _| (facts.schema.format == "password").then_some(true),
     ),
     rule(
@@ -264,17 +266,19 @@ const SENSITIVE: &[Rule<bool>] = &[
             (facts.schema.write_only && hides).then_some(true)
         },
     ),
-    rule("sensitive.name", "secrets are called so", |facts, _| {
-        secrets::is_certain(facts.name, facts.schema, facts.kind).then_some(true)
-    }),
+    rule(
+        "sensitive.name",
+        "its name suggests a secret",
+        |facts, _| secrets::is_certain(facts.name, facts.schema, facts.kind).then_some(true),
+    ),
     rule(
         "sensitive.inside",
-        "a secret is part of its value",
+        "its value contains a secret",
         |facts, _| facts.holds_secret.then_some(true),
     ),
     rule(
         "sensitive.shown_once",
-        "a key that is shown once is a secret",
+        "a key that is returned only once is a secret",
         |facts, _| {
             let called = ["key", "value"].contains(&facts.name);
             (facts.read_back == ReadBack::Once && called && facts.kind.is_text()).then_some(true)
@@ -351,7 +355,7 @@ fn without_public_secret<'a>(facts: &Facts<'a>, reasons: &mut Vec<Reason>) -> Fa
     if secret && facts.default.take().is_some() {
         reasons.push(infer::reason(
             "default.public",
-            "it is a secret, so the default that the document shows does not count",
+            "it is a secret, so its documented default is ignored",
         ));
     }
     facts

@@ -50,7 +50,7 @@ const REMOVAL: &[Rule<Removal>] = &[
     ),
     rule(
         "removal.resets",
-        "removing it leaves the choice to the server again",
+        "removing it lets the server choose the value again",
         |_, _| Some(Removal::Resets),
     ),
 ];

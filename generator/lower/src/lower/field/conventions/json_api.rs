@@ -77,7 +77,7 @@ fn settle_type(table: &mut Table<'_>, attributes: &[Row]) {
     if attributes.iter().any(|one| one.name == "type") {
         "resource_type".clone_into(&mut row.name);
     }
-    row.note(server_owned::REPEATED, "JSON:API requests must have it");
+    row.note(server_owned::REPEATED, "JSON:API requests require it");
 }
 
 fn settle_id(table: &mut Table<'_>) {
@@ -92,7 +92,7 @@ fn settle_id(table: &mut Table<'_>) {
         row.change_requests(api, |_| None);
     }
     if table.shapes.update.is_some() {
-        row.note(server_owned::REPEATED, "a JSON:API update must have it");
+        row.note(server_owned::REPEATED, "JSON:API updates require it");
     }
 }
 

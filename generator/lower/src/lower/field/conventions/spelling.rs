@@ -27,7 +27,7 @@ pub fn pair(table: &mut Table<'_>) {
                 table.rows[partner].is_merged = true;
                 let row = &mut table.rows[at];
                 row.read_from(api, &source, &[]);
-                let because = format!("responses call it `{}`", source.source());
+                let because = format!("responses name it `{}`", source.source());
                 row.note("field.spelling", because);
             }
         }

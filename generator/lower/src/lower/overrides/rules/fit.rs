@@ -99,7 +99,7 @@ pub fn relax_set(entry: &mut AttributeMapping, attribute: &Attribute) {
             Equality::KeyedBy(key) | Equality::MatchedBy(key) => Order::Key(key.clone()),
             _ => Order::Ignored,
         });
-        let because = "the API completes its elements, so `type: set` gives a list in any order";
+        let because = "its elements have computed values, so `type: set` gives an unordered list";
         entry
             .reasons
             .push(crate::infer::reason("collection.computed_members", because));

@@ -196,7 +196,7 @@ impl<'a> Rules<'a> {
                 ),
                 Reach::Conditions => (
                     "match",
-                    "only attributes that its settings do not fit",
+                    "only attributes that its settings do not apply to",
                     "write the settings under `attributes` of one resource to see why".to_owned(),
                 ),
             };

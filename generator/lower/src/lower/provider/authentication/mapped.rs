@@ -238,10 +238,10 @@ impl Entry<'_> {
                 sink.push(
                     Diagnostic::error(
                         Code::MappingValue,
-                        format!("nothing says where `{}` asks for tokens", self.key),
+                        format!("`{}` has no token URL", self.key),
                     )
                     .at(&self.stated.position, "")
-                    .help("add `token_url`: an address, or a path on the host of the API"),
+                    .help("add `token_url`: a URL, or a path on the API's host"),
                 );
                 return None;
             }
@@ -270,9 +270,9 @@ impl Entry<'_> {
             (None, Some(path)) if self.stated.undocumented => path.trim().to_owned(),
             (Some(_), _) => {
                 sink.push(
-                    Diagnostic::error(Code::MappingValue, "a login is a POST")
+                    Diagnostic::error(Code::MappingValue, "the login operation must be a POST")
                         .at_value(&call.position, "")
-                        .help("name the call that takes a user's name and password"),
+                        .help("name the operation that accepts a username and password"),
                 );
                 return None;
             }
@@ -284,8 +284,7 @@ impl Entry<'_> {
                     .flatten()
                     .collect();
                 let message = format!(
-                    "{}; `undocumented: true` beside `POST /path` says that the API has it all the \
-                     same",
+                    "{}; set `undocumented: true` beside `POST /path` if the API has it anyway",
                     lacks("operation", &call.value)
                 );
                 unmatched(sink, &call.position, message, &call.value, known);
@@ -394,7 +393,7 @@ impl Entry<'_> {
             .collect();
         for (name, variable) in several {
             if !known.contains(name) {
-                let message = format!("`{}` has no value that is called `{name}`", self.key);
+                let message = format!("`{}` has no credential named `{name}`", self.key);
                 unmatched(sink, &variable.position, message, name, known.clone());
             }
         }

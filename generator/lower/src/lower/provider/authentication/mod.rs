@@ -89,7 +89,7 @@ pub fn decide(api: &Api, mapping: &Mapping, decided: &mut [Option<&'static str>]
     for call in calls.filter_map(|entry| entry.call.as_ref()) {
         for (operation, decided) in api.operations.iter().zip(decided.iter_mut()) {
             if is_called(&call.value, operation) {
-                *decided = Some("it signs in");
+                *decided = Some("it is used for authentication");
             }
         }
     }

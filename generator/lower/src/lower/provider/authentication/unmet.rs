@@ -27,14 +27,14 @@ pub fn report(api: &Api, mapping: &Mapping, sink: &mut Sink) {
         if why.is_empty() || stated(name) {
             continue;
         }
-        let message = format!("nothing signs in by the security scheme `{name}`: {why}");
+        let message = format!("security scheme `{name}` is not supported: {why}");
         let mut told = Diagnostic::warning(Code::Unread, message);
         if let Some(place) = api.scheme_places.get(name) {
             told = told.at(place, "not used");
         }
         sink.push(told.help(format!(
-            "if the API takes a token as well, `provider: {{auth: {{token: {{scheme: {name}}}}}}}` sends \
-             one as a bearer token, and `prefix` beside it another word than `Bearer`"
+            "if the API also accepts a token, `provider: {{auth: {{token: {{scheme: {name}}}}}}}` \
+             sends a bearer token; add `prefix` to replace `Bearer`"
         )));
     }
     let mut told = BTreeSet::new();
@@ -71,14 +71,12 @@ fn undefined(api: &Api, name: &str, place: &Position) -> Diagnostic {
     let message = format!("the document has no security scheme `{name}`");
     let help = match surely(api.security_schemes.keys(), name) {
         Some(nearest) => format!("did you mean `{nearest}`?"),
-        None => {
-            "describe it, with an overlay if the document is not yours; or say how to sign in: \
-                 `provider: {auth: {token: {}}}` takes a bearer token"
-                .to_owned()
-        }
+        None => "define the scheme, with an overlay if the document is not yours, or configure \
+             authentication: `provider: {auth: {token: {}}}` sends a bearer token"
+            .to_owned(),
     };
     Diagnostic::warning(Code::Malformed, message)
-        .at(place, "nothing signs in by it")
+        .at(place, "not used for authentication")
         .help(help)
 }
 
@@ -88,15 +86,15 @@ pub fn swallowed(api: &Api, first: &Way, other: &Way, sink: &mut Sink) {
         return;
     };
     let message = format!(
-        "the security schemes `{kept}` and `{lost}` get their tokens in different ways, and one attribute \
-         `{}` stands for both",
+        "security schemes `{kept}` and `{lost}` obtain tokens differently, but share the \
+         attribute `{}`",
         first.authentication.name()
     );
     let mut told = Diagnostic::warning(Code::Conflict, message);
     if let Some(place) = api.scheme_places.get(lost) {
-        told = told.at(place, format!("signed in as by `{kept}`"));
+        told = told.at(place, format!("authenticates like `{kept}`"));
     }
     sink.push(told.help(format!(
-        "keep them apart in the mapping: `provider: {{auth: {{NAME: {{scheme: {lost}}}}}}}`"
+        "separate them in the mapping: `provider: {{auth: {{NAME: {{scheme: {lost}}}}}}}`"
     )));
 }

@@ -28,7 +28,7 @@ pub fn find(
     let found = elements(api, parent, name);
     if found.is_none() {
         let message = format!(
-            "the object of `{}` has no map or list of objects `{name}`",
+            "the response of `{}` has no map or list of objects named `{name}`",
             call.call()
         );
         let flat = infer::flat(api, parent);
@@ -85,7 +85,7 @@ pub fn add_key(
         .ok()
         .map(|root| root.name);
     let name = name.filter(|name| !attributes.contains_key(name));
-    let name = name.ok_or_else(|| format!("its `key` needs another name than `{wire}`"))?;
+    let name = name.ok_or_else(|| format!("its `key` needs a name other than `{wire}`"))?;
     let key = Attribute {
         wire: wire.clone(),
         kind: Kind::String,
@@ -119,20 +119,18 @@ pub fn key(
     let Some((name, attribute)) = found else {
         let known = answered.properties().iter();
         let known = known.map(|property| property.name.clone()).collect();
-        let message = format!("the elements have no property `{wanted}` with a single value");
+        let message = format!("the elements have no scalar property `{wanted}`");
         unmatched(sink, &element.key.position, message, wanted, known);
-        return Err("nothing tells one element from the others".to_owned());
+        return Err("its elements have no identifying key".to_owned());
     };
     if attribute.presence == Presence::Computed {
         sink.push(
             Diagnostic::error(
                 Code::MappingValue,
-                format!(
-                    "`{wanted}` is chosen by the API, so a new element could not be found again"
-                ),
+                format!("`{wanted}` is assigned by the API, so it cannot identify a new element"),
             )
             .at(&element.key.position, "")
-            .help("name a property that is configured"),
+            .help("name a configurable property"),
         );
     }
     attribute.presence = Presence::Required;
@@ -141,7 +139,7 @@ pub fn key(
     attribute.default = None;
     attribute.reasons.push(infer::reason(
         "element.key",
-        "the mapping says that it tells the elements apart",
+        "the mapping makes it the key of the elements",
     ));
     Ok(name.clone())
 }

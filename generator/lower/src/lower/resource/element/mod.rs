@@ -37,7 +37,7 @@ pub fn lower(
     let (context, name) = (subject.context, &subject.proposal.name);
     let read = context
         .operation(subject.proposal.read)
-        .ok_or("no call reads what it is part of")?;
+        .ok_or("no operation reads its parent object")?;
     inapplicable::of_element(own, sink);
     let parent = Parent::of(context.api, (read, write), (own, element), sink)?;
     let scope = Scope {
@@ -86,7 +86,7 @@ impl<'a> Parent<'a> {
         let noun = infer::fixed_segments(&read.path);
         let noun = naming::attribute(noun.last().copied().unwrap_or_default()).unwrap_or_default();
         let noun = naming::singular(&noun);
-        let answer = read.success().ok_or("its GET answers nothing")?;
+        let answer = read.success().ok_or("its GET has no response body")?;
         let own_read = shared_envelope::of_call(own);
         envelope::report(api, read, own_read.as_ref(), sink);
         let (parent, answer) =
@@ -97,7 +97,7 @@ impl<'a> Parent<'a> {
         let answered = collection::find(api, (read, &answer), element, sink);
         let taken = collection::find(api, (write, &sent), element, sink);
         let (Some((answered, entries)), Some((taken, _))) = (answered, taken) else {
-            return Err("what it is part of has no such list or map".to_owned());
+            return Err("its parent object has no such list or map".to_owned());
         };
         let shapes = Shapes {
             create: Some(taken.clone()),
@@ -159,7 +159,7 @@ impl<'a> Parent<'a> {
             then: Vec::new(),
         };
         let because = format!(
-            "the mapping says that it is part of what `{}` reads and `{}` writes",
+            "the mapping makes it an element of the object that `{}` reads and `{}` writes",
             read.call(),
             write.call()
         );
@@ -194,8 +194,8 @@ fn refuse_moved(attributes: &AttributeMap, own: &ResourceMapping, sink: &mut Sin
     for (name, attribute) in attributes {
         if !attribute.sent_at.is_empty() {
             let message = format!(
-                "`{name}` cannot be sent elsewhere than it is read: the other elements are \
-                 written back as they were read"
+                "`{name}` must be sent and read at the same property path, because the other \
+                 elements are written back unchanged"
             );
             sink.push(
                 Diagnostic::error(Code::MappingValue, message)
