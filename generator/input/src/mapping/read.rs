@@ -2,6 +2,7 @@
 
 pub(super) mod contradiction;
 pub(super) mod include;
+mod invalid;
 pub(super) mod shape;
 mod syntax;
 
@@ -19,8 +20,7 @@ use contradiction::Words;
 use std::collections::BTreeMap;
 
 /// What helps when a mapping says nothing.
-pub const NOTHING: &str =
-    "begin with `version: 2`, or remove the file: everything is generated without one";
+pub const NOTHING: &str = "begin with `version: 2`, or remove the file: a mapping is optional";
 
 const TYPE: &str = "`json`, `dynamic`, `string`, `number`, `integer`, `bool`, or a collection such as \
                     `set` or `map(string)`";
@@ -157,7 +157,7 @@ impl Reader<'_> {
                 "import" | "identity" | "schema_version" | "upgrades" | "moved_from" => {
                     self.state(key, value, &place, &mut resource.state);
                 }
-                "hooks" => resource.hooks = self.places(value, &place, "the place of a hook"),
+                "hooks" => resource.hooks = self.places(value, &place, "the name of a hook point"),
                 "parameters" => resource.parameters = self.places(value, &place, PARAMETER),
                 "skip" => {
                     let wanted = "a list of `update` and `delete`";
@@ -310,7 +310,7 @@ impl Reader<'_> {
                     Tree::Number(digits) if matches!(digits.parse(), Ok(1..=10)) => {
                         attribute.max_depth = digits.parse().ok();
                     }
-                    _ => self.wrong(&place, value, "a whole number from 1 to 10"),
+                    _ => self.wrong(&place, value, "an integer from 1 to 10"),
                 },
                 _ => attribute.description = self.text(value, &place),
             }
@@ -335,7 +335,7 @@ impl Reader<'_> {
         let keys = block.names();
         if *tree == Tree::Null && at.pointer.as_str().is_empty() {
             self.sink.push(
-                Diagnostic::error(Code::MappingValue, "the mapping says nothing")
+                Diagnostic::error(Code::MappingValue, "the mapping is empty")
                     .at_value(at, "")
                     .help(NOTHING),
             );
@@ -345,7 +345,7 @@ impl Reader<'_> {
             self.wrong(
                 at,
                 tree,
-                &format!("an object with some of `{}`", keys.join("`, `")),
+                &format!("an object; its keys can be `{}`", keys.join("`, `")),
             );
         }
         let mut known = Vec::new();
@@ -358,14 +358,16 @@ impl Reader<'_> {
             let for_on = keys
                 .iter()
                 .find(|key| &**name == "on" && ["after", "codes", "when"].contains(key));
+            let valid = keys.join("`, `");
+            let help = match for_on.or(nearest(&keys, name)) {
+                Some(near) => format!("did you mean `{near}`? valid keys are `{valid}`"),
+                None => format!("valid keys are `{valid}`"),
+            };
+            let message = format!("unknown key `{name}` in {}", invalid::subject(at));
             self.sink.push(
-                Diagnostic::error(Code::MappingKey, format!("`{name}` is not known here"))
+                Diagnostic::error(Code::MappingKey, message)
                     .at(&at.child(name), "")
-                    .help(format!(
-                        "did you mean `{}`? known are `{}`",
-                        for_on.or(nearest(&keys, name)).unwrap_or(&""),
-                        keys.join("`, `")
-                    )),
+                    .help(help),
             );
         }
         known
@@ -374,23 +376,19 @@ impl Reader<'_> {
     pub(super) fn text(&mut self, tree: &Tree, at: &Position) -> Option<String> {
         let text = tree.as_str().map(str::to_owned);
         if text.is_none() {
-            self.wrong(
-                at,
-                tree,
-                "text; a path in braces must be quoted inside `{…}` and `[…]`",
-            );
+            self.wrong(at, tree, "a string");
         }
         text
     }
 
     pub(super) fn texts(&mut self, tree: &Tree, at: &Position) -> BTreeMap<String, String> {
         let mut texts = BTreeMap::new();
-        for (name, value) in self.entries_of(tree, at, "an object of names and texts") {
+        for (name, value) in self.entries_of(tree, at, "a map from names to strings") {
             match value {
                 Tree::String(text) | Tree::Number(text) => {
                     texts.insert(name.to_string(), text.to_string());
                 }
-                other => self.wrong(&at.child(name), other, "text"),
+                other => self.wrong(&at.child(name), other, "a string"),
             }
         }
         texts
@@ -407,24 +405,8 @@ impl Reader<'_> {
         self.sink.push(diagnostic);
     }
 
+    /// `wanted` completes "KEY must be …". Advice after a `; ` in it becomes the help.
     pub(super) fn wrong(&mut self, at: &Position, found: &Tree, wanted: &str) {
-        let what = match found {
-            Tree::String(text) if ["yes", "no", "on", "off"].contains(&&*text.to_lowercase()) => {
-                format!("`{text}` is text in YAML 1.2, not a boolean")
-            }
-            Tree::Null if wanted.contains("send_null") => {
-                "a bare `null` means no value in YAML".to_owned()
-            }
-            Tree::Object(members) if matches!(members[..], [(_, Tree::Null)]) => {
-                "YAML reads this as an object; put text with braces in quotes".to_owned()
-            }
-            Tree::String(text) => format!("found the text `{text}`"),
-            other => format!("found {}", other.kind()),
-        };
-        self.sink.push(
-            Diagnostic::error(Code::MappingValue, format!("this should be {wanted}"))
-                .at_value(at, what)
-                .help(format!("write {wanted}")),
-        );
+        self.sink.push(invalid::value(at, found, wanted));
     }
 }

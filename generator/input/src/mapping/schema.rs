@@ -67,7 +67,7 @@ pub fn reference() -> String {
     let mut page = String::from(
         "# Mapping reference\n\nEvery key of `mapping.yaml`; [the guide](mapping.md) is the place to start. \
          This page and\n[the JSON Schema](mapping.schema.json) are generated from \
-         `generator/input/src/mapping/keys.rs`.\nA duration is written like `500ms`, `30s` or `1h30m`.\n",
+         `generator/input/src/mapping/keys/`.\nA duration is written like `500ms`, `30s` or `1h30m`.\n",
     );
     for block in BLOCKS {
         page += &format!(

@@ -104,7 +104,7 @@ fn lint_syntax(sources: &Sources, file: usize, sink: &mut Sink) {
     for message in sources.repeated(file, |key| {
         Diagnostic::warning(
             Code::Malformed,
-            format!("the key `{key}` stands twice in one object, and the last one counts"),
+            format!("the key `{key}` is duplicated, and its last value is used"),
         )
         .help("remove one of the two")
     }) {

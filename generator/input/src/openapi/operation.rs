@@ -46,23 +46,29 @@ pub fn read(api: &mut Api, sink: &mut Sink) {
         if !path.starts_with('/') {
             if !path.starts_with("x-") {
                 sink.push(
-                    Diagnostic::warning(Code::Malformed, "this path does not begin with a slash")
-                        .at(&paths.child(path), "not used")
-                        .help("write a `/` before it, or begin its name with `x-`"),
+                    Diagnostic::warning(
+                        Code::Malformed,
+                        format!("the path `{path}` does not begin with a slash"),
+                    )
+                    .at(&paths.child(path), "not used")
+                    .help("add a leading `/`, or the prefix `x-` if it is an extension"),
                 );
             }
             continue;
         }
         if !has_whole_parameters(path) {
             sink.push(
-                Diagnostic::warning(Code::Malformed, "the braces of this path do not match")
-                    .at(&paths.child(path), "not used")
-                    .help("write each parameter as `{name}`; everything else is generated"),
+                Diagnostic::warning(
+                    Code::Malformed,
+                    format!("the braces of the path `{path}` do not match"),
+                )
+                .at(&paths.child(path), "not used")
+                .help("write each parameter as `{name}`"),
             );
             continue;
         }
         let Some(item) =
-            reference::resolve_or_report(api, &paths.child(path), "this path is left out", sink)
+            reference::resolve_or_report(api, &paths.child(path), "this path is skipped", sink)
         else {
             continue;
         };
@@ -99,7 +105,7 @@ pub fn read(api: &mut Api, sink: &mut Sink) {
             let Some(position) = reference::resolve_or_report(
                 api,
                 &owner.child(key),
-                "this operation is left out",
+                "this operation is skipped",
                 sink,
             ) else {
                 continue;
@@ -114,9 +120,12 @@ pub fn read(api: &mut Api, sink: &mut Sink) {
             }
             if !matches!(node, Tree::Object(_)) {
                 sink.push(
-                    Diagnostic::warning(Code::Malformed, "this operation is no object")
-                        .at(&position, "not used")
-                        .help("write what it answers, or remove it"),
+                    Diagnostic::warning(
+                        Code::Malformed,
+                        format!("the `{key}` operation of `{path}` is not an object"),
+                    )
+                    .at(&position, "not used")
+                    .help("define it with `responses`, or remove it"),
                 );
                 continue;
             }
@@ -151,9 +160,12 @@ fn misspelled(item: &Position, node: &Tree, sink: &mut Sink) {
             .any(|(method, _)| **method == lower && **key != lower)
         {
             sink.push(
-                Diagnostic::warning(Code::Malformed, format!("there is no method `{key}`"))
-                    .at(&item.child(key), "not used")
-                    .help(format!("did you mean `{lower}`?")),
+                Diagnostic::warning(
+                    Code::Malformed,
+                    format!("unknown method `{key}`: OpenAPI method keys are lower-case"),
+                )
+                .at(&item.child(key), "not used")
+                .help(format!("did you mean `{lower}`?")),
             );
         }
     }
@@ -206,9 +218,9 @@ fn undeclared(operation: &Operation, place: &Position, sink: &mut Sink) {
         sink.push(
             Diagnostic::warning(
                 Code::Malformed,
-                format!("no parameter declares `{{{name}}}` of this path"),
+                format!("the path parameter `{{{name}}}` is not declared"),
             )
-            .at(place, "taken for text")
+            .at(place, "treated as a string")
             .help(help),
         );
     }
@@ -218,9 +230,9 @@ fn undeclared(operation: &Operation, place: &Position, sink: &mut Sink) {
 fn twice(here: &Position, there: &Position, key: &str) -> Diagnostic {
     Diagnostic::warning(
         Code::Malformed,
-        format!("this path has `{key}` beside its `$ref` and in what that leads to"),
+        format!("`{key}` is defined both in this path item and in the target of its `$ref`"),
     )
-    .at(&here.child(key), "this one counts")
+    .at(&here.child(key), "this one is used")
     .at(&there.child(key), "not used")
     .help("remove one of the two")
 }
@@ -236,16 +248,17 @@ fn operation(
 ) -> Result<Operation, Box<Diagnostic>> {
     let (json, places) = normalise::operation(api, item, position, node, sink);
     let fetched = |place: &Position| api.sources.file(place.file).url.clone();
-    let read: openapiv3::Operation = serde_json::from_value(json).map_err(|error| {
-        Box::new(
+    let read: openapiv3::Operation =
+        serde_json::from_value(json).map_err(|error| {
+            Box::new(
             Diagnostic::warning(
                 Code::Malformed,
-                format!("this operation cannot be read: {error}"),
+                format!("the operation `{} {path}` is invalid: {error}", method.as_str()),
             )
             .at(position, "not used")
-            .help("correct the operation, or leave it: everything else is generated"),
+            .help("correct the operation if the provider needs it; the others are still generated"),
         )
-    })?;
+        })?;
     let schema = |reference: &ReferenceOr<openapiv3::Schema>| place(&places, reference);
     let content = |content: &openapiv3::Content, owner: &Position| -> Vec<MediaType> {
         let media = content.iter().map(|(name, media)| {

@@ -68,7 +68,7 @@ fn one(sources: &Sources, documents: &mut [Document], overlay: usize, sink: &mut
                         .map(|other| format!("found {}", other.name))
                         .unwrap_or_default(),
                 )
-                .help("its first line should say `overlay: 1.0.0`"),
+                .help("add the top-level field `overlay: 1.0.0`"),
         );
         return;
     }
@@ -94,13 +94,13 @@ fn act(
         Box::new(message.help(help))
     };
     let Some(target) = action.get("target").and_then(Tree::as_str) else {
-        let message = "this action has no `target`".to_owned();
+        let message = "this overlay action has no `target`".to_owned();
         return Err(problem(position, message, "add one: `target: $.info`"));
     };
     let place = position.child("target");
     let reach = cost::of(target);
     if reach.is_too_deep() {
-        let message = "this JSONPath nests too deep".to_owned();
+        let message = "the JSONPath in `target` nests too deep".to_owned();
         return Err(problem(
             &place,
             message,
@@ -108,17 +108,17 @@ fn act(
         ));
     }
     let path = JsonPath::parse(target).map_err(|error| {
-        let message = format!("this is not a JSONPath: {}", error.message());
+        let message = format!("`target` is not a JSONPath: {}", error.message());
         problem(
             &place,
             message,
-            "write it as RFC 9535 says: `$.paths['/pets'].get`",
+            "use the syntax of RFC 9535, such as `$.paths['/pets'].get`",
         )
     })?;
     let remove = action.get("remove").and_then(Tree::as_bool) == Some(true);
     let update = action.get("update");
     if !remove && update.is_none() {
-        let message = "this action neither updates nor removes anything".to_owned();
+        let message = "this overlay action has neither `update` nor `remove`".to_owned();
         return Err(problem(
             position,
             message,
@@ -130,10 +130,11 @@ fn act(
     for document in documents {
         if reach.is_too_wide(&document.tree) {
             let message = format!(
-                "this JSONPath would look at millions of values again and again: the limit is {}",
+                "the JSONPath in `target` would visit too many values: the limit is {}",
                 cost::MOST
             );
-            let help = "name more of the way, as `$.paths.*.get` does, or use fewer `..` and `*`";
+            let help =
+                "write a more specific path, such as `$.paths.*.get`, or use fewer `..` and `*`";
             return Err(problem(&place, message, help));
         }
         let mut found: Vec<Pointer> = path
@@ -143,7 +144,7 @@ fn act(
             .collect();
         if remove && found.contains(&whole) {
             let message = "the whole document cannot be removed".to_owned();
-            let help = "target what is to go: `$.paths['/pets']`";
+            let help = "target a part of it, such as `$.paths['/pets']`";
             return Err(problem(&place, message, help));
         }
         matched |= !found.is_empty();
@@ -158,10 +159,10 @@ fn act(
                         .update(sources, &pointer, update, &position.child("update"))
                         .map_err(|kind| {
                             let message = format!(
-                                "`#{pointer}` is {kind}, and {} cannot be put into it",
+                                "`#{pointer}` is {kind}, and {} cannot be merged into it",
                                 update.kind()
                             );
-                            let help = "target the object or the list around it";
+                            let help = "target the enclosing object or list";
                             problem(&place, message, help)
                         })?;
                 }
@@ -173,7 +174,7 @@ fn act(
         sink.push(
             Diagnostic::warning(
                 Code::OverlayUnmatched,
-                "this target matches nothing, so its action does nothing",
+                "`target` matches nothing, so this overlay action has no effect",
             )
             .at_value(&place, "")
             .help("correct the JSONPath, or remove the action"),

@@ -38,8 +38,8 @@ const OTHERS: [(&str, &str); 9] = [
     ("parameters", "a parameter"),
     ("pathItems", "a path"),
     ("requestBodies", "a request body"),
-    ("responses", "an answer"),
-    ("securitySchemes", "a way to sign in"),
+    ("responses", "a response"),
+    ("securitySchemes", "a security scheme"),
 ];
 
 /// What `target` is, when that is no schema.
@@ -48,7 +48,7 @@ pub(super) fn no_schema(api: &Api, target: &Position) -> Option<&'static str> {
     match file.at(&target.pointer)? {
         Tree::Object(_) | Tree::Boolean(_) => {}
         Tree::Array(_) => return Some("a list"),
-        _ => return Some("a single value"),
+        _ => return Some("a scalar"),
     }
     let segments: Vec<String> = target.pointer.segments().collect();
     match segments.as_slice() {
@@ -58,11 +58,11 @@ pub(super) fn no_schema(api: &Api, target: &Position) -> Option<&'static str> {
             others.find(|(key, _)| key == part).map(|(_, words)| *words)
         }
         // A parameter of 2.0 is read as a schema.
-        [responses, _] if responses == "responses" => Some("an answer"),
+        [responses, _] if responses == "responses" => Some("a response"),
         [paths, _] if paths == "paths" => Some("a path"),
-        [paths, _, _] if paths == "paths" => Some("a call"),
+        [paths, _, _] if paths == "paths" => Some("an operation"),
         [first] if ["components", "definitions", "info", "paths"].contains(&first.as_str()) => {
-            Some("no schema but what is around some")
+            Some("a section of the document")
         }
         _ => None,
     }
@@ -86,16 +86,16 @@ pub fn resolve(api: &Api, position: &Position) -> Result<Position, Box<Diagnosti
             Some(next) => here = next?,
         }
         if mark.as_ref() == Some(&here) {
-            let message = "this reference leads round in a circle";
-            let help = "let one of the schemas in the circle say something else than `$ref`";
+            let message = "this `$ref` leads to a cycle of references";
+            let help = "replace one `$ref` of the cycle with a definition";
             return Err(endless(position, message, help));
         }
         if count >= 8 && count.is_power_of_two() {
             mark = Some(here.clone());
         }
     }
-    let message = format!("this reference leads through more than {LONGEST_CHAIN} others");
-    let help = "refer to what is meant without so many steps between";
+    let message = format!("this `$ref` starts a chain of more than {LONGEST_CHAIN} references");
+    let help = "refer to the final target directly";
     Err(endless(position, &message, help))
 }
 
@@ -205,14 +205,14 @@ fn elsewhere(api: &Api, position: &Position, name: &str) -> Result<usize, Box<Di
         Destination::FileUrl => {
             return Err(problem(
                 Code::RemoteReference,
-                format!("`{name}` is a URL, and none is opened"),
+                format!("`{name}` is a `file:` URL, which is not supported"),
                 "write a relative path, without `file:`",
             ));
         }
         Destination::Wrong(words) => {
             return Err(problem(
                 Code::UnresolvedReference,
-                format!("this is not an address: {words}"),
+                format!("`$ref` is not a valid URL: {words}"),
                 "correct it, or write a relative path",
             ));
         }
@@ -279,8 +279,8 @@ fn target(api: &Api, position: &Position, reference: &str) -> Result<Position, B
             None => {
                 return Err(dangling(
                     position,
-                    format!("`{reference}` leads nowhere"),
-                    "write `#/` and the way to a schema, or give one this `$anchor`",
+                    format!("`{reference}` cannot be resolved"),
+                    "write a JSON pointer that begins with `#/`, or give a schema this `$anchor`",
                 ));
             }
         }
@@ -288,7 +288,7 @@ fn target(api: &Api, position: &Position, reference: &str) -> Result<Position, B
     if found.at(&pointer).is_none() {
         return Err(dangling(
             position,
-            format!("`{reference}` leads nowhere"),
+            format!("`{reference}` cannot be resolved"),
             &nearest(&found.tree, &pointer),
         ));
     }
@@ -305,7 +305,7 @@ fn nearest(tree: &Tree, pointer: &Pointer) -> String {
         .fold(Pointer::root(), |pointer, segment| pointer.child(segment));
     let siblings = tree.at(&parent).map(Tree::members).unwrap_or_default();
     surely(siblings.iter().map(|(name, _)| name), last).map_or_else(
-        || format!("there is nothing under `#{pointer}`"),
+        || format!("define `#{pointer}`, or correct the reference"),
         |name| format!("did you mean `#{}`?", parent.child(name)),
     )
 }

@@ -166,7 +166,7 @@ pub fn read(api: &Api, position: &Position, open: &mut Vec<Position>) -> Schema 
         api.found.borrow_mut().push(
             Diagnostic::warning(
                 Code::Malformed,
-                "the combinations of this schema nest too deep, so the innermost are left out",
+                "the compositions of this schema nest too deep, so the innermost are ignored",
             )
             .at(open.first().unwrap_or(position), "read from here")
             .help(format!("use at most {DEEPEST} levels of `allOf`, `oneOf` and `anyOf`, with {LONGEST} schemas in all")),

@@ -3,15 +3,37 @@
 /// Where nothing is as like as that, nothing is proposed.
 const LIKE: f64 = 0.8;
 
-/// The known name that is most like `value`. That letters are capital or small counts least.
+/// The known name that is most like `value`, if any is close. Case counts least.
 pub fn nearest<T: AsRef<str>>(known: impl IntoIterator<Item = T>, value: &str) -> Option<T> {
-    best(known, value, strsim::normalized_damerau_levenshtein).map(|(_, name)| name)
+    let wanted = value.to_lowercase();
+    let close = known
+        .into_iter()
+        .filter(|name| is_close(&name.as_ref().to_lowercase(), &wanted));
+    best(close, value, strsim::normalized_damerau_levenshtein).map(|(_, name)| name)
 }
 
 /// The same, where it is as good as certain.
 pub fn surely<T: AsRef<str>>(known: impl IntoIterator<Item = T>, value: &str) -> Option<T> {
     let found = best(known, value, strsim::jaro_winkler);
     found.and_then(|(likeness, name)| (likeness > LIKE).then_some(name))
+}
+
+/// One is a misspelling or an abbreviation of the other, or a part of it in whole words.
+fn is_close(name: &str, value: &str) -> bool {
+    let (short, long) = if name.len() < value.len() {
+        (name, value)
+    } else {
+        (value, name)
+    };
+    let (part, whole) = (words(short), words(long));
+    (short.len() >= 4 && long.starts_with(short))
+        || (!part.is_empty() && whole.windows(part.len()).any(|run| run == part.as_slice()))
+        || 3 * strsim::damerau_levenshtein(short, long) <= long.chars().count()
+}
+
+fn words(name: &str) -> Vec<&str> {
+    let all = name.split(|c: char| !c.is_alphanumeric());
+    all.filter(|word| !word.is_empty()).collect()
 }
 
 /// Of several that are alike, the one that is spelled like `value` too, or the last.
@@ -43,5 +65,25 @@ mod tests {
         assert_eq!(surely(["STRING", "number"], "string"), Some("STRING"));
         assert_eq!(surely(states, "x"), None);
         assert_eq!(nearest([""; 0], "x"), None);
+    }
+
+    #[test]
+    fn only_a_close_name_is_suggested() {
+        let known = ["id", "max_items", "name", "pattern", "size.length", "watts"];
+        for (value, wanted) in [
+            ("nmae", Some("name")),
+            ("idd", Some("id")),
+            ("wats", Some("watts")),
+            ("maxItems", Some("max_items")),
+            ("patt", Some("pattern")),
+            ("length", Some("size.length")),
+            ("custom", None),
+            ("result", None),
+            ("in", None),
+            ("", None),
+        ] {
+            assert_eq!(nearest(known, value), wanted, "{value}");
+        }
+        assert_eq!(nearest(["POST /lamps"], "GET /rooms"), None);
     }
 }

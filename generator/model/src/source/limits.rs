@@ -38,7 +38,7 @@ impl Limit {
             Self::Values => "has more than 5,000,000 values",
             Self::Depth => "nests too deep: more than 125 objects and lists are inside each other",
             Self::AliasBytes => {
-                "expands too far: its aliases stand for far more than the text itself (the limit is \
+                "expands too far: its aliases are far larger than the file when resolved (the limit is \
                  4 MB plus 24 times the file, and at most 512 MB)"
             }
             Self::AliasCount => {

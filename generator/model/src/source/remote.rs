@@ -31,10 +31,7 @@ pub const DOWNLOAD: &str = "download the document, and refer to the copy by a re
 
 /// What to say of an address when nothing may be fetched.
 pub fn forbidden(url: &Url) -> Box<Diagnostic> {
-    let message = format!(
-        "`{}` is on another machine, and nothing is fetched",
-        shown(url)
-    );
+    let message = format!("`{}` is a URL, and fetching is disabled", shown(url));
     let help = match permitted(url, true) {
         Ok(()) => {
             "add `--allow-remote` to fetch it, or download it and refer to the copy by a relative path"
@@ -56,15 +53,15 @@ pub fn permitted(url: &Url, local: bool) -> Result<(), Problem> {
     };
     match (url.scheme(), is_loopback(url)) {
         ("https" | "http", true) if !local => refuse(
-            "is on this machine, and a document from elsewhere refers to it",
+            "is a loopback URL, which a remote document may not refer to",
             "download both documents, and refer to the copies by relative paths",
         ),
         ("https", _) | ("http", true) => Ok(()),
         ("http", false) => refuse(
-            "is not encrypted, so anybody on the way could change it",
+            "is not encrypted, so it could be changed in transit",
             "use `https`, or download the document and refer to the copy",
         ),
-        _ => refuse("is no `https` address", DOWNLOAD),
+        _ => refuse("is not an `https` URL", DOWNLOAD),
     }
 }
 

@@ -49,7 +49,7 @@ impl Reader<'_> {
                 match one {
                     Tree::String(text) | Tree::Number(text) => values.push(text.to_string()),
                     Tree::Boolean(flag) => values.push(flag.to_string()),
-                    _ => self.wrong(&place, one, "a text, a number, a boolean or `any`"),
+                    _ => self.wrong(&place, one, "a string, a number, a boolean or `any`"),
                 }
             }
         }

@@ -49,7 +49,8 @@ impl Reader<'_> {
     pub(crate) fn hidden(&mut self, attribute: &mut AttributeMapping, tree: &Tree) {
         if attribute.hide && attribute.constant.is_none() {
             let place = attribute.position.child("hide");
-            let wanted = "beside a `const`; `ignore: true` leaves an attribute out";
+            let wanted =
+                "used with `const`; add `const`, or leave the attribute out with `ignore: true`";
             let value = tree.get("hide").unwrap_or(&Tree::Null);
             self.wrong(&place, value, wanted);
             attribute.hide = false;

@@ -40,7 +40,7 @@ impl Reader<'_> {
                 .zip(number(high))
                 .is_some_and(|(low, high)| low > high)
             {
-                self.contradiction((low, high), "no value is between them", at);
+                self.contradiction((low, high), "the minimum is greater than the maximum", at);
             }
         }
         let members = self.members(tree, at, &keys::VALIDATE).into_iter();
@@ -169,7 +169,7 @@ fn unsatisfiable(name: &Placed<String>, all: &[RelationMapping]) -> Option<Diagn
             Diagnostic::error(Code::MappingContradiction, message)
                 .at(
                     &name.position,
-                    format!("this needs both `{}` and `{}`", first.value, second.value),
+                    format!("it requires both `{}` and `{}`", first.value, second.value),
                 )
                 .at_value(&second.position, "but they exclude each other")
                 .help("remove one of these relations"),

@@ -31,7 +31,8 @@ impl Reader<'_> {
             (None, Some(_)) => {
                 let mut names = BTreeMap::new();
                 for (_, split, place) in self.members(tree, at, &keys::SPLIT) {
-                    let entries = self.entries_of(split, &place, "an object of forms and names");
+                    let entries =
+                        self.entries_of(split, &place, "a map from variants to resource names");
                     for (form, name) in entries {
                         let place = place.child(form);
                         match name.as_str().filter(|name| crate::naming::is_legal(name)) {
@@ -49,7 +50,7 @@ impl Reader<'_> {
                 Variants::Split(names)
             }
             _ => {
-                let wanted = "`nested`, `flat`, `split` or `{split: {FORM: NAME}}`";
+                let wanted = "`nested`, `flat`, `split` or `{split: {VARIANT: NAME}}`";
                 self.wrong(at, tree, wanted);
                 return None;
             }

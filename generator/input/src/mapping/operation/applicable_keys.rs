@@ -34,15 +34,15 @@ impl Reader<'_> {
                 .filter(|one| !one.is_empty())
                 .collect();
             let message = match verb {
-                "" => format!("`{word}` says nothing of this call"),
-                verb => format!("`{word}` says nothing of a call under `{verb}`"),
+                "" => format!("`{word}` does not apply to this operation"),
+                verb => format!("`{word}` does not apply to the `{verb}` operation"),
             };
             self.tell(
                 Diagnostic::error(Code::MappingKey, message)
                     .at(&at.child(word), "")
                     .help(format!(
-                        "it belongs under `{}` of a resource",
-                        owners.join("`, `")
+                        "remove it, or move it under a resource's `{}`",
+                        owners.join("` or `")
                     )),
             );
         }

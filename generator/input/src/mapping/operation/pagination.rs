@@ -78,8 +78,8 @@ impl Reader<'_> {
                 None => self.wrong(
                     at,
                     tree,
-                    "an object with `next` beside `cursor`: where the \
-                                             answer has the cursor",
+                    "an object with both `cursor` and `next`; set `next` to the response \
+                     property that holds the cursor",
                 ),
             }
         }
@@ -107,7 +107,7 @@ impl Reader<'_> {
         if let (Some(turned), Some((size, _))) = (turned, &paging.size)
             && turned == size
         {
-            let because = "one parameter cannot say which page it is and how long it is";
+            let because = "one parameter cannot both select the page and set its size";
             let word = keys.iter().find(|key| {
                 let value = tree.get(key).and_then(Tree::as_str);
                 **key != "size" && value == Some(size)
@@ -132,7 +132,7 @@ impl Reader<'_> {
                 paging.places.push((named, place));
                 paging.size = Some((name, length));
             }
-            _ => self.wrong(at, tree, "a query parameter, or `{PARAMETER: LENGTH}`"),
+            _ => self.wrong(at, tree, "a query parameter, or `{PARAMETER: SIZE}`"),
         }
     }
 
@@ -174,7 +174,7 @@ impl Reader<'_> {
         };
         let count = count.filter(|count| (1..=1_000_000_000).contains(count));
         if count.is_none() {
-            self.wrong(at, tree, "a whole number from 1 to 1000000000");
+            self.wrong(at, tree, "an integer from 1 to 1000000000");
         }
         count
     }
@@ -185,7 +185,7 @@ impl Reader<'_> {
             _ => None,
         };
         if number.is_none() {
-            self.wrong(at, tree, "a whole number");
+            self.wrong(at, tree, "a non-negative integer");
         }
         number
     }

@@ -19,7 +19,7 @@ impl Reader<'_> {
             self.wrong(
                 at,
                 tree,
-                "a list of calls such as `[{when: create, call: …}]`",
+                "a list of requests such as `[{when: create, call: …}]`",
             );
         }
         for (index, element) in tree.elements().iter().enumerate() {

@@ -36,7 +36,7 @@ impl Reader<'_> {
                 self.wrong(
                     at,
                     other,
-                    "an object with `field` or `operation`, a list of such, or `none`",
+                    "an object with `field` or `operation`, a list of such objects, or `none`",
                 );
                 return None;
             }
@@ -83,7 +83,7 @@ impl Reader<'_> {
             self.wrong(
                 &place,
                 tree,
-                "inside `operation`, where the operation has its state",
+                "inside `operation` when an operation is polled; move it there, or use two waits",
             );
             return None;
         }
@@ -108,7 +108,12 @@ impl Reader<'_> {
             && wait.done.is_empty()
             && wait.after != [LifeStep::Delete];
         if only_gone {
-            self.wrong(at, tree, "an object with `field` or `operation`; without them only `after: [delete]` can be waited for");
+            self.wrong(
+                at,
+                tree,
+                "an object with `field` or `operation`; add one, or write \
+             `after: [delete]` to wait until the object is gone",
+            );
             return None;
         }
         if never_done {
@@ -152,10 +157,15 @@ impl Reader<'_> {
             self.wrong(
                 at,
                 tree,
-                "an object with `url`: `header:NAME`, a path, or a place in the answer",
+                "an object with `url`; set `url` to `header:NAME`, a path, or a response property",
             );
         } else if wait.field.is_empty() != wait.done.is_empty() {
-            self.wrong(at, tree, "an object with both `field` and `done`, or with neither: then the operation is done when it does not answer 202");
+            self.wrong(
+                at,
+                tree,
+                "an object with both `field` and `done`, or with neither; add \
+             the missing key, or remove the other to poll until the HTTP status is no longer 202",
+            );
         }
         found
     }
@@ -163,8 +173,8 @@ impl Reader<'_> {
     /// No address: an answer may tell one, a mapping tells a path.
     fn place_in_answer(&mut self, text: String, tree: &Tree, at: &Position) -> Sign {
         if text.is_empty() || text.contains("://") || text.split('.').any(str::is_empty) {
-            let wanted = "`header:NAME`, a path below the endpoint such as `/jobs/{job.id}`, or a \
-                          place in the answer such as `links.self`";
+            let wanted = "`header:NAME`, a path below the endpoint such as `/jobs/{job.id}`, or \
+             a response property such as `links.self`";
             self.wrong(at, tree, wanted);
         }
         Sign::Answer(text)
@@ -173,7 +183,7 @@ impl Reader<'_> {
     /// A state cannot be the end and a failure.
     fn one_meaning_each(&mut self, wait: &Wait, at: &Position) {
         for state in wait.done.iter().filter(|state| wait.fail.contains(state)) {
-            let because = format!("`{state}` is among both");
+            let because = format!("both list `{state}`");
             self.contradiction(("done", "fail"), &because, at);
         }
     }
@@ -185,7 +195,7 @@ impl Reader<'_> {
             self.wrong(
                 at,
                 tree,
-                "a pause such as `5s`: without one, the API would be asked all the time",
+                "longer than zero; write a polling interval such as `5s`",
             );
         }
         (found > 0).then_some(found)
@@ -212,13 +222,17 @@ impl Reader<'_> {
     pub(crate) fn states(&mut self, tree: &Tree, at: &Position) -> Vec<String> {
         let mut states = Vec::new();
         if !matches!(tree, Tree::Array(_)) {
-            self.wrong(at, tree, "a list of states");
+            self.wrong(at, tree, "a list of values");
         }
         for (index, element) in tree.elements().iter().enumerate() {
             match element {
                 Tree::String(text) | Tree::Number(text) => states.push(text.to_string()),
                 Tree::Boolean(value) => states.push(value.to_string()),
-                other => self.wrong(&at.child(&index.to_string()), other, "a state"),
+                other => self.wrong(
+                    &at.child(&index.to_string()),
+                    other,
+                    "a string, a number or a boolean",
+                ),
             }
         }
         states
@@ -247,7 +261,7 @@ impl Reader<'_> {
     pub(crate) fn seconds(&mut self, tree: &Tree, at: &Position) -> Option<u64> {
         let milliseconds = self.milliseconds(tree, at)?;
         if milliseconds < 1000 || milliseconds % 1000 != 0 {
-            let wanted = "a number of whole seconds, such as `30s` or `20m`";
+            let wanted = "a duration in whole seconds, such as `30s` or `20m`";
             self.wrong(at, tree, wanted);
             return None;
         }
@@ -268,7 +282,7 @@ impl Reader<'_> {
                 (_, Tree::Number(digits)) if matches!(digits.parse::<u32>(), Ok(1..=20)) => {
                     consistency.alike = digits.parse().unwrap_or(1);
                 }
-                (_, value) => self.wrong(&place, value, "a whole number from 1 to 20"),
+                (_, value) => self.wrong(&place, value, "an integer from 1 to 20"),
             }
         }
         Some(consistency)

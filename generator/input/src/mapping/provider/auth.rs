@@ -59,7 +59,11 @@ impl Reader<'_> {
     pub(crate) fn auth(&mut self, tree: &Tree, at: &Position) -> BTreeMap<String, AuthMapping> {
         let mut entries = BTreeMap::new();
         if !matches!(tree, Tree::Object(_)) {
-            self.wrong(at, tree, "an object with an entry for each way to sign in");
+            self.wrong(
+                at,
+                tree,
+                "an object with an entry for each authentication method",
+            );
         }
         for (name, value) in tree.members() {
             let place = at.child(name);
@@ -150,7 +154,7 @@ impl Reader<'_> {
             self.wrong(
                 at,
                 tree,
-                "the name of an environment variable, or names by attribute",
+                "the name of an environment variable, or a map from attributes to such names",
             );
         }
         let mut several = BTreeMap::new();

@@ -4,15 +4,18 @@ use crate::mapping::read::Reader;
 use crate::mapping::{ConnectionMapping, keys};
 use crate::source::{Position, Tree};
 
-const RATE: &str = "a number of calls and the time for them, such as `10/s`, `300/m` or `5000/h`, at most \
-                    100000 calls";
+const RATE: &str = "a rate such as `10/s`, `300/m` or `5000/h`, of at most 100000 requests";
 const WORDS: &str = "one of `ca_certificate`, `client_certificate`, `insecure`";
 
 impl Reader<'_> {
     /// `tls: [ca_certificate, insecure]`: what the provider block may say of certificates.
     pub(crate) fn tls(&mut self, tree: &Tree, at: &Position, connection: &mut ConnectionMapping) {
         if !matches!(tree, Tree::Array(_)) {
-            self.wrong(at, tree, &format!("a list with {WORDS}"));
+            self.wrong(
+                at,
+                tree,
+                &format!("a list in which each element is {WORDS}"),
+            );
         }
         for word in self.places(tree, at, WORDS) {
             match word.value.as_str() {
@@ -31,7 +34,11 @@ impl Reader<'_> {
                 "timeout" => {
                     connection.timeout = value.as_str().and_then(seconds);
                     if connection.timeout.is_none() {
-                        self.wrong(&place, value, "a time such as `30s` or `5m`, at most a day");
+                        self.wrong(
+                            &place,
+                            value,
+                            "a duration such as `30s` or `5m`, at most a day",
+                        );
                     }
                 }
                 "rate_limit" => {
@@ -44,7 +51,7 @@ impl Reader<'_> {
                     Tree::Number(digits) if matches!(digits.parse(), Ok(1..=1_000)) => {
                         connection.concurrency = digits.parse().ok();
                     }
-                    _ => self.wrong(&place, value, "a whole number from 1 to 1000"),
+                    _ => self.wrong(&place, value, "an integer from 1 to 1000"),
                 },
                 _ => self.retry(value, &place, connection),
             }
@@ -57,7 +64,7 @@ impl Reader<'_> {
                 ("max", Tree::Number(digits)) if matches!(digits.parse(), Ok(0..=20)) => {
                     connection.retries = digits.parse().ok();
                 }
-                ("max", _) => self.wrong(&place, value, "a whole number from 0 to 20"),
+                ("max", _) => self.wrong(&place, value, "an integer from 0 to 20"),
                 _ => {
                     let elements = self.elements_of(value, &place, "a list of status codes");
                     for (index, element) in elements.iter().enumerate() {
@@ -70,7 +77,7 @@ impl Reader<'_> {
                             None => self.wrong(
                                 &place.child(&index.to_string()),
                                 element,
-                                "a status from 400 to 599",
+                                "an HTTP status from 400 to 599",
                             ),
                         }
                     }

@@ -21,16 +21,16 @@ use Says::{Anything, Listed, NotTrue, Object, One, True};
 /// Keys that exclude each other, and why. The first two are named.
 type Rule = (&'static [(&'static str, Says)], &'static str);
 
-const FIXED: &str = "what is constant has one value, and requests always have it";
-const STORED: &str = "a write-only value is not stored, so nothing is kept or compared";
-const TEXT: &str = "what is one text has neither elements nor forms";
+const FIXED: &str = "a constant has one value, which is always sent";
+const STORED: &str = "a write-only value is not stored, so it cannot be kept or compared";
+const TEXT: &str = "an attribute of this type has no elements, variants or nested attributes";
 const SINGLE: Says = One(&["json", "dynamic", "string", "number", "integer", "bool"]);
-const EXTRA: &str = "the API does not have an extra attribute";
+const EXTRA: &str = "an `extra` attribute does not exist in the API";
 
 const ATTRIBUTE: &[Rule] = &[
     (
         &[("rename_from", Anything), ("from", Anything)],
-        "both name the property",
+        "both name the API property",
     ),
     (
         &[("rename_from", Anything), ("rename", Anything)],
@@ -59,19 +59,19 @@ const ATTRIBUTE: &[Rule] = &[
     (&[("const", Anything), ("volatile", True)], FIXED),
     (
         &[("required", True), ("optional", True)],
-        "a configuration either must have it or may leave it out",
+        "an attribute is either required or optional",
     ),
     (
         &[("required", True), ("computed", True)],
-        "what a configuration must have is not chosen by the API",
+        "the API does not set a required attribute",
     ),
     (
         &[("required", True), ("default", Anything)],
-        "what must be configured needs no default",
+        "a required attribute never uses a default",
     ),
     (
         &[("required", True), ("clear", Anything)],
-        "what must be configured is never removed",
+        "a required attribute cannot be removed from the configuration",
     ),
     (
         &[
@@ -79,12 +79,11 @@ const ATTRIBUTE: &[Rule] = &[
             ("default", Anything),
             ("optional", NotTrue),
         ],
-        "what only the API sets has no default of the provider's; `optional: true` beside them \
-         lets it be configured",
+        "a computed attribute can have a default only with `optional: true`",
     ),
     (
         &[("computed", True), ("replace", True), ("optional", NotTrue)],
-        "nobody sets it, so its change cannot replace the object",
+        "a read-only attribute cannot force replacement",
     ),
     (
         &[
@@ -92,18 +91,18 @@ const ATTRIBUTE: &[Rule] = &[
             ("clear", Anything),
             ("optional", NotTrue),
         ],
-        "nobody sets it, so nobody removes it",
+        "a read-only attribute cannot be cleared",
     ),
     (
         &[
             ("default", Anything),
             ("clear", One(&["send_null", "send_empty"])),
         ],
-        "when it is removed, its default counts",
+        "an attribute that is removed from the configuration takes its default",
     ),
     (
         &[("stable", True), ("volatile", True)],
-        "an update either leaves it as it is or changes it",
+        "a computed value either survives updates or may change with them",
     ),
     (&[("write_only", True), ("computed", True)], STORED),
     (&[("write_only", True), ("default", Anything)], STORED),
@@ -115,7 +114,8 @@ const ATTRIBUTE: &[Rule] = &[
     (&[("write_only", True), ("own", One(&["listed"]))], STORED),
     (
         &[("write_only", True), ("replace", True)],
-        "a write-only value is not stored, so no change of it is seen; `version` makes them visible",
+        "a write-only value is not stored, so Terraform detects its changes only through a \
+         `version` attribute",
     ),
     (&[("type", SINGLE), ("order", Anything)], TEXT),
     (&[("type", SINGLE), ("own", One(&["listed"]))], TEXT),
@@ -126,62 +126,62 @@ const ATTRIBUTE: &[Rule] = &[
 const RESOURCE: &[Rule] = &[
     (
         &[("skip", Listed("update")), ("update", Anything)],
-        "a call that is skipped is never made",
+        "a skipped operation is never called",
     ),
     (
         &[("skip", Listed("delete")), ("delete", Anything)],
-        "a call that is skipped is never made",
+        "a skipped operation is never called",
     ),
     (
         &[("skip", Listed("delete")), ("on_destroy", One(&["delete"]))],
-        "without the call, nothing is deleted",
+        "the object cannot be deleted without the delete operation",
     ),
     (
         &[
             ("delete", Anything),
             ("on_destroy", One(&["forget", "error"])),
         ],
-        "the call would never be made",
+        "the delete operation would never be called",
     ),
     (
         &[("delete", Anything), ("on_destroy", Object)],
-        "what is reset is not deleted, so the call would never be made",
+        "an object that is reset is not deleted, so the operation would never be called",
     ),
     (
         &[("protect", True), ("on_destroy", One(&["error"]))],
-        "a plan that destroys the object is refused in any case",
+        "`on_destroy: error` already rejects every plan that destroys the object",
     ),
 ];
 
 const OPERATION: &[Rule] = &[
     (
         &[("call", Anything), ("list", Anything)],
-        "the object is read by a call of its own or found in a list",
+        "the object is read either by its own operation or from a list",
     ),
     (
         &[("call", Anything), ("where", Anything)],
-        "only in a list there is something to be found by it",
+        "`where` selects an element of `list`",
     ),
     (
         &[("body", One(&["none"])), ("wrap", Anything)],
-        "without a body, nothing is wrapped",
+        "there is no request body to wrap",
     ),
     (
         &[("body", One(&["none"])), ("mask", Anything)],
-        "without a body, nothing changes",
+        "there is no request body for the mask to describe",
     ),
     (
         &[("body", One(&["json_patch"])), ("mask", Anything)],
-        "the commands say themselves what changes",
+        "a JSON Patch already names the changed properties",
     ),
 ];
 
 const PROVIDER: &[Rule] = &[(
     &[("endpoint", Anything), ("server", Object)],
-    "both say where the API is; `server: {url: …}` can say more",
+    "`endpoint` is short for `server: {url: …}`",
 )];
 
-const LOGIN: &str = "a login is a call of its own and not one of OAuth 2";
+const LOGIN: &str = "a login operation does not use OAuth 2 settings";
 const SIGN_IN: &[Rule] = &[
     (&[("call", Anything), ("flow", Anything)], LOGIN),
     (&[("call", Anything), ("token_url", Anything)], LOGIN),
@@ -214,7 +214,7 @@ impl Reader<'_> {
                 self.contradiction((said[0].0, said[1].0), because, at);
             }
         }
-        let nothing_else = "what is ignored is not there, so nothing can be said of it";
+        let nothing_else = "an ignored entry takes no other settings";
         let beside: &[&str] = match words {
             Words::Attribute => &["ignore", "from", "const"],
             Words::SignIn => &["ignore", "scheme"],
@@ -230,7 +230,7 @@ impl Reader<'_> {
             }
         }
         if words.is_attribute() && tree.get("const").is_some() {
-            let because = "`hide: true` beside `const` sends the value and does not show it";
+            let because = "an ignored attribute is not sent, unlike a `const` with `hide: true`";
             self.contradiction(("ignore", "const"), because, at);
         }
     }
@@ -246,8 +246,8 @@ impl Reader<'_> {
                 Code::MappingContradiction,
                 format!("`{one}` and `{other}` contradict each other: {because}"),
             )
-            .at(&at.child(one), "this says one thing")
-            .at(&at.child(other), "and this another")
+            .at(&at.child(one), "set here")
+            .at(&at.child(other), "conflicts with this")
             .help(format!("remove `{one}` or `{other}`")),
         );
     }
@@ -261,7 +261,7 @@ impl Reader<'_> {
             self.tell(
                 Diagnostic::error(
                     Code::MappingContradiction,
-                    format!("`{key}` says nothing without `{other}`"),
+                    format!("`{key}` has no effect without `{other}`"),
                 )
                 .at(&at.child(key), "")
                 .help(format!("add `{other}`, or remove `{key}`")),

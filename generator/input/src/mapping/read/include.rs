@@ -62,7 +62,7 @@ impl Files<'_> {
         if let Some(other @ (FileType::OPENAPI | FileType::OVERLAY)) = FileType::of(&file) {
             let error = Diagnostic::error(
                 Code::MappingFile,
-                format!("this is {}, not a mapping", other.name),
+                format!("this file is {}, not a mapping", other.name),
             );
             return self.reader.tell(error.at_value(&at, "").help(other.help));
         }
@@ -72,9 +72,9 @@ impl Files<'_> {
         for message in self.sources.repeated(number, |key| {
             Diagnostic::error(
                 Code::MappingKey,
-                format!("the key `{key}` stands twice in one object of the mapping"),
+                format!("the key `{key}` is duplicated in the mapping"),
             )
-            .help("put both entries together, or remove one")
+            .help("merge the two entries, or remove one")
         }) {
             self.reader.tell(message);
         }
@@ -151,7 +151,7 @@ impl Files<'_> {
             self.refuse(
                 pattern,
                 why,
-                "paths start at this file and must stay inside the main mapping's folder",
+                "write a path relative to this file that stays inside the main mapping's folder",
             );
             Vec::new()
         })

@@ -50,7 +50,7 @@ impl Reader<'_> {
         wanted: &str,
     ) -> Vec<Placed<String>> {
         let mut places = Vec::new();
-        let list = format!("a list, of which each element is {wanted}");
+        let list = format!("a list in which each element is {wanted}");
         for (index, element) in self.elements_of(tree, at, &list).iter().enumerate() {
             let position = at.child(&index.to_string());
             match element.as_str() {

@@ -17,7 +17,7 @@ const CONNECTION: [&str; 6] = [
 /// What is filled in where a header of the provider has it in braces.
 const FILLED: [&str; 2] = ["version", "terraform_version"];
 
-const HEADER: &str = "the name of a header: letters, digits and hyphens";
+const HEADER: &str = "a valid header name; use letters, digits and hyphens";
 
 impl Reader<'_> {
     /// Headers and their values.
@@ -28,11 +28,11 @@ impl Reader<'_> {
             if !is_token(name) {
                 self.wrong(&place, &Tree::String(name.as_str().into()), HEADER);
             } else if CONNECTION.contains(&name.to_ascii_lowercase().as_str()) {
-                let wanted = "a header of the API; the connection itself sets this one";
+                let wanted = "left to the HTTP client; remove this header";
                 self.wrong(&place, &Tree::String(name.as_str().into()), wanted);
             }
             if value.chars().any(char::is_control) {
-                let wanted = "a text of one line without control characters";
+                let wanted = "a single-line string without control characters";
                 self.wrong(&place, &Tree::String(value.as_str().into()), wanted);
             }
         }
@@ -55,7 +55,7 @@ impl Reader<'_> {
                 parts.find(|(inner, _)| crate::naming::is_legal(inner) && !FILLED.contains(inner));
             if unknown.is_some() {
                 let wanted =
-                    "a text, in which only `{version}` and `{terraform_version}` are filled in";
+                    "a string whose only placeholders are `{version}` and `{terraform_version}`";
                 self.wrong(
                     &at.child(name),
                     &Tree::String(value.as_str().into()),
@@ -72,8 +72,8 @@ impl Reader<'_> {
         for (name, value) in &cookies {
             let breaks = |c: char| c.is_control() || matches!(c, ';' | ',' | '"' | '\\' | ' ');
             if !is_token(name) || value.contains(breaks) {
-                let wanted = "a cookie: a name of letters, digits and hyphens, and a value without \
-                              spaces, quotes, commas, semicolons and backslashes";
+                let wanted = "a valid cookie; use letters, digits and hyphens in the name, and \
+                 no spaces, quotes, commas, semicolons or backslashes in the value";
                 let found = Tree::String(format!("{name}={value}").into());
                 self.wrong(&at.child(name), &found, wanted);
             }
@@ -88,7 +88,7 @@ impl Reader<'_> {
             return Some(name.to_owned());
         }
         let found = Tree::String(format!("header:{name}").into());
-        self.wrong(at, &found, "`header:NAME` with the name of a header");
+        self.wrong(at, &found, "`header:NAME` with a valid header name");
         None
     }
 
@@ -101,7 +101,8 @@ impl Reader<'_> {
                 .bytes()
                 .all(|byte| byte.is_ascii_alphanumeric() || byte == b'_');
         if !legal {
-            let wanted = "the name of an environment variable: letters, digits and underscores";
+            let wanted = "the name of an environment variable; use letters, digits and \
+             underscores, and no leading digit";
             self.wrong(at, tree, wanted);
         }
         legal.then_some(name)
@@ -114,8 +115,8 @@ impl Reader<'_> {
         if is_address(&text) {
             return Some(text);
         }
-        let wanted = "an address such as `https://api.example/v2`, without query, spaces and the \
-                      like, in which `{…}` are variables";
+        let wanted = "a URL such as `https://api.example/v2`; leave out any query, credentials \
+         and spaces, and write variables as `{name}`";
         self.wrong(at, tree, wanted);
         None
     }
@@ -127,8 +128,7 @@ impl Reader<'_> {
         if is_address(before) && !text.contains(|c: char| c.is_whitespace() || c.is_control()) {
             return Some(text);
         }
-        let wanted = "an address such as `https://login.example/token`, or a path on the host of \
-                      the API";
+        let wanted = "a URL such as `https://login.example/token`, or a path on the API's host";
         self.wrong(at, tree, wanted);
         None
     }
@@ -139,7 +139,7 @@ impl Reader<'_> {
         if !text.chars().any(char::is_control) {
             return Some(text);
         }
-        self.wrong(at, tree, "a text of one line without control characters");
+        self.wrong(at, tree, "a single-line string without control characters");
         None
     }
 
@@ -162,7 +162,7 @@ impl Reader<'_> {
             _ => false,
         };
         if !is_legal {
-            let wanted = "the namespace and the name of the provider in a registry: `acme/kiosk`";
+            let wanted = "a provider source address such as `acme/kiosk`";
             self.wrong(at, tree, wanted);
         }
         is_legal.then_some(text)

@@ -34,7 +34,7 @@ pub struct EphemeralMapping {
 }
 
 const NAME: &str = "a name of lower-case letters, digits and underscores";
-const CALL: &str = "a call such as `POST /drinks/{id}/stir`, or an object with `call`";
+const CALL: &str = "an operation such as `POST /drinks/{id}/stir`, or an object with `call`";
 
 impl Reader<'_> {
     /// The entries of an object whose keys are names.
@@ -44,7 +44,7 @@ impl Reader<'_> {
         at: &Position,
     ) -> Vec<(String, &'t Tree, Position)> {
         if !matches!(tree, Tree::Object(_) | Tree::Null) {
-            self.wrong(at, tree, "an object with an entry for each");
+            self.wrong(at, tree, "an object with an entry for each name");
         }
         let mut entries = Vec::new();
         for (name, value) in tree.members() {
@@ -80,16 +80,16 @@ impl Reader<'_> {
                 "wait" => waits = self.waits(value, &place).unwrap_or_default(),
                 "attributes" => about.attributes = self.attributes(value, &place),
                 "timeout" => timeout = self.seconds(value, &place),
-                _ => tell = Some(self.places(value, &place, "the place of a value in the answer")),
+                _ => tell = Some(self.places(value, &place, "the path of a response property")),
             }
         }
         for wait in &waits {
             let tracked = [LifeStep::Create, LifeStep::Update, LifeStep::Delete];
             let of_object = matches!(wait.value.sign, Sign::Attribute(_) | Sign::Gone);
             if of_object || wait.value.after != tracked {
-                let wanted = "an object with `operation`, whose `url` may be the path of an object \
-                              that shows what was done; an action has no state of its own, and \
-                              nothing comes `after` it";
+                let wanted = "an object with `operation` and without `field` or `after`, \
+                 because an action has no state; to poll an object, set `operation.url` to its \
+                 path";
                 self.wrong(&wait.position, tree, wanted);
                 return None;
             }
@@ -159,7 +159,12 @@ impl Reader<'_> {
             }
         }
         let Some(open) = open else {
-            self.wrong(at, tree, "an object with `open`, the call that obtains it");
+            self.wrong(
+                at,
+                tree,
+                "an object with `open`, the operation that obtains the \
+             ephemeral resource",
+            );
             return None;
         };
         Some(EphemeralMapping {

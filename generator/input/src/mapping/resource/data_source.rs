@@ -37,7 +37,7 @@ impl Reader<'_> {
             self.wrong(
                 at,
                 tree,
-                "a call such as `GET /weather`, or an object with `call`",
+                "an operation such as `GET /weather`, or an object with `call`",
             );
         }
         if let Some(attributes) = tree.get("attributes") {
@@ -84,16 +84,12 @@ impl Reader<'_> {
             for (index, name) in names.iter().enumerate() {
                 if names[..index].iter().any(|other| other.value == name.value) {
                     let found = Tree::String(name.value.as_str().into());
-                    self.wrong(
-                        &name.position,
-                        &found,
-                        "a name that the list does not have yet",
-                    );
+                    self.wrong(&name.position, &found, "unique; remove the duplicate");
                 }
             }
             let empty = names.is_empty() && key == "by";
             if !matches!(value, Tree::Array(_)) || empty {
-                self.wrong(&place, value, "a list of names of attributes");
+                self.wrong(&place, value, "a list of attribute names");
                 continue;
             }
             lookups = Lookups::By(names);

@@ -26,7 +26,7 @@ impl Reader<'_> {
         let mut values = BTreeMap::new();
         for (_, value, place) in self.members(tree, at, &keys::RESET) {
             if value.members().is_empty() {
-                self.wrong(&place, value, "an object with the values by attribute");
+                self.wrong(&place, value, "a map from attributes to values");
             }
             let members = value.members().iter();
             values.extend(members.map(|(name, value)| (name.to_string(), literal(value))));
@@ -38,7 +38,7 @@ impl Reader<'_> {
     pub(crate) fn gone(&mut self, tree: &Tree, at: &Position) -> Vec<Gone> {
         let mut gone = Vec::new();
         if tree.elements().is_empty() {
-            self.wrong(at, tree, "a list of statuses such as `[404, 410]`");
+            self.wrong(at, tree, "a list of HTTP statuses such as `[404, 410]`");
         }
         for (index, element) in tree.elements().iter().enumerate() {
             let place = at.child(&index.to_string());
@@ -63,8 +63,8 @@ impl Reader<'_> {
                 _ => found.status = self.status(element, &place),
             }
             if found.status / 100 == 2 && found.body.is_empty() {
-                let wanted = "an error's status; `{status: 200, body: …}` says which answers of a \
-                              success mean that there is nothing";
+                let wanted = "an error status, or have a `body`; write `{status: 200, body: …}` \
+                 to specify which successful responses mean that the object does not exist";
                 self.wrong(&place, element, wanted);
             }
             if found.status != 0 {
@@ -82,7 +82,7 @@ impl Reader<'_> {
         match status.filter(|status| (200..600).contains(status)) {
             Some(status) => status,
             None => {
-                self.wrong(at, tree, "a status from 200 to 599");
+                self.wrong(at, tree, "an HTTP status from 200 to 599");
                 0
             }
         }
@@ -110,7 +110,7 @@ impl Reader<'_> {
                                 }
                                 Tree::Boolean(value) => sign.values.push(value.to_string()),
                                 other => {
-                                    self.wrong(&place.child(&index.to_string()), other, "a text");
+                                    self.wrong(&place.child(&index.to_string()), other, "a scalar");
                                 }
                             }
                         }

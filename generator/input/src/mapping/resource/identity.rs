@@ -25,7 +25,7 @@ pub enum Id {
 }
 
 const ID: &str = "the name of an attribute, a list of names, `header:NAME`, or a JSON pointer into the \
-                  answer to the create such as `/data/id`";
+                  create response such as `/data/id`";
 
 impl Reader<'_> {
     pub(crate) fn identity(

@@ -9,7 +9,7 @@ impl Reader<'_> {
     pub(crate) fn lock(&mut self, tree: &Tree, at: &Position) -> Option<Placed<String>> {
         let text = tree.as_str().filter(|text| is_template(text));
         if text.is_none() {
-            let wanted = "a text such as `stand/{stand}`, with the names of attributes in braces";
+            let wanted = "a string such as `stand/{stand}`, with attribute names in braces";
             self.wrong(at, tree, wanted);
         }
         text.map(|text| Placed {

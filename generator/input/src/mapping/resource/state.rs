@@ -33,7 +33,11 @@ impl Reader<'_> {
     ) {
         match key {
             "import" => {
-                state.import = self.one_or_more(tree, at, "a format in quotes: `\"{stand}/{id}\"`");
+                state.import = self.one_or_more(
+                    tree,
+                    at,
+                    "an import ID format in quotes, such as `\"{stand}/{id}\"`",
+                );
             }
             "identity" => state.identity = self.one_or_more(tree, at, "the name of an attribute"),
             "moved_from" => {
@@ -116,12 +120,15 @@ fn paired(key: &str, path: &str, to: &str) -> Result<Migration, &'static str> {
                 Some((_, "int")) => Ok(Migration::ToInteger(from)),
                 Some((_, "number")) => Ok(Migration::ToNumber(from)),
                 Some((_, "bool")) => Ok(Migration::ToBoolean(from)),
-                _ => {
-                    Err("a conversion among `string`, `int`, `number` and `bool`: `string_to_int`")
-                }
+                _ => Err(
+                    "a conversion such as `string_to_int`; convert between `string`, `int`, \
+                     `number` and `bool`",
+                ),
             };
         }
-        ("rename", _) if !naming::is_legal(to) => return Err("one name; `move` takes a path"),
+        ("rename", _) if !naming::is_legal(to) => {
+            return Err("renamed to a plain attribute name; use `move` for a path");
+        }
         ("rename", Some((parent, _))) => format!("{parent}.{to}"),
         _ if to.is_empty() => return Err(PATH),
         _ => to.to_owned(),

@@ -42,7 +42,7 @@ pub fn finish(api: &mut Api, documents: &[Document], sink: &mut Sink) {
             sink.push(
                 Diagnostic::error(
                     Code::Conflict,
-                    format!("`{}` stands in two documents", a.call()),
+                    format!("`{}` is defined in two documents", a.call()),
                 )
                 .at(&b.position, "here")
                 .at(&a.position, "and here")

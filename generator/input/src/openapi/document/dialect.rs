@@ -48,10 +48,10 @@ pub fn recognise(sources: &Sources, file: usize, sink: &mut Sink) -> Option<Dial
         sink.push(
             Diagnostic::error(
                 Code::NotOpenApi,
-                format!("version `{version}` of OpenAPI is not known"),
+                format!("OpenAPI version `{version}` is not supported"),
             )
             .at_value(&root.child(key), "stated here")
-            .help("versions 2.0, 3.0, 3.1 and 3.2 are read"),
+            .help("use a document of version 2.0, 3.0, 3.1 or 3.2"),
         );
     }
     dialect
@@ -78,7 +78,7 @@ fn not_openapi(source: &SourceFile, root: &Position) -> Diagnostic {
         ),
         None => (
             "this is not an OpenAPI document".to_owned(),
-            "the first lines should say `openapi: 3.1.0` or `swagger: \"2.0\"`",
+            "pass a document with the top-level field `openapi: 3.1.0` or `swagger: \"2.0\"`",
         ),
     };
     Diagnostic::error(Code::NotOpenApi, message)

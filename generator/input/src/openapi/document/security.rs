@@ -81,7 +81,7 @@ pub fn read(api: &Api, sink: &mut Sink) -> Schemes {
         let Some(resolved) = crate::openapi::reference::resolve_or_report(
             api,
             &position,
-            "this security scheme is left out",
+            "this security scheme is skipped",
             sink,
         ) else {
             continue;
@@ -125,10 +125,10 @@ pub(crate) fn add(
             sink.push(
                 Diagnostic::note(
                     Code::Conflict,
-                    format!("two documents mean different things by the security scheme `{name}`"),
+                    format!("two documents define the security scheme `{name}` differently"),
                 )
-                .at(place, format!("this one is `{own}`"))
-                .help(format!("a mapping names it so: `scheme: {own}`")),
+                .at(place, format!("this one is renamed to `{own}`"))
+                .help(format!("refer to it in the mapping as `scheme: {own}`")),
             );
             renamed.insert(name.clone(), own.clone());
         }
@@ -155,12 +155,12 @@ fn scheme(node: &Tree) -> SecurityScheme {
         ("oauth2" | "openIdConnect", _) => SecurityScheme::OAuth(flows(node)),
         ("mutualTLS", _) => SecurityScheme::Certificate,
         _ if !matches!(node, Tree::Object(_)) => {
-            SecurityScheme::Other("it is no object".to_owned())
+            SecurityScheme::Other("it is not an object".to_owned())
         }
         ("", _) => SecurityScheme::Other("it has no `type`".to_owned()),
         ("http", "") => SecurityScheme::Other("it has no `scheme`".to_owned()),
         ("http", other) => SecurityScheme::Other(format!("`{other}` is not supported")),
-        (other, _) => SecurityScheme::Other(format!("there is no type `{other}`")),
+        (other, _) => SecurityScheme::Other(format!("its type `{other}` is unknown")),
     }
 }
 

@@ -137,10 +137,12 @@ fn of_2(file: usize, root: &Tree, host: &str, sink: &mut Sink) -> String {
         sink.push(
             Diagnostic::warning(
                 Code::Malformed,
-                format!("a provider does not speak `{first}`"),
+                format!("the URL scheme `{first}` is not supported"),
             )
-            .at(&root_of(file).child("schemes"), "`https` is taken instead")
-            .help("name `https` or `http`, or say where the API is: `provider: {endpoint: …}`"),
+            .at(&root_of(file).child("schemes"), "`https` is used instead")
+            .help(
+                "list `https` or `http`, or set the URL in the mapping: `provider: {endpoint: …}`",
+            ),
         );
     }
     match named("http") && !named("https") {
@@ -150,10 +152,10 @@ fn of_2(file: usize, root: &Tree, host: &str, sink: &mut Sink) -> String {
 }
 
 fn odd(place: &Position) -> Diagnostic {
-    let message = "this address has characters that no address has";
+    let message = "the server URL contains invalid characters";
     Diagnostic::warning(Code::Malformed, message)
         .at_value(place, "not used")
-        .help("correct it; write each variable as `{name}`")
+        .help("remove spaces and special characters, and write each variable as `{name}`")
 }
 
 /// Tells of addresses in `servers` of the document, a path or an operation that nothing can be sent to.
@@ -172,11 +174,11 @@ pub fn tell(position: &Position, node: &Tree, sink: &mut Sink) {
         if !server.is_address() {
             sink.push(odd(&place));
         } else if let Some(scheme) = other {
-            let message = format!("a provider does not speak `{scheme}`");
+            let message = format!("the URL scheme `{scheme}` is not supported");
             sink.push(
                 Diagnostic::warning(Code::Malformed, message)
                     .at_value(&place, "not used")
-                    .help("name an address that begins with `https://`"),
+                    .help("use a URL that begins with `https://`"),
             );
         }
     }

@@ -51,14 +51,11 @@ pub(crate) fn tell(sources: &Sources, file: usize, sink: &mut Sink) {
             count => format!("`{name}` ({count} times)"),
         })
         .collect();
-    let message = format!(
-        "these additions of OpenAPI 3.2 are not read: {}",
-        names.join(", ")
-    );
+    let message = format!("these OpenAPI 3.2 fields are ignored: {}", names.join(", "));
     sink.push(
         Diagnostic::note(Code::Unread, message)
-            .at(first, "the first of them")
-            .help("everything else of the document is; a provider needs none of these"),
+            .at(first, "first used here")
+            .help("no change is needed: the rest of the document is used"),
     );
 }
 

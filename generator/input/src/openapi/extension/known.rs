@@ -179,10 +179,10 @@ impl Wanted {
     pub fn words(self) -> String {
         match self {
             Wanted::Flag => "`true` or `false`".to_owned(),
-            Wanted::Text => "a text with letters or digits".to_owned(),
+            Wanted::Text => "a string with letters or digits".to_owned(),
             Wanted::OneOf(words) => format!("one of `{}`", words.join("`, `")),
             Wanted::SomeOf(words) => format!("a list of `{}`", words.join("`, `")),
-            Wanted::TextOrTexts => "a text, or a list of texts".to_owned(),
+            Wanted::TextOrTexts => "a string or a list of strings".to_owned(),
         }
     }
 }

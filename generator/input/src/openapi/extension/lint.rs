@@ -47,13 +47,13 @@ pub fn tell(sources: &Sources, files: &[usize], families: &Families, sink: &mut 
         number => format!(" and {number} more"),
     };
     let message = format!(
-        "of the extensions listed in the mapping, these have no effect: {}{more}",
+        "these vendor extensions have no effect, although the mapping enables their family: {}{more}",
         names.join(", ")
     );
     sink.push(
         Diagnostic::note(Code::Unread, message)
-            .at(first, "the first of them")
-            .help("say it in the mapping, under the resource or the attribute"),
+            .at(first, "first used here")
+            .help("set the equivalent mapping key on the resource or attribute"),
     );
 }
 
@@ -66,11 +66,11 @@ fn collect(families: &Families, node: &Tree, position: &Position, found: &mut Fo
                 entry.or_insert_with(|| (0, place())).0 += 1;
             } else if let Some(wanted) = known::wanted(name).filter(|wanted| !wanted.admits(value))
             {
-                let message = format!("`{name}` is {}", wanted.words());
+                let message = format!("`{name}` must be {}", wanted.words());
                 found.wrong.push(
                     Diagnostic::warning(Code::Malformed, message)
                         .at_value(&place(), "has no effect")
-                        .help("correct it, or say it in the mapping"),
+                        .help("correct the value, or set the equivalent mapping key"),
                 );
             }
         } else if matches!(value, Tree::Object(_) | Tree::Array(_)) && !is_data(name) {

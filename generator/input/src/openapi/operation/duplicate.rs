@@ -33,10 +33,10 @@ impl Declared {
         differ.then(|| {
             Diagnostic::warning(
                 Code::Conflict,
-                format!("the parameter `{name}` is declared twice, and not alike"),
+                format!("the parameter `{name}` has two different declarations"),
             )
             .at(&second.place, "not used")
-            .at(&self.place, "this one counts")
+            .at(&self.place, "this one is used")
             .help("remove one of the two")
         })
     }

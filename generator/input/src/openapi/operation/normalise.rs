@@ -51,7 +51,7 @@ pub fn operation(
         for index in 0..list.len() {
             let written = owner.child("parameters").child(&index.to_string());
             let resolved =
-                reference::resolve_or_report(api, &written, "this parameter is left out", sink);
+                reference::resolve_or_report(api, &written, "this parameter is skipped", sink);
             parameters.extend(resolved.map(|resolved| (written, resolved)));
         }
     }
@@ -133,7 +133,7 @@ pub fn operation(
                 }));
             }
             "querystring" => sink.push(style::whole_query(&place, &name, required)),
-            _ => sink.push(style::misplaced(&place, &location)),
+            _ => sink.push(style::misplaced(&place, &name, &location)),
         }
     }
     if let (Some(_), Some(field)) = (&body_at, &form) {

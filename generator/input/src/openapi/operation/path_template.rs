@@ -43,13 +43,13 @@ pub fn apart(path: &str, position: &Position, sink: &mut Sink) -> Apart {
         sink.push(
             Diagnostic::warning(
                 Code::Malformed,
-                format!("`{{{name}}}` stands more than once in this path"),
+                format!("`{{{name}}}` appears more than once in the path `{path}`"),
             )
             .at(
                 position,
-                format!("taken for two values: `{own}` and `{name}`"),
+                format!("treated as two parameters: `{own}` and `{name}`"),
             )
-            .help("give each parameter of the path a name of its own"),
+            .help("give each path parameter a unique name"),
         );
     }
     apart

@@ -98,7 +98,7 @@ pub fn is_unwritten(api: &Api, media: &str, schema: &Position) -> bool {
 pub fn unwritten(place: &Position, name: &str, media: &str, required: bool) -> Diagnostic {
     left_out(
         place,
-        &format!("the value of `{name}` is `{media}`, and only JSON is written into a parameter"),
+        &format!("parameter `{name}` has the media type `{media}`, but only JSON is supported"),
         required,
     )
 }
@@ -107,7 +107,7 @@ pub fn unwritten(place: &Position, name: &str, media: &str, required: bool) -> D
 pub fn whole_query(place: &Position, name: &str, required: bool) -> Diagnostic {
     left_out(
         place,
-        &format!("`{name}` is the whole query string, which is not supported as one parameter"),
+        &format!("parameter `{name}` is `in: querystring`, which is not supported"),
         required,
     )
 }
@@ -116,13 +116,13 @@ fn left_out(place: &Position, message: &str, required: bool) -> Diagnostic {
     let told = match required {
         true => Diagnostic::warning(
             Code::Unread,
-            format!("{message}: the call is sent without it, although it is required"),
+            format!("{message}: the request is sent without it, although it is required"),
         ),
         false => Diagnostic::note(Code::Unread, message),
     };
     told.at(place, "not used").help(
-        "let an overlay describe it as parameters with `in: query` and a `schema`, or write what is \
-         always sent in the mapping: `query: {NAME: VALUE}` of the call",
+        "use an overlay to declare parameters with `in: query` and a `schema`, or send \
+         constants with `query: {NAME: VALUE}` on the operation in the mapping",
     )
 }
 
@@ -130,27 +130,27 @@ fn left_out(place: &Position, message: &str, required: bool) -> Diagnostic {
 pub fn second_body(place: &Position) -> Diagnostic {
     Diagnostic::warning(
         Code::Malformed,
-        "an operation has one body, and this is one more",
+        "this operation has more than one `in: body` parameter",
     )
     .at(place, "not used")
-    .help("put both together, with an overlay if the document is not yours")
+    .help("merge them into one, with an overlay if the document is not yours")
 }
 
 /// Tells of fields of a form beside a body, in 2.0.
 pub fn form_beside_body(place: &Position) -> Diagnostic {
     Diagnostic::warning(
         Code::Malformed,
-        "an operation has a body or a form, not both",
+        "this operation has both `in: body` and `in: formData` parameters",
     )
-    .at(place, "not used, as all of the form")
-    .help("remove the body, or put the fields of the form into it")
+    .at(place, "no `formData` parameter is used")
+    .help("remove the body parameter, or move the form fields into its schema")
 }
 
 /// Tells of a parameter that stands nowhere.
-pub fn misplaced(position: &Position, location: &str) -> Diagnostic {
+pub fn misplaced(position: &Position, name: &str, location: &str) -> Diagnostic {
     let message = match location {
-        "" => "this parameter does not say where it stands".to_owned(),
-        other => format!("no parameter stands in `{other}`"),
+        "" => format!("parameter `{name}` is missing the required field `in`"),
+        other => format!("parameter `{name}` has the unknown location `in: {other}`"),
     };
     Diagnostic::warning(Code::Malformed, message)
         .at(position, "not used")
@@ -174,14 +174,14 @@ pub fn impossible_key(position: &Position, name: &str, location: &str) -> Option
         "header" if CONNECTION.contains(&name.to_ascii_lowercase().as_str()) => Some(
             Diagnostic::warning(
                 Code::Malformed,
-                format!("the header `{name}` belongs to the connection, so no key stands there"),
+                format!("the header `{name}` is set by the HTTP client and cannot carry an API key"),
             )
             .at_value(&at, "not used")
-            .help("name the header of the API, with an overlay if the document is not yours"),
+            .help("name the header that the API expects, with an overlay if the document is not yours"),
         ),
         "header" | "query" | "cookie" => impossible(&at, name, location),
         _ => Some(
-            Diagnostic::warning(Code::Malformed, "this key does not say where it stands")
+            Diagnostic::warning(Code::Malformed, "this `apiKey` security scheme has no valid `in` field")
                 .at(position, "not used")
                 .help("write `in: header`, `query` or `cookie`"),
         ),
@@ -194,14 +194,14 @@ pub fn impossible(position: &Position, name: &str, location: &str) -> Option<Dia
     let in_token = |c: char| c.is_ascii_alphanumeric() || "!#$%&'*+-.^_`|~".contains(c);
     let (message, help) = match location {
         _ if name.is_empty() => (
-            "this parameter has no name".to_owned(),
-            "write `name: …`, as a text",
+            "this parameter is missing the required field `name`".to_owned(),
+            "add `name` with a string value",
         ),
         "header" | "cookie" if !name.chars().all(in_token) => (
-            format!("no {location} can be called `{name}`"),
+            format!("`{name}` is not a valid {location} name"),
             match location {
-                "header" => "names of headers have letters, digits and hyphens",
-                _ => "names of cookies have letters, digits, hyphens and underscores",
+                "header" => "use only letters, digits and hyphens",
+                _ => "use only letters, digits, hyphens and underscores",
             },
         ),
         _ => return None,

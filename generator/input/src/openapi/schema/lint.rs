@@ -76,7 +76,7 @@ impl Written {
         match self {
             Self::List => "a list",
             Self::Object => "an object",
-            Self::Text => "a text",
+            Self::Text => "a string",
             Self::Number => "a number",
             Self::Flag => "true or false",
             Self::Schema => "a schema",
@@ -98,16 +98,16 @@ pub(crate) fn keywords(position: &Position, node: &Tree, told: &mut Vec<Diagnost
         }
         let help = match (keyword, value) {
             ("required", Tree::Boolean(_)) => {
-                "list the names of required properties in the object around this one"
+                "list the names of required properties in the parent object's `required`"
             }
-            _ => "correct it; everything else of the schema is read",
+            _ => "correct or remove the keyword; the rest of the schema is used",
         };
         told.push(
             Diagnostic::warning(
                 Code::Malformed,
-                format!("`{keyword}` should be {}", written.words()),
+                format!("`{keyword}` must be {}", written.words()),
             )
-            .at_value(&position.child(keyword), "not read")
+            .at_value(&position.child(keyword), "ignored")
             .help(help),
         );
     }
@@ -149,9 +149,9 @@ pub(crate) fn schema(api: &Api, position: &Position, node: &Tree) {
         api.found.borrow_mut().push(
             Diagnostic::warning(
                 Code::Malformed,
-                format!("a schema is wanted here, and this is {}", node.kind()),
+                format!("expected a schema, found {}", node.kind()),
             )
-            .at_value(position, "taken for any JSON value")
+            .at_value(position, "read as any JSON value")
             .help("write an object with a `type`, or a `$ref`"),
         );
     }
@@ -165,12 +165,12 @@ pub(crate) fn schema(api: &Api, position: &Position, node: &Tree) {
             Diagnostic::note(
                 Code::Unread,
                 format!(
-                    "nothing reads `{}` beside `$ref` before OpenAPI 3.1",
+                    "keywords beside `$ref` are ignored before OpenAPI 3.1: `{}`",
                     lost.join("`, `")
                 ),
             )
-            .at(&position.child(first), "not read")
-            .help("put both into an `allOf`, or make the document one of 3.1"),
+            .at(&position.child(first), "ignored")
+            .help("combine them with the `$ref` in an `allOf`, or upgrade the document to OpenAPI 3.1"),
         );
     }
 }
@@ -186,14 +186,14 @@ pub(crate) fn target(api: &Api, position: &Position, node: &Tree, target: &Posit
     api.found.borrow_mut().push(
         Diagnostic::warning(
             Code::Malformed,
-            format!("a schema is wanted here, and this leads to {what}"),
+            format!("expected a schema, but the reference points to {what}"),
         )
         .at_value(
             &position.child(word.unwrap_or("$ref")),
-            "taken for any JSON value",
+            "read as any JSON value",
         )
         .at(target, "")
-        .help("refer to a schema, as `#/components/schemas/NAME`"),
+        .help("refer to a schema, such as `#/components/schemas/NAME`"),
     );
 }
 
@@ -210,11 +210,11 @@ pub(crate) fn types(position: &Position, node: &Tree, told: &mut Vec<Diagnostic>
         }
         let help = match surely(TYPES, name) {
             Some(known) => format!("did you mean `{known}`?"),
-            None => format!("known types are `{}`", TYPES.join("`, `")),
+            None => format!("use one of `{}`", TYPES.join("`, `")),
         };
         told.push(
-            Diagnostic::warning(Code::Malformed, format!("there is no type `{name}`"))
-                .at_value(&position.child("type"), "taken for any JSON value")
+            Diagnostic::warning(Code::Malformed, format!("unknown schema type `{name}`"))
+                .at_value(&position.child("type"), "read as any JSON value")
                 .help(help),
         );
     }
@@ -230,12 +230,12 @@ pub(crate) fn bounds(schema: &mut Schema, node: &Tree, told: &mut Vec<Diagnostic
                 "no value of its type is between `{}` and `{}`",
                 words.0, words.1
             ),
-            false => format!("`{low}` is more than `{high}`, so no value would be allowed"),
+            false => format!("`{low}` is greater than `{high}`, so no value would be allowed"),
         };
         let (low, high) = places;
         let found = Diagnostic::warning(Code::Malformed, message).at(&low, "neither is checked");
         told.push(match low == high {
-            true => found.help("correct one of the members that say so"),
+            true => found.help("correct the bounds in the members of `allOf`"),
             false => found.at(&high, "").help("correct one of the two"),
         });
     };

@@ -54,7 +54,10 @@ impl SyntaxError {
                 "a string has typographic or single quotes",
                 "replace them with `\"`",
             ),
-            _ => (without_place(&words), "correct the JSON at this place"),
+            _ => (
+                without_place(&words),
+                "correct the JSON syntax at the marked position",
+            ),
         };
         Self::new(format!("this is not JSON: {what}"), place, help)
     }
@@ -107,7 +110,7 @@ impl SyntaxError {
         let (what, help) = match () {
             () if opened.is_some() => (
                 None,
-                "close what is open, or correct the YAML before the second place",
+                "add the closing bracket or quote, or correct the YAML between the two marks",
             ),
             () if words.contains("cannot start any token") => match first {
                 '\t' => (None, "YAML is indented with spaces; replace tabs by spaces"),
@@ -117,7 +120,7 @@ impl SyntaxError {
                 ),
                 _ => (
                     None,
-                    "put the value between quotes: none begins with this character",
+                    "quote the value: an unquoted value cannot begin with this character",
                 ),
             },
             () if words.contains(ESCAPE) && surrogates::is_half(&text[place..]) => (
@@ -129,7 +132,7 @@ impl SyntaxError {
                 "a key has a value or entries, not both: quote a value that contains `: `, and in a mapping \
                  move a resource's path to `at:` below its name",
             ),
-            () => (None, "correct the YAML at this place"),
+            () => (None, "correct the YAML syntax at the marked position"),
         };
         let what = what.unwrap_or_else(|| without_place(&words));
         Self {

@@ -30,9 +30,9 @@ impl Sources {
                 .unwrap_or_default()
         };
         let (root, start) = (folder(root), folder(from));
-        let outside = || format!("`{pattern}` leads out of the mapping's folder");
+        let outside = || format!("`{pattern}` is outside the mapping's folder");
         let mut found = BTreeSet::new();
-        for one in glob::alternatives(pattern).ok_or("the braces of this pattern are wrong")? {
+        for one in glob::alternatives(pattern).ok_or("the braces of this pattern are invalid")? {
             if !is_within(&start.join(&one), &root) {
                 return Err(outside());
             }

@@ -74,9 +74,9 @@ pub fn refuse_circle(api: &Api, here: &Position, target: &Position, open: &[Posi
     }
     api.found.borrow_mut().push(
         Diagnostic::warning(Code::Circle, "this `allOf` contains its own schema")
-            .at_value(&here.child("$ref"), "leads back to it")
+            .at_value(&here.child("$ref"), "refers back to it")
             .at(target, "the schema")
-            .help("remove this member; it is read as if it were not there"),
+            .help("remove this member, which is ignored"),
     );
 }
 
@@ -237,7 +237,7 @@ pub fn combine(api: &Api, schema: &mut Schema, member: Schema) {
         (a, b) if !several(&a) && std::mem::discriminant(&a) == std::mem::discriminant(&b) => a,
         (a, _) => {
             found = contradiction(
-                "the members of `allOf` have different types, so nothing can satisfy them",
+                "the members of `allOf` have different types, so no value is valid",
                 "give all members the same type",
             );
             a

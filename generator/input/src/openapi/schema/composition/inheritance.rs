@@ -267,21 +267,23 @@ fn tell(api: &Api, base: &Position, property: &str, count: usize) {
         true => (
             Code::TooLarge,
             format!(
-                "{count} schemas have this one in `allOf`, more forms than anyone can choose from"
+                "{count} schemas extend this one with `allOf`, more than the limit of {MOST} variants"
             ),
-            "list those that matter in the `mapping` of the discriminator",
+            "list the variants that you need in the discriminator's `mapping`",
         ),
         false => (
             Code::Malformed,
-            format!("no schema that has this one in `allOf` is called as a value of `{property}`"),
-            "say in the `mapping` of the discriminator which value means which schema",
+            format!(
+                "no value of the discriminator `{property}` names a schema that extends this one"
+            ),
+            "map each value to its schema in the discriminator's `mapping`",
         ),
     };
     api.found.borrow_mut().push(
         Diagnostic::warning(code, message)
             .at(
                 base,
-                "read as one object that may have what any of them has",
+                "read as one object with the properties of all variants",
             )
             .help(help),
     );

@@ -39,12 +39,12 @@ pub fn read(api: &Api, schema: &mut Schema, keyword: &str, read: impl FnOnce(&mu
             Diagnostic::warning(
                 Code::Unread,
                 format!(
-                    "the forms under `{keyword}` are left out: a value would not tell them from the \
-                     others of this schema"
+                    "the variants under `{keyword}` are ignored: they cannot be distinguished \
+                     from the schema's other variants"
                 ),
             )
-            .at(&schema.position.child(keyword), "left out")
-            .help("list all forms under one `oneOf`, or give each an object of its own"),
+            .at(&schema.position.child(keyword), "ignored")
+            .help("list all variants under one `oneOf`, or move each union into its own property"),
         );
     }
 }

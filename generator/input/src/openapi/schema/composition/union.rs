@@ -283,11 +283,17 @@ fn choice(api: &Api, place: &Position, rest: &[Part], node: &Tree) -> Choice {
         api.found.borrow_mut().push(
             Diagnostic::warning(
                 Code::Malformed,
-                format!("nothing says which value of `{property}` means this form"),
+                format!("no value of the discriminator `{property}` identifies this variant"),
             )
-            .at(&form, "this form")
-            .at(&place.child("discriminator"), "so this is not used")
-            .help("name the form in `mapping`, or let its property have one value only: `const`"),
+            .at(&form, "this variant")
+            .at(
+                &place.child("discriminator"),
+                "so the discriminator is ignored",
+            )
+            .help(
+                "add the variant to the discriminator's `mapping`, or give its discriminator \
+             property a `const`",
+            ),
         );
         property.clear();
     }

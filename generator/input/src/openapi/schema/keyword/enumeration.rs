@@ -17,9 +17,9 @@ pub(crate) fn settle(schema: &mut Schema, node: &Tree, told: &mut Vec<Diagnostic
         told.push(
             Diagnostic::warning(
                 Code::Conflict,
-                "`const` is none of the values of `enum`, so no value would be allowed",
+                "`const` is not one of the values of `enum`, so no value would be allowed",
             )
-            .at_value(&schema.position.child("const"), "this one counts")
+            .at_value(&schema.position.child("const"), "this one is used")
             .at(&schema.position.child("enum"), "")
             .help("add it to `enum`, or remove one of the two"),
         );
@@ -33,12 +33,12 @@ pub(crate) fn settle(schema: &mut Schema, node: &Tree, told: &mut Vec<Diagnostic
             Diagnostic::note(
                 Code::Conflict,
                 format!(
-                    "`{}` lists the number `{digits}` where the type is `string`: zeros at its end are lost",
+                    "`{}` lists the number `{digits}` where the type is `string`: trailing zeros are lost",
                     word(node)
                 ),
             )
             .at(&schema.position.child(word(node)), "listed here")
-            .help("put such values between quotes, as `\"1.10\"`"),
+            .help("quote such values, as in `\"1.10\"`"),
         );
     }
     let mut wrong = Vec::new();

@@ -42,12 +42,15 @@ pub fn tell(found: &Unchecked, sink: &mut Sink) {
         })
         .collect();
     let message = format!(
-        "these keywords of schemas are not checked in configurations: {}",
+        "the provider does not validate these schema keywords: {}",
         names.join(", ")
     );
     sink.push(
         Diagnostic::note(Code::Unread, message)
-            .at(&place.child(keyword), "the first of them")
-            .help("everything else of the schemas is; the API refuses what these exclude"),
+            .at(&place.child(keyword), "first used here")
+            .help(
+                "the API checks them during apply; to check earlier, add `validate` or \
+             `relations` to the mapping",
+            ),
     );
 }

@@ -12,16 +12,16 @@ pub fn read(schema: &mut Schema, node: &Tree) {
     };
     let no_values = matches!(node.get("enum"), Some(Tree::Array(values)) if values.is_empty());
     let message = match node {
-        Tree::Boolean(false) => "this schema is `false`, so there can be no value",
+        Tree::Boolean(false) => "this schema is `false`, so no value is valid",
         _ if node.get("not").is_some_and(forbids) => {
-            "this schema excludes everything, so there can be no value"
+            "this schema excludes everything, so no value is valid"
         }
-        _ if no_values => "this `enum` lists nothing, so there can be no value",
+        _ if no_values => "this `enum` is empty, so no value is valid",
         _ => return,
     };
     schema.contradiction = Some(Box::new(Contradiction {
         message,
-        help: "let it allow some value, or remove it from the document",
+        help: "allow at least one value, or remove the schema from the document",
         first: schema.position.clone(),
         second: schema.position.clone(),
     }));

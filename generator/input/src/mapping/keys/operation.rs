@@ -1,0 +1,63 @@
+//! The keys of operations: requests, pagination and polling.
+
+use super::Value::{Any, Either, Flag, List, Map, Object, Scalar, Text, Whole, Words};
+use super::{Block, CONSTANTS, COUNT, Key, STATUSES, TEXTS, Value};
+
+blocks! {
+    OPERATION_BLOCKS =>
+    CALL: "One operation." {
+        "call": Text => "`METHOD /path` or an `operationId`.";
+        "list": Text => "For `read` and `find`: the list operation in which to look for the object.";
+        "where": CONSTANTS => "For `read` and `find`: properties of the element, each with the attribute that it must equal.";
+        "query": CONSTANTS => "Constant query parameters.";
+        "headers": CONSTANTS => "Constant headers. `{Idempotency-Key: uuid}` sends a random key that retries keep.";
+        "cookies": CONSTANTS => "Constant cookies.";
+        "wrap": Text => "The property or JSON pointer around the object in the request. `/0` is a list of one.";
+        "unwrap": Text => "The property or JSON pointer around the object in the response; an empty string for no envelope.";
+        "undocumented": Flag => "The document describes the bodies without `wrap` and `unwrap`.";
+        "body": Either(&[Words(&["full", "changed", "json_patch", "echo", "none"]), TEXTS, Map(&Any)]) => "What is sent: a style, a list of attributes, or a fixed object in which `\"{name}\"` is an attribute's value.";
+        "pagination": Either(&[Words(&["none", "link_header"]), Object(&PAGINATION)]) => "For lists: how to get the next page.";
+        "gone": STATUSES => "Responses to this operation that mean the object does not exist.";
+        "mask": Text => "For `update`: the query parameter or property that lists the changed properties.";
+    }
+    THEN + CALL ["call"]: "A follow-up request." {
+        "when": Words(&["create", "update", "before_delete", "delete"]) => "The lifecycle step that sends it. Default: create and update.";
+    }
+    PAGINATION: "How to get the next page. Parameters are in the query, or `body:PATH`; property paths use dots or are JSON pointers." {
+        "cursor": Text => "The parameter that takes the cursor.";
+        "next": Text => "With `cursor`: its property path in the response, or `header:NAME`.";
+        "after": Text => "The parameter that takes a property of the last object.";
+        "property": Text => "With `after`: that property. Default: `id`.";
+        "page": Text => "The parameter that takes the page number.";
+        "first": COUNT => "The first page number (default 1) or offset (default 0).";
+        "offset": Text => "The parameter that takes the number of objects to skip.";
+        "next_url": Text => "The response property with the next page's URL.";
+        "size": Either(&[Text, Map(&COUNT)]) => "The page size parameter, or `{PARAMETER: SIZE}`.";
+        "more": Text => "The response property that is true while there are more pages.";
+        "total": Text => "The response property with the total count.";
+        "max": Whole(1, 1_000_000_000) => "Stop after this many objects, with a warning if there are more.";
+    }
+    GONE ["status"]: "A response that means the object does not exist." {
+        "status": Whole(200, 599) => "Its HTTP status. A 2xx status also needs `body`.";
+        "body": Any => "Properties that its body must have, or a string that is part of its error text. `{}` means an empty object.";
+    }
+    WAIT: "Polling after a write." {
+        "after": List(&Words(&["create", "update", "delete"])) => "The lifecycle steps to wait after. Default: create and update for `field`, all for `operation`. `[delete]` alone waits until the object is gone.";
+        "field": Text => "The attribute with the object's state.";
+        "done": List(&Scalar) => "The states that mean ready.";
+        "fail": List(&Scalar) => "The states that mean failed.";
+        "message": Text => "The attribute that explains a failure.";
+        "every": Value::Duration => "The interval between polls. Default: growing from 1 to 15 seconds.";
+        "delay": Value::Duration => "The delay before the first poll.";
+        "operation": Object(&JOB) => "Poll a long-running operation instead of the object.";
+    }
+    JOB ["url"]: "A long-running operation." {
+        "url": Text => "Its URL: `header:NAME`, a response property, or a path such as `/jobs/{job.id}`.";
+        "field": Text => "The property with its state. Without it, the operation is done when the HTTP status is no longer 202.";
+        "done": List(&Scalar) => "The states that mean done.";
+        "fail": List(&Scalar) => "The states that mean failed.";
+        "message": Text => "The property that explains a failure.";
+        "error": Text => "A property that has a value only after a failure.";
+        "result": Text => "The property with the finished object or its URL.";
+    }
+}

@@ -1,0 +1,122 @@
+//! The keys of the file itself and of the provider as a whole.
+
+use super::Value::{Either, Flag, List, Map, Number, Object, Text, Whole, Words};
+use super::{
+    ACTION, Block, COLLECTION, CONSTANTS, DATA_SOURCE, EPHEMERAL, EXTENT, FAMILIES, Key, LEVEL,
+    RESOURCE, RULE, STATUSES, TEXTS, TIMEOUTS, Value,
+};
+
+blocks! {
+    PROVIDER_BLOCKS =>
+    MAPPING: "The mapping file of `gen`. Every key is optional." {
+        "$schema": Text => "The URL of this schema, for editors. `gen` does not fetch it.";
+        "version": Whole(1, 2) => "Which inference rules apply. Default: the version of the existing crate, or 2 for a new provider.";
+        "include": TEXTS => "More mapping files, relative to this one, with `*`, `**` and `{a,b}`. They must be inside the main mapping's folder.";
+        "provider": Object(&PROVIDER) => "The provider's name, documents, server and authentication.";
+        "generate": Object(&GENERATE) => "What is generated.";
+        "defaults": Object(&DEFAULTS) => "Settings for all resources that have none of their own.";
+        "rules": List(&Object(&RULE)) => "Attribute settings by pattern. A later rule overrides an earlier one; an attribute's own entry overrides both.";
+        "resources": Map(&Either(&[Text, Object(&RESOURCE)])) => "Resources by name, without the provider's prefix. A string is short for `at`.";
+        "data_sources": Map(&Either(&[Text, Object(&DATA_SOURCE)])) => "Data sources that belong to no resource, by name. A string is short for `call`.";
+        "actions": Map(&Either(&[Text, Object(&ACTION)])) => "Actions by name. A string is short for `call`.";
+        "ephemeral": Map(&Either(&[Text, Object(&EPHEMERAL)])) => "Ephemeral resources by name. A string is short for `open`.";
+        "custom": Object(&CUSTOM) => "Resources, data sources and functions that you write by hand.";
+        "parameters": TEXTS => "Optional query, header and cookie parameters that become attributes of every resource that has them.";
+        "ignore": TEXTS => "What to leave out: a resource name, `/path`, `METHOD /path` or `tag:NAME`. `*` matches within a name or segment, `**` any number of segments.";
+        "overlays": TEXTS => "The same as `provider.overlays`.";
+        "extensions": List(&Words(FAMILIES)) => "The families of vendor extensions to interpret. Default: none.";
+        "lint": Object(&LINT) => "Findings that should warn or fail the run.";
+    }
+    PROVIDER: "The provider as a whole." {
+        "name": Value::ProviderName => "The prefix of all type names. Default: derived from the document's title.";
+        "registry": Text => "The source address, such as `acme/kiosk`.";
+        "specs": List(&Either(&[Text, Object(&SPEC)])) => "OpenAPI documents, relative to this file. They are added to those of `--spec`, which becomes optional.";
+        "overlays": TEXTS => "OpenAPI Overlays 1.0, relative to this file, applied to the documents first.";
+        "endpoint": Text => "Short for `server.url`.";
+        "server": Object(&SERVER) => "The API's base URL. Default: the first server of the document that has a host.";
+        "parameters": Map(&Either(&[Text, Object(&PARAMETER)])) => "Path parameters that the provider block can set for all resources. A string is short for `default_env`.";
+        "headers": CONSTANTS => "Headers of every request. `{version}` and `{terraform_version}` are filled in.";
+        "auth": Map(&Object(&AUTH)) => "Authentication methods, by attribute name. Default: the document's security schemes.";
+        "tls": List(&Words(&["ca_certificate", "client_certificate", "insecure"])) => "TLS attributes to add to the provider block.";
+        "http": Object(&HTTP) => "Retries and limits of requests.";
+        "extra_headers": Flag => "Adds the attribute `headers`, a map that is sent with every request.";
+    }
+    SPEC ["file"]: "One OpenAPI document." {
+        "file": Text => "Its path or URL.";
+        "prefix": Text => "A prefix for each of its paths, in requests and in this mapping: `/admin`.";
+    }
+    SERVER: "The API's base URL." {
+        "url": Text => "The default of `endpoint`, with variables in braces.";
+        "env": Text => "The environment variable for `endpoint`.";
+        "variables": Map(&Either(&[Text, Number, Object(&VARIABLE)])) => "Variables of the URL. A plain value is short for `default`.";
+    }
+    VARIABLE: "A variable of the server's URL." {
+        "default": Either(&[Text, Number]) => "Its value when none is configured.";
+        "env": Text => "Its environment variable.";
+    }
+    PARAMETER: "A path parameter that the provider block can set." {
+        "default_env": Text => "Its environment variable. Default: `PROVIDER_PARAMETER`.";
+    }
+    AUTH: "One authentication method." {
+        "scheme": Text => "The security scheme that this entry replaces. Without it, the entry is one more way to get a bearer token.";
+        "flow": Words(&["client_credentials", "password", "refresh_token"]) => "The OAuth 2 flow. Default: the one whose variables `env` names, else all of the scheme; a plain bearer token if the entry is named `token` or `env` is one name.";
+        "env": Either(&[Text, Map(&Text)]) => "The environment variable, or one each for `client_id`, `client_secret`, `username`, `password`, `refresh_token` and `token_url`.";
+        "scopes": TEXTS => "Scopes to request; `[]` leaves them to the server. Default for `client_credentials` and `password`: those of the operations used, except scopes that only other flows list.";
+        "token_url": Text => "The token endpoint: a URL, or a path on the API's host. Default: the flow's `tokenUrl`; for `refresh_token`, the `refreshUrl` or `tokenUrl` of `authorizationCode` or `password`.";
+        "fields": CONSTANTS => "More fields of the token request, such as `audience`.";
+        "client_in": Words(&["header", "body"]) => "Where the client's id and secret are sent. Default: `header`.";
+        "prefix": Text => "Text before the key in its header: `Token token=`.";
+        "call": Text => "A login: a `POST` that takes a user name and a password and returns a token.";
+        "undocumented": Flag => "The document does not have the login's path.";
+        "token": Text => "Where the login response has the token: a property, a JSON pointer or `header:NAME`. Default: the only property with a name like `token` or `jwt`.";
+        "names": Object(&LOGIN) => "The properties of the login request. Default: found by names like `email`, `login` and `pass`.";
+        "from": List(&Words(&["command", "file"])) => "Adds the attributes `NAME_command` and `NAME_file` as sources of the token.";
+        "ignore": Flag => "Leaves the scheme out.";
+    }
+    LOGIN: "The properties of a login request." {
+        "username": Text => "The property for the user name.";
+        "password": Text => "The property for the password.";
+    }
+    HTTP: "Retries and limits of requests." {
+        "retry": Object(&RETRY) => "When to repeat a request.";
+        "timeout": Value::Duration => "How long one request may take. Default: `60s`.";
+        "rate_limit": Text => "The maximum request rate: `10/s`, `300/m` or `5000/h`.";
+        "concurrency": Whole(1, 1000) => "The maximum number of concurrent requests.";
+    }
+    RETRY: "When to repeat a request." {
+        "codes": List(&Whole(400, 599)) => "The statuses to retry. A `POST` is repeated only if the server rejected it without processing it.";
+        "max": Whole(0, 20) => "The number of retries. Default: 3.";
+    }
+    GENERATE: "What is generated: all that is inferred (`auto`), what the mapping names (`listed`), or nothing (`none`)." {
+        "resources": EXTENT => "Resources. Default: `auto`.";
+        "data_sources": EXTENT => "Data sources. With `listed`, an entry of `resources` may name a read-only path. Default: `auto`.";
+        "list": EXTENT => "List resources, for `terraform query`. Default: `auto`.";
+        "actions": EXTENT => "Actions. Default: `listed`.";
+        "ephemeral": EXTENT => "Ephemeral resources. Default: `listed`.";
+        "confidence": Words(&["high", "medium", "low"]) => "The minimum confidence at which an unlisted resource is generated. Default: `medium`.";
+        "docs": Flag => "Whether `docs/` and `examples/` are written. Default: `true`.";
+        "tests": Words(&["mock", "none"]) => "Whether to generate tests against a mock API. Default: `mock`.";
+    }
+    DEFAULTS: "Settings for all resources that have none of their own." {
+        "timeouts": Object(&TIMEOUTS) => "Timeouts of create, read, update and delete.";
+        "gone": STATUSES => "Responses that mean the object does not exist. Default: 404 and 410.";
+        "server_defaults": Words(&["never", "optional_in_response", "all_optional"]) => "Which optional attributes are also computed: only those with a documented default; also those in responses that are not nullable (the default); or all in responses.";
+        "unwrap": Text => "The property or JSON pointer around the object in every response that has it. Default: `auto`.";
+        "undocumented": Flag => "Every response has the `unwrap` envelope although the document omits it.";
+        "order": Object(&COLLECTIONS) => "What arrays become, unless an attribute has its own `order`.";
+    }
+    COLLECTIONS: "What arrays become. `ignore` is a list whose order does not matter." {
+        "arrays": COLLECTION => "Arrays without `uniqueItems`. Default: `list`.";
+        "unique": COLLECTION => "Arrays with `uniqueItems`. Default: `set`.";
+    }
+    CUSTOM: "What you write by hand. A stub for each is written once to `src/custom/`." {
+        "resources": List(&Value::Name) => "Names of resources.";
+        "data_sources": List(&Value::Name) => "Names of data sources.";
+        "functions": List(&Value::Name) => "Names of provider functions.";
+    }
+    LINT: "Findings that should warn or fail the run." {
+        "unused_operations": LEVEL => "Operations that are neither used nor ignored (G206). Default: `allow`.";
+        "unmarked_secrets": LEVEL => "Likely secrets without a `sensitive` setting (G307). Default: a note.";
+        "low_confidence": LEVEL => "Resources of low confidence, or held back by `generate.confidence` (G206). Default: `allow`.";
+    }
+}
