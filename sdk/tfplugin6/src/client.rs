@@ -15,7 +15,7 @@ use tonic::codegen::Service;
 
 use crate::connection::{CONNECTION_WINDOW, STREAM_WINDOW};
 
-/// A connection on which generated clients call, such as
+/// A gRPC connection for generated clients such as
 /// [`ProviderClient`](crate::proto::provider_client::ProviderClient). Clones share the connection.
 #[derive(Clone, Debug)]
 pub struct Channel {
@@ -23,8 +23,8 @@ pub struct Channel {
 }
 
 impl Channel {
-    /// Opens HTTP/2 on a carrier: a socket, a TLS stream, or what [`in_process`](crate::in_process) returns. The
-    /// connection lives on the current tokio runtime.
+    /// Opens an HTTP/2 connection over a socket, a TLS stream, or the stream that
+    /// [`in_process`](crate::in_process) returns. It runs on the current tokio runtime.
     ///
     /// # Errors
     /// When the carrier fails.

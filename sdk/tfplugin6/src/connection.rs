@@ -23,7 +23,7 @@ pub(crate) trait Carrier: AsyncRead + AsyncWrite + Send + Unpin {}
 
 impl<T: AsyncRead + AsyncWrite + Send + Unpin> Carrier for T {}
 
-/// Serves all services of a plugin over one carrier, until the client closes it or calls `Shutdown`.
+/// Serves all plugin services over one stream, until the client closes it or calls `Shutdown`.
 ///
 /// # Errors
 /// When the carrier fails or the client breaks the rules of HTTP/2.

@@ -15,17 +15,19 @@ pub enum ServeError {
     )]
     NotStartedByTerraform,
     /// `PLUGIN_CLIENT_CERT` holds no certificate.
-    #[error("PLUGIN_CLIENT_CERT holds no PEM certificate, so the caller cannot be authenticated")]
+    #[error(
+        "PLUGIN_CLIENT_CERT contains no PEM certificate, so the provider cannot authenticate the client"
+    )]
     ClientCertificate,
-    /// The server's own certificate could not be made.
-    #[error("the provider cannot make its TLS certificate: {0}")]
+    /// The server's certificate could not be generated.
+    #[error("the provider cannot generate its TLS certificate: {0}")]
     ServerCertificate(String),
     /// The socket could not be opened.
     #[error("the provider cannot listen on {}: {source}", path.display())]
     Socket {
         /// The path of the socket.
         path: PathBuf,
-        /// What the system says.
+        /// The operating system error.
         source: io::Error,
     },
     /// No TCP port was free.
@@ -33,7 +35,7 @@ pub enum ServeError {
     Port {
         /// The ports that were tried.
         ports: String,
-        /// What the system says.
+        /// The operating system error.
         source: io::Error,
     },
     /// The group of `PLUGIN_UNIX_SOCKET_GROUP` does not exist.
@@ -42,7 +44,7 @@ pub enum ServeError {
     /// The handshake line could not be written.
     #[error("the provider cannot write its handshake line to standard output: {0}")]
     Handshake(io::Error),
-    /// The asynchronous runtime could not be made.
+    /// The async runtime could not be started.
     #[error("the provider cannot start its runtime: {0}")]
     Runtime(io::Error),
 }

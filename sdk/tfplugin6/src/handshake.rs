@@ -7,8 +7,8 @@ use crate::environment::Environment;
 use crate::error::ServeError;
 use crate::listener::Address;
 
-/// What Terraform and OpenTofu put into `TF_PLUGIN_MAGIC_COOKIE`. It proves nothing; it tells people who start the
-/// program by hand from programs that know what to do with it.
+/// The value that Terraform and OpenTofu set in `TF_PLUGIN_MAGIC_COOKIE`. It is not authentication:
+/// it only detects a provider that was started by hand.
 pub const MAGIC_COOKIE: &str = "d602bf8f470bc67ca7faa0386276bbdd4330efaf76d1a219cb4d6991ca9872b2";
 
 const CORE_VERSION: u32 = 1;

@@ -1,7 +1,7 @@
-//! The wire between Terraform and a provider: plugin protocol 6 over go-plugin.
+//! The transport between Terraform and a provider: plugin protocol 6 over go-plugin.
 //!
-//! A provider implements [`proto::provider_server::Provider`] and its `main` returns what [`serve`] gives back. Tests
-//! talk to the same services without a process through [`in_process`].
+//! A provider implements [`proto::provider_server::Provider`] and its `main` returns the result of
+//! [`serve`]. Tests call the same services without a process through [`in_process`].
 #![deny(missing_docs)]
 
 #[cfg(feature = "client")]

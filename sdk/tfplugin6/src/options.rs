@@ -15,9 +15,8 @@ pub enum Mode {
 pub struct ServeOptions {
     /// Who connects.
     pub mode: Mode,
-    /// The provider's source address as configurations write it: `acme/widgets`, or with a host
-    /// before it. Debug mode prints it, and terraform and tofu complete a short one in the way in
-    /// which they complete the configuration's own.
+    /// The provider's source address: `acme/widgets`, optionally preceded by a host. Debug mode
+    /// prints it; terraform and tofu expand a short address as they do in a configuration.
     pub address: String,
 }
 

@@ -7,8 +7,8 @@ use std::panic::{self, PanicHookInfo};
 
 use crate::log::Logger;
 
-/// Replaces Rust's panic message by one that starts with `panic: `. Terraform then shows it to the user as the reason
-/// of a crash; it does not know the standard form. The logger's secrets are masked.
+/// Replaces Rust's panic message with one that starts with `panic: `, which Terraform recognises
+/// and shows as the cause of a crash. The logger's secrets are masked.
 pub fn install(logger: &Logger) {
     let logger = logger.clone();
     panic::set_hook(Box::new(move |info| {
@@ -36,5 +36,5 @@ fn report(info: &PanicHookInfo<'_>) -> String {
 fn message(payload: &(dyn Any + Send)) -> &str {
     let text = payload.downcast_ref::<&str>().copied();
     text.or_else(|| payload.downcast_ref::<String>().map(String::as_str))
-        .unwrap_or("a value that is not text")
+        .unwrap_or("the panic payload is not a string")
 }

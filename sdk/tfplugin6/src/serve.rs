@@ -40,16 +40,16 @@ pub fn serve<S: Provider>(service: S, options: ServeOptions) -> ExitCode {
     serve_logged(service, options, &logger)
 }
 
-/// Like [`serve`], with a logger that the provider shares: its secrets are masked in what the wire reports and in panic
-/// messages.
+/// Like [`serve`], with a logger shared with the provider. Its secrets are masked in transport logs
+/// and panic messages.
 pub fn serve_logged<S: Provider>(service: S, options: ServeOptions, logger: &Logger) -> ExitCode {
     let service = Arc::new(service);
     exit_code(run(&move || Arc::clone(&service), &options, logger))
 }
 
-/// Like [`serve_logged`], with a service for each of Terraform's providers. `service` is called when the panic hook is
-/// in place. In debug mode many providers share the process: those of runs at the same time, and those of one run that
-/// are configured differently. Each has a connection of its own, and so gets a service of its own.
+/// Like [`serve_logged`], with one service per provider instance. `service` is called after the
+/// panic hook is installed. In debug mode, concurrent runs and differently configured instances
+/// share the process; each has its own connection and service.
 pub fn serve_each<S: Provider>(
     service: impl Fn() -> S,
     options: ServeOptions,
@@ -138,7 +138,7 @@ async fn host<S: Provider>(
     tokio::select! {
         () = stop.cancelled() => {}
         () = host.accept(&listener) => {}
-        () = orphanage.orphaned(), if !debug => host.logger.at(Level::Warn).emit("Terraform is gone, so the provider ends"),
+        () = orphanage.orphaned(), if !debug => host.logger.at(Level::Warn).emit("Terraform has exited; stopping the provider"),
         () = interrupts.next(), if debug => {}
     }
     for _ in 0..LAST_POLLS {

@@ -94,7 +94,7 @@ fn fields(input: &DeriveInput) -> syn::Result<Vec<Field>> {
     if let Some(parameter) = input.generics.params.first() {
         return Err(syn::Error::new_spanned(
             parameter,
-            "a model has no type or lifetime parameters: a schema is one for all values",
+            "a model cannot have type or lifetime parameters, because its schema is fixed",
         ));
     }
     let named = match &input.data {

@@ -197,7 +197,7 @@ impl Field {
             _ => return Err(words::unknown(meta, ON_UPDATE)),
         };
         if self.on_update.replace(said).is_some() {
-            return Err(meta.error("say only once what becomes of the value in an update"));
+            return Err(meta.error("specify only one update behaviour for a computed attribute"));
         }
         Ok(())
     }
@@ -226,7 +226,7 @@ fn check_name(name: &LitStr) -> syn::Result<()> {
 }
 
 /// What a name that Terraform cannot spell is told.
-pub(crate) const NAME_RULE: &str = "the name of an attribute has lower-case letters, digits and underscores only, and does not start with a digit";
+pub(crate) const NAME_RULE: &str = "an attribute name may contain only lower-case letters, digits and underscores, and cannot start with a digit";
 
 /// Whether a configuration can spell the name.
 pub(crate) fn is_attribute_name(name: &str) -> bool {

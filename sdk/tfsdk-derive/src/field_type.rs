@@ -75,7 +75,7 @@ pub(crate) fn impossible(ty: &Type) -> Option<(&Type, &'static str)> {
             return Some((ty, "a model owns its values: write `String` or `Vec<_>`"));
         }
         Type::Array(_) | Type::Slice(_) => {
-            return Some((ty, "a list has any number of elements: write `Vec<_>`"));
+            return Some((ty, "Terraform lists have no fixed length: write `Vec<_>`"));
         }
         _ => {
             return Some((
@@ -89,11 +89,11 @@ pub(crate) fn impossible(ty: &Type) -> Option<(&Type, &'static str)> {
         "u128" | "i128" => {
             "Terraform's numbers are decimals: write `i64`, `u64` or `tfsdk::Number`"
         }
-        "usize" | "isize" => "its range depends on the machine: write `u64` or `i64`",
+        "usize" | "isize" => "the range of this type depends on the platform: write `u64` or `i64`",
         "char" | "str" | "OsString" | "PathBuf" => "Terraform's text is `String`",
         "HashSet" => "write `Set<_>` or `BTreeSet<_>`",
         "Box" | "Rc" | "Arc" | "Cow" | "Cell" | "RefCell" | "Mutex" => {
-            "write the type inside: a model owns its values"
+            "a model owns its values: write the inner type without the wrapper"
         }
         _ => "",
     };

@@ -1,6 +1,6 @@
 //! The derive macro behind `tfsdk::Model`.
 //!
-//! Use it through `tfsdk` with the feature `derive`; what it makes refers to that crate.
+//! Use it through `tfsdk` with the feature `derive`; the generated code refers to that crate.
 #![deny(missing_docs)]
 
 mod bounds;
@@ -19,7 +19,7 @@ mod tests;
 
 use proc_macro::TokenStream;
 
-/// Makes of a struct with named fields a schema and the conversions from and to values.
+/// Derives a schema and value conversions for a struct with named fields.
 ///
 /// For a struct `Drink` it implements `tfsdk::model::Model`, and `AttributeType` when the struct
 /// has no blocks, so that it can be a nested attribute of another. It declares two structs more:
@@ -29,12 +29,12 @@ use proc_macro::TokenStream;
 /// - `DrinkDraft`, in which each field is a `Maybe<T>`: configurations and plans before apply,
 ///   and states that may be incomplete, as after an import.
 ///
-/// Debug output of these two does not show what is `sensitive` or `write_only`; that of the struct
-/// itself is the author's own.
+/// The `Debug` output of these two hides `sensitive` and `write_only` fields. The original struct
+/// keeps its own `Debug` implementation.
 ///
 /// # Attributes of the struct
 ///
-/// | word | meaning |
+/// | option | meaning |
 /// | --- | --- |
 /// | `version = 2` | the schema's version |
 /// | `deprecated = "…"` | what to use instead |
@@ -45,9 +45,9 @@ use proc_macro::TokenStream;
 ///
 /// # Attributes of fields
 ///
-/// Doc comments become descriptions. One of these says who sets the attribute:
+/// Doc comments become descriptions. One of these options specifies who sets the attribute:
 ///
-/// | words | type of the field |
+/// | options | type of the field |
 /// | --- | --- |
 /// | `required` | `T` |
 /// | `optional` | `Option<T>` |
@@ -56,18 +56,17 @@ use proc_macro::TokenStream;
 /// | `default = value` | `T`; optional |
 /// | `block`, `block(min = 1, max = 3)` | `Vec<S>`, `Set<S>`, `BTreeMap<String, S>`, `Option<S>` or `S`, where `S` is a model |
 ///
-/// A computed attribute may say what becomes of it in an update: `computed(keeps_prior)`,
+/// A computed attribute may specify its update behaviour: `computed(keeps_prior)`,
 /// `computed(keeps_prior_non_null)`, `computed(changes_on_update)`, or
 /// `computed(depends_on("size", "zone"))`, which becomes unknown when one of these changes.
 ///
-/// Further words: `sensitive`, `write_only` (the field is an `Option`), `replace` (of a block: when
-/// one comes, goes or changes),
-/// `replace_if_configured`, `deprecated = "…"`, `description = "…"`, `rename = "…"`,
-/// `validate = expression` (as often as needed, for blocks too), `equality = expression`,
-/// `rule = expression`, `replace_if("when, in words", condition)`, `known_prefix = "arn:"` for
-/// computed text, `keyed_by("name")` for the objects of lists, sets and blocks, and
-/// `with = expression`, an `Attribute` (of a block, a `NestedBlock`) to start from instead of the
-/// one of the field's type.
+/// Further options: `sensitive`, `write_only` (the field is an `Option`), `replace` (of a block:
+/// when one comes, goes or changes), `replace_if_configured`, `deprecated = "…"`,
+/// `description = "…"`, `rename = "…"`, `validate = expression` (repeatable, for blocks too),
+/// `equality = expression`, `rule = expression`, `replace_if("when, in words", condition)`,
+/// `known_prefix = "arn:"` for computed strings, `keyed_by("name")` for the objects of lists, sets
+/// and blocks, and `with = expression`, an `Attribute` (of a block, a `NestedBlock`) to start from
+/// instead of the one of the field's type.
 #[proc_macro_derive(Model, attributes(tfsdk))]
 pub fn model(input: TokenStream) -> TokenStream {
     expand(input.into()).into()

@@ -34,7 +34,7 @@ pub(crate) fn check(container: &Container) -> syn::Result<()> {
         if !names.insert(field.name.as_str()) {
             faults.add(
                 field.ident.span(),
-                format!("a second attribute called {:?}", field.name),
+                format!("duplicate attribute name {:?}", field.name),
             );
         }
         if !is_attribute_name(&field.name) {
@@ -60,7 +60,7 @@ pub(crate) fn check(container: &Container) -> syn::Result<()> {
             Some((span, limits)) => {
                 check_block(&mut faults, field);
                 if limits.most > 0 && limits.least > limits.most {
-                    faults.add(span, "the least number of blocks is above the largest");
+                    faults.add(span, "the block's `min` is greater than its `max`");
                 }
             }
             None => check_presence(&mut faults, field),
@@ -69,7 +69,7 @@ pub(crate) fn check(container: &Container) -> syn::Result<()> {
         if let (Some(prefix), None) = (&field.known_prefix, field.computed) {
             faults.add(
                 prefix.span(),
-                "only a computed text can be promised to start so",
+                "`known_prefix` applies only to computed string attributes",
             );
         }
     }
@@ -89,10 +89,7 @@ fn text(ty: &syn::Type) -> String {
 
 fn check_type(faults: &mut Faults, field: &Field) {
     if let Some(key) = field_type::wrong_key(&field.ty) {
-        faults.add(
-            key.span(),
-            "the keys of Terraform's maps are text: write `String`",
-        );
+        faults.add(key.span(), "Terraform map keys are strings: write `String`");
         return;
     }
     if let Some((part, instead)) = field_type::impossible(&field.ty) {
@@ -124,7 +121,7 @@ fn check_presence(faults: &mut Faults, field: &Field) {
         if let Some(default) = &field.default {
             faults.add(
                 default.span(),
-                "a required attribute has no use for a default: the practitioner always sets it",
+                "a required attribute cannot have a default: remove `required` or the default",
             );
         }
         if field.is_option && field.write_only.is_none() {
@@ -142,7 +139,7 @@ fn check_presence(faults: &mut Faults, field: &Field) {
         if computed.is_some() {
             faults.add(
                 default.span(),
-                "an attribute with a default is never left to the provider: remove `computed` or the default",
+                "an attribute cannot be `computed` and have a default: remove `computed` or the default",
             );
         }
         if field.is_option {
@@ -159,7 +156,7 @@ fn check_presence(faults: &mut Faults, field: &Field) {
     if optional.is_none() && computed.is_none() {
         faults.add(
             place,
-            "who sets this attribute? Add `#[tfsdk(required)]`, `optional`, `computed`, `default = …` or `block`",
+            "this field does not specify who sets it: add `#[tfsdk(required)]`, `optional`, `computed`, `default = …` or `block`",
         );
     } else if computed.is_none() && !field.is_option {
         faults.add(
@@ -191,7 +188,7 @@ fn check_block(faults: &mut Faults, field: &Field) {
         if let Some(span) = flag {
             faults.add(
                 span,
-                format!("a block cannot be `{word}`; its attributes can. To demand a block write `block(min = 1)`"),
+                format!("a block cannot be `{word}`; its attributes can. To require a block, write `block(min = 1)`"),
             );
         }
     }
@@ -201,7 +198,7 @@ fn check_block(faults: &mut Faults, field: &Field) {
     for expression in expressions.into_iter().flatten().chain(many) {
         faults.add(
             expression.span(),
-            "rules belong to attributes: give it to an attribute of the block",
+            "this option does not apply to a block: move it to one of the block's attributes",
         );
     }
 }
@@ -213,13 +210,13 @@ fn check_write_only(faults: &mut Faults, field: &Field) {
     if field.computed.is_some() || field.default.is_some() {
         faults.add(
             span,
-            "a write-only attribute is never stored, so that it cannot be computed or have a default",
+            "a write-only attribute is never stored, so it cannot be computed or have a default",
         );
     }
     if field.replace.is_some() || field.replace_if_configured.is_some() {
         faults.add(
             span,
-            "a write-only attribute is never stored, so that no change of it is seen that could replace the object",
+            "a write-only attribute is never stored, so changing it cannot force replacement",
         );
     }
     if !field.is_option && field.required.is_some() {

@@ -48,7 +48,7 @@ pub(crate) fn implementations(container: &Container) -> TokenStream {
     });
     let nested_depth = if container.has_blocks() {
         let message =
-            format!("`{name}` has blocks, so that it can only be a block itself and no attribute");
+            format!("`{name}` contains blocks, so it must be used as a block, not as an attribute");
         quote!(::std::panic!(#message))
     } else {
         quote!(<Self as #tfsdk::model::Model>::DEPTH)

@@ -52,7 +52,7 @@ fn only_structs_with_named_fields() {
                 name: T,
             }
         )),
-        ["a model has no type or lifetime parameters: a schema is one for all values"]
+        ["a model cannot have type or lifetime parameters, because its schema is fixed"]
     );
 }
 
@@ -82,7 +82,7 @@ fn null_cannot_be_forgotten() {
 fn presence_is_said_once() {
     refused(
         quote!(name: String),
-        "who sets this attribute? Add `#[tfsdk(required)]`, `optional`, `computed`, `default = …` or `block`",
+        "this field does not specify who sets it: add `#[tfsdk(required)]`, `optional`, `computed`, `default = …` or `block`",
     );
     refused(
         quote!(#[tfsdk(required, optional)] name: String),
@@ -94,21 +94,21 @@ fn presence_is_said_once() {
     );
     refused(
         quote!(#[tfsdk(required, default = "x")] name: String),
-        "a required attribute has no use for a default: the practitioner always sets it",
+        "a required attribute cannot have a default: remove `required` or the default",
     );
     refused(
         quote!(#[tfsdk(optional, computed, default = "x")] name: String),
-        "an attribute with a default is never left to the provider: remove `computed` or the default",
+        "an attribute cannot be `computed` and have a default: remove `computed` or the default",
     );
     refused(
         quote!(#[tfsdk(computed(keeps_prior, changes_on_update))] id: String),
-        "say only once what becomes of the value in an update",
+        "specify only one update behaviour for a computed attribute",
     );
 }
 
 #[test]
 fn types_that_terraform_has_not() {
-    let key = "the keys of Terraform's maps are text: write `String`";
+    let key = "Terraform map keys are strings: write `String`";
     refused(
         quote!(#[tfsdk(required)] ports: std::collections::HashMap<u16, String>),
         key,
@@ -124,12 +124,12 @@ fn types_that_terraform_has_not() {
         ),
         (
             quote!(usize),
-            "its range depends on the machine: write `u64` or `i64`",
+            "the range of this type depends on the platform: write `u64` or `i64`",
         ),
         (quote!(HashSet<String>), "write `Set<_>` or `BTreeSet<_>`"),
         (
             quote!(Box<Owner>),
-            "write the type inside: a model owns its values",
+            "a model owns its values: write the inner type without the wrapper",
         ),
         (
             quote!(&'static str),
@@ -137,7 +137,7 @@ fn types_that_terraform_has_not() {
         ),
         (
             quote!([u8; 4]),
-            "a list has any number of elements: write `Vec<_>`",
+            "Terraform lists have no fixed length: write `Vec<_>`",
         ),
         (
             quote!((u8, u8)),
@@ -160,11 +160,11 @@ fn types_that_terraform_has_not() {
 fn write_only_attributes_are_never_stored() {
     refused(
         quote!(#[tfsdk(computed, write_only)] token: Option<String>),
-        "a write-only attribute is never stored, so that it cannot be computed or have a default",
+        "a write-only attribute is never stored, so it cannot be computed or have a default",
     );
     refused(
         quote!(#[tfsdk(optional, write_only, replace)] token: Option<String>),
-        "a write-only attribute is never stored, so that no change of it is seen that could replace the object",
+        "a write-only attribute is never stored, so changing it cannot force replacement",
     );
 }
 
@@ -172,15 +172,15 @@ fn write_only_attributes_are_never_stored() {
 fn blocks() {
     refused(
         quote!(#[tfsdk(block, required)] rule: Vec<Rule>),
-        "a block cannot be `required`; its attributes can. To demand a block write `block(min = 1)`",
+        "a block cannot be `required`; its attributes can. To require a block, write `block(min = 1)`",
     );
     refused(
         quote!(#[tfsdk(block, equality = Unordered)] rule: Vec<Rule>),
-        "rules belong to attributes: give it to an attribute of the block",
+        "this option does not apply to a block: move it to one of the block's attributes",
     );
     refused(
         quote!(#[tfsdk(block(min = 3, max = 2))] rule: Vec<Rule>),
-        "the least number of blocks is above the largest",
+        "the block's `min` is greater than its `max`",
     );
     refused(
         quote!(#[tfsdk(block)] rule: Vec<String>),
@@ -192,7 +192,7 @@ fn blocks() {
 
 #[test]
 fn names() {
-    let rule = "the name of an attribute has lower-case letters, digits and underscores only, and does not start with a digit";
+    let rule = "an attribute name may contain only lower-case letters, digits and underscores, and cannot start with a digit";
     refused(
         quote!(#[tfsdk(required, rename = "Name")] name: String),
         rule,
@@ -203,7 +203,7 @@ fn names() {
     );
     refused(
         quote!(#[tfsdk(required)] name: String, #[tfsdk(required, rename = "name")] title: String),
-        "a second attribute called \"name\"",
+        "duplicate attribute name \"name\"",
     );
     accepted(quote!(#[tfsdk(required)] r#type: String));
 }
@@ -212,7 +212,7 @@ fn names() {
 fn unknown_words_are_told_which_there_are() {
     refused(
         quote!(#[tfsdk(computed(keep))] id: String),
-        "unknown word; there are `keeps_prior`, `keeps_prior_non_null`, `changes_on_update`, `depends_on`",
+        "unknown option; expected one of `keeps_prior`, `keeps_prior_non_null`, `changes_on_update`, `depends_on`",
     );
     let messages = errors(quote!(
         struct Drink {
@@ -220,7 +220,7 @@ fn unknown_words_are_told_which_there_are() {
             name: String,
         }
     ));
-    assert!(messages[0].starts_with("unknown word; there are `required`, `optional`"));
+    assert!(messages[0].starts_with("unknown option; expected one of `required`, `optional`"));
 }
 
 #[test]
@@ -231,11 +231,11 @@ fn rules_with_arguments() {
     );
     refused(
         quote!(#[tfsdk(required, known_prefix = "arn:")] name: String),
-        "only a computed text can be promised to start so",
+        "`known_prefix` applies only to computed string attributes",
     );
     refused(
         quote!(#[tfsdk(computed(depends_on("a"), keeps_prior))] id: String),
-        "say only once what becomes of the value in an update",
+        "specify only one update behaviour for a computed attribute",
     );
     accepted(quote! {
         #[tfsdk(computed(depends_on("name", "zone")), known_prefix = "arn:")] id: String,

@@ -15,7 +15,7 @@ pub(crate) fn plan(container: &Container) -> TokenStream {
         return plans_are_values(container);
     }
     let doc = format!(
-        "What is planned for a [`{}`]: what the provider decides may still be unknown.",
+        "The planned state of a [`{}`]. Computed attributes may be unknown.",
         container.name
     );
     let types = container

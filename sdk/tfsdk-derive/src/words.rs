@@ -26,7 +26,7 @@ pub(crate) fn unknown(meta: &ParseNestedMeta<'_>, known: &[&str]) -> syn::Error 
         .map(|word| format!("`{word}`"))
         .collect::<Vec<_>>()
         .join(", ");
-    meta.error(format!("unknown word; there are {list}"))
+    meta.error(format!("unknown option; expected one of {list}"))
 }
 
 /// The texts in `word("…", "…")`; at least one.

@@ -1,4 +1,4 @@
-//! Actions: things that are done without an object that stays, such as a restart.
+//! Actions: operations that have no state, such as a restart.
 //!
 //! Terraform 1.14 invokes them when a resource changes (`action_trigger`) or by hand (`-invoke`).
 //!
@@ -28,94 +28,92 @@ use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::mpsc;
 
-/// One kind of action.
+/// An action type.
 pub trait ActionType<Data>: Send + Sync {
     /// The full name, with the provider's prefix.
     fn type_name(&self) -> &str;
 
-    /// What the `config` of an `action` block may hold. Called at most once in the life of a
-    /// process.
+    /// The schema of the `config` block of an `action`. Called at most once per process.
     fn schema(&self) -> Schema;
 
-    /// Makes what acts. `data` is `None` for validation, which comes before the provider is
-    /// configured.
+    /// Creates the action. `data` is `None` during validation, before the provider is configured.
     fn action(&self, data: Option<Arc<Data>>) -> Box<dyn Action>;
 }
 
-/// Does one thing.
+/// The implementation of an action.
 ///
-/// A panic in any method becomes an error message.
+/// A panic in any method becomes an error diagnostic.
 #[async_trait]
 pub trait Action: Send + Sync {
-    /// Checks a configuration further than its schema does. Values may be unknown.
+    /// Validates the configuration beyond its schema. Values may be unknown.
     async fn validate(&self, request: ValidateActionRequest<'_>) -> Diagnostics {
         let _ = request;
         Diagnostics::new()
     }
 
-    /// Called while Terraform plans: may warn, refuse, or put the action off. Values may be
-    /// unknown. Nothing may be done yet.
+    /// Called during planning; may warn, fail, or defer the action. Values may be unknown. Must
+    /// have no side effects.
     async fn plan(&self, request: PlanActionRequest<'_>, response: &mut PlanActionResponse) {
         let _ = (request, response);
     }
 
-    /// How long the action may take where the configuration has no limit of its own
-    /// (`timeouts = { invoke = "5m" }`). Without an answer there is no limit.
+    /// The default timeout, used unless `timeouts = { invoke = "5m" }` is configured. `None` means
+    /// no timeout.
     fn time_limit(&self) -> Option<Duration> {
         None
     }
 
-    /// Does it. The configuration is wholly known. When the client goes away the call is not
-    /// dropped, but `request.context` is cancelled.
+    /// Invokes the action. The configuration is wholly known. If the client disconnects, the future
+    /// is not dropped, but `request.context` is cancelled.
     async fn invoke(&self, request: InvokeRequest<'_>, response: &mut InvokeResponse);
 }
 
-/// A configuration to be checked.
+/// A request to validate a configuration.
 #[derive(Debug)]
 pub struct ValidateActionRequest<'a> {
-    /// The call's context.
+    /// The request context.
     pub context: &'a Context,
     /// The `config` block, with unknowns.
     pub config: &'a Value,
 }
 
-/// An action that is planned.
+/// A request to plan an action.
 #[derive(Debug)]
 pub struct PlanActionRequest<'a> {
-    /// The call's context.
+    /// The request context.
     pub context: &'a Context,
     /// The `config` block, with unknowns.
     pub config: &'a Value,
 }
 
-/// Whether the action may be done.
+/// The result of planning an action.
 #[derive(Debug, Default)]
 pub struct PlanActionResponse {
     /// Why the action cannot be planned yet.
     pub deferred: Option<Deferred>,
-    /// Messages. An error stops the run.
+    /// Errors and warnings. An error stops the run.
     pub diagnostics: Diagnostics,
 }
 
-/// An action to be done.
+/// A request to invoke an action.
 #[derive(Debug)]
 pub struct InvokeRequest<'a> {
-    /// The call's context.
+    /// The request context.
     pub context: &'a Context,
     /// The `config` block, wholly known.
     pub config: &'a Value,
-    /// Where the practitioner is told how far it is.
+    /// Reports the action's progress to the user.
     pub progress: &'a Progress,
 }
 
-/// What became of an action.
+/// The result of invoking an action.
 #[derive(Debug, Default)]
 pub struct InvokeResponse {
-    /// Messages.
+    /// Errors and warnings.
     pub diagnostics: Diagnostics,
 }
 
-/// Tells the practitioner how far an action is.
+/// Reports the action's progress to the user.
 #[derive(Clone, Debug)]
 pub struct Progress {
     sender: mpsc::Sender<String>,
@@ -127,7 +125,7 @@ impl Progress {
         (Self { sender }, receiver)
     }
 
-    /// Shows a line while the action goes on. Does nothing when the client is gone.
+    /// Shows a progress message. Does nothing if the client has disconnected.
     pub async fn send(&self, message: impl Into<String>) {
         let _ = self.sender.send(visible(message.into())).await;
     }

@@ -1,5 +1,4 @@
-//! What every operation is given besides its own request: cancellation, the log, provider meta,
-//! and what the client allows.
+//! The context of every operation: cancellation, logging, provider meta and client capabilities.
 
 use crate::Value;
 use crate::log::Logger;
@@ -9,7 +8,7 @@ use std::time::Duration;
 use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 
-/// Accompanies one call from Terraform.
+/// The context of one RPC from Terraform.
 #[derive(Clone, Debug, Default)]
 pub struct Context {
     cancellation: CancellationToken,
@@ -25,7 +24,7 @@ pub struct Context {
 static NO_META: Value = Value::Null;
 
 impl Context {
-    /// A context that ends when `cancellation` does, and whose log is written nowhere.
+    /// Creates a context that is cancelled with `cancellation` and discards its log.
     pub fn new(cancellation: CancellationToken) -> Self {
         Self {
             outer: cancellation.clone(),
@@ -34,15 +33,15 @@ impl Context {
         }
     }
 
-    /// The same with a log. Its entries should name the call.
+    /// Sets the logger. Its entries should name the RPC.
     #[must_use]
     pub fn with_logger(mut self, logger: Logger) -> Self {
         self.logger = logger;
         self
     }
 
-    /// Writes to Terraform's log, which users see when they set `TF_LOG`. Each entry carries the
-    /// call's name and number.
+    /// The logger for Terraform's log, which users see when they set `TF_LOG`. Each entry carries
+    /// the RPC's name and request ID.
     pub fn logger(&self) -> &Logger {
         &self.logger
     }
@@ -52,20 +51,19 @@ impl Context {
         &self.cancellation
     }
 
-    /// Completes when Terraform asks providers to stop (`StopProvider`, sent at the first Ctrl-C),
-    /// and when the operation's time is up. Work in flight should end soon and report what it has
-    /// done so far: it has 30 seconds to do so, see
-    /// [`CreateResponse`](crate::resource::CreateResponse).
+    /// Completes when Terraform asks providers to stop (`StopProvider`, sent at the first Ctrl-C)
+    /// or the operation times out. Work in flight then has 30 seconds to finish and report its
+    /// progress; see [`CreateResponse`](crate::resource::CreateResponse).
     pub async fn cancelled(&self) {
         self.cancellation.cancelled().await;
     }
 
-    /// Whether Terraform has asked providers to stop, or the operation's time is up.
+    /// Whether Terraform has asked providers to stop, or the operation has timed out.
     pub fn is_cancelled(&self) -> bool {
         self.cancellation.is_cancelled()
     }
 
-    /// Whether it was cancelled because the operation's time is up.
+    /// Whether the operation was cancelled by its timeout.
     pub fn is_overdue(&self) -> bool {
         self.overrun().is_some()
     }
@@ -91,29 +89,29 @@ impl Context {
         self
     }
 
-    /// The same context for a client that lets providers put things off.
+    /// Marks the client as allowing deferral.
     #[must_use]
     pub fn allowing_deferral(mut self) -> Self {
         self.deferral_allowed = true;
         self
     }
 
-    /// What the module's `provider_meta` block says, an object of
-    /// [`Provider::meta_schema`](crate::provider::Provider::meta_schema). Null in modules that
-    /// have no such block, and in calls that do not carry it: Terraform sends it with reads, plans
-    /// and changes of resources and with reads of data sources.
+    /// The module's `provider_meta` block, an object of
+    /// [`Provider::meta_schema`](crate::provider::Provider::meta_schema). Null if the module or the
+    /// RPC has none: Terraform sends it with resource reads, plans and applies, and with data
+    /// source reads.
     pub fn provider_meta(&self) -> &Value {
         self.provider_meta.as_deref().unwrap_or(&NO_META)
     }
 
-    /// Whether an answer may be that something is put off. Otherwise it is an error.
+    /// Whether the response may defer the operation. Otherwise deferring is an error.
     pub fn allows_deferral(&self) -> bool {
         self.deferral_allowed
     }
 
-    /// How much of the operation's time is left, where
-    /// [`Resource::time_limit`](crate::resource::Resource::time_limit) gives it a limit: for
-    /// requests that take a time limit themselves.
+    /// The time left until the timeout from
+    /// [`Resource::time_limit`](crate::resource::Resource::time_limit), if there is one. Useful for
+    /// requests that take their own timeout.
     pub fn time_left(&self) -> Option<Duration> {
         let deadline = self.deadline?;
         Some(deadline.saturating_duration_since(Instant::now()))

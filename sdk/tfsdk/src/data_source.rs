@@ -7,38 +7,38 @@ use async_trait::async_trait;
 use std::sync::Arc;
 use std::time::Duration;
 
-/// One kind of data source.
+/// A data source type.
 pub trait DataSourceType<Data>: Send + Sync {
     /// The full name, with the provider's prefix.
     fn type_name(&self) -> &str;
 
-    /// What a `data` block may hold. Called at most once in the life of a process.
+    /// The schema of the `data` block. Called at most once per process.
     fn schema(&self) -> Schema;
 
-    /// Makes what reads. `data` is `None` for validation, which comes before the provider is
+    /// Creates the data source. `data` is `None` during validation, before the provider is
     /// configured, and for reads [without the provider](DataSource::without_provider).
     fn data_source(&self, data: Option<Arc<Data>>) -> Box<dyn DataSource>;
 }
 
-/// Reads objects of one kind.
+/// The implementation of a data source.
 #[async_trait]
 pub trait DataSource: Send + Sync {
-    /// Checks a configuration further than its schema does. Values may be unknown.
+    /// Validates the configuration beyond its schema. Values may be unknown.
     async fn validate(&self, request: ValidateDataSourceRequest<'_>) -> Diagnostics {
         let _ = request;
         Diagnostics::new()
     }
 
-    /// How long a read may take where the configuration has no limit of its own
-    /// (`timeouts = { read = "5m" }`). Without an answer there is no limit.
+    /// The default timeout, used unless `timeouts = { read = "5m" }` is configured. `None` means no
+    /// timeout.
     fn time_limit(&self) -> Option<Duration> {
         None
     }
 
-    /// Whether it can be read without the provider's data, from its configuration alone. Asked
-    /// where part of the provider's configuration is unknown and
-    /// [`WhenUnknown::PlanOffline`](crate::deferral::WhenUnknown::PlanOffline) says to go on; the
-    /// others are deferred where Terraform allows that, and are an error otherwise.
+    /// Whether the data source can be read from its configuration alone. Called when part of the
+    /// provider's configuration is unknown and
+    /// [`WhenUnknown::PlanOffline`](crate::deferral::WhenUnknown::PlanOffline) applies. Other data
+    /// sources are deferred if Terraform allows it, and fail otherwise.
     fn without_provider(&self) -> WithoutProvider {
         WithoutProvider::Unreadable
     }
@@ -51,41 +51,41 @@ pub trait DataSource: Send + Sync {
     async fn read(&self, request: ReadDataSourceRequest<'_>, response: &mut ReadDataSourceResponse);
 }
 
-/// What becomes of a data source while the provider is not configured.
+/// Whether a data source can be read while the provider is not configured.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum WithoutProvider {
     /// It needs the provider's data.
     #[default]
     Unreadable,
-    /// It is read with `None` for data: it computes, or knows by itself.
+    /// It is read with `data` set to `None`.
     Readable,
 }
 
-/// A configuration to be checked.
+/// A request to validate a configuration.
 #[derive(Debug)]
 pub struct ValidateDataSourceRequest<'a> {
-    /// The call's context.
+    /// The request context.
     pub context: &'a Context,
     /// The `data` block, with unknowns.
     pub config: &'a Value,
 }
 
-/// A lookup.
+/// A request to read a data source.
 #[derive(Debug)]
 pub struct ReadDataSourceRequest<'a> {
-    /// The call's context.
+    /// The request context.
     pub context: &'a Context,
     /// The `data` block, wholly known.
     pub config: &'a Value,
 }
 
-/// What was found.
+/// The result of reading a data source.
 #[derive(Debug, Default)]
 pub struct ReadDataSourceResponse {
-    /// Holds the configuration when the call begins; fill in the computed attributes.
+    /// Holds the configuration initially; fill in the computed attributes.
     pub state: Value,
-    /// Why the lookup could not be made yet. Its computed attributes are unknown then.
+    /// Why the read is deferred. The computed attributes are then unknown.
     pub deferred: Option<Deferred>,
-    /// Messages. Finding nothing is an error.
+    /// Errors and warnings. Finding nothing is an error.
     pub diagnostics: Diagnostics,
 }

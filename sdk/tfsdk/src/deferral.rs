@@ -1,16 +1,16 @@
-//! Deferred actions: what cannot be planned yet is put off to a later run instead of failing.
+//! Deferred actions: changes that cannot be planned yet move to a later run instead of failing.
 //!
-//! Terraform allows it only where the practitioner asked for it (`-allow-deferral`) and says so in
-//! each call; [`Context::allows_deferral`](crate::Context::allows_deferral) passes that on.
+//! Terraform allows deferral only with `-allow-deferral`, and reports that in each RPC; see
+//! [`Context::allows_deferral`](crate::Context::allows_deferral).
 
-/// Why something is put off. Terraform shows it, and plans what depends on it as deferred too.
+/// Why an operation is deferred. Terraform shows the reason and also defers its dependents.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Deferred {
     /// Something in the block's own configuration is not known yet.
     ResourceConfigUnknown,
     /// Something in the `provider` block is not known yet.
     ProviderConfigUnknown,
-    /// Something outside that must be there first is not there yet.
+    /// An external prerequisite does not exist yet.
     AbsentPrerequisite,
 }
 
@@ -20,7 +20,7 @@ impl Deferred {
         match self {
             Self::ResourceConfigUnknown => "part of its configuration is not known yet",
             Self::ProviderConfigUnknown => "part of the provider's configuration is not known yet",
-            Self::AbsentPrerequisite => "something that it needs does not exist yet",
+            Self::AbsentPrerequisite => "one of its prerequisites does not exist yet",
         }
     }
 }
@@ -32,13 +32,13 @@ pub enum WhenUnknown {
     /// `configure` is called with the unknown value and decides for itself.
     #[default]
     Configure,
-    /// The provider is not configured. Changes are planned without it, from schemas alone; stored
-    /// states are taken as they are, with a warning. Data sources are read that
-    /// [need no API](crate::data_source::DataSource::without_provider). What has to ask the API is
-    /// deferred where Terraform allows that, and an error that says what to do otherwise.
+    /// The provider is not configured. Changes are planned from schemas alone, and stored states
+    /// are not refreshed, with a warning. Data sources that [need no
+    /// API](crate::data_source::DataSource::without_provider) are read. Operations that need the
+    /// API are deferred if Terraform allows it, and fail otherwise.
     PlanOffline,
-    /// The provider is not configured, and all that it has is deferred. Where Terraform does not
-    /// allow that, it is an error that says what to do.
+    /// The provider is not configured, and all its operations are deferred. If Terraform does not
+    /// allow deferral, they fail.
     Defer,
     /// An error that names the attribute and says what to do.
     Refuse,

@@ -1,4 +1,4 @@
-//! What the practitioner is told: errors and warnings with the attribute that they are about.
+//! Diagnostics: errors and warnings for the user, optionally with an attribute path.
 
 use crate::AttributePath;
 use std::collections::HashSet;
@@ -13,7 +13,7 @@ pub enum Severity {
     Warning,
 }
 
-/// One message for the practitioner.
+/// An error or warning for the user.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Diagnostic {
     /// Error or warning.
@@ -27,10 +27,10 @@ pub struct Diagnostic {
     pub path: Option<AttributePath>,
 }
 
-/// Messages, in the order in which they arose; equal ones are kept once.
+/// Diagnostics in the order they were added, without duplicates.
 ///
-/// Text may come from anywhere, an API's answer say, and goes to the practitioner's terminal.
-/// What a terminal would act upon is therefore made visible instead when a message is added.
+/// Text may come from an API response and is shown in the user's terminal, so control characters
+/// are escaped when a diagnostic is added.
 #[derive(Clone, Default)]
 pub struct Diagnostics {
     list: Vec<Diagnostic>,
@@ -121,7 +121,7 @@ impl Diagnostics {
         self.list.iter().any(|d| d.severity == Severity::Error)
     }
 
-    /// Whether there is nothing to say.
+    /// Whether there are no diagnostics.
     pub fn is_empty(&self) -> bool {
         self.list.is_empty()
     }

@@ -28,33 +28,33 @@ use async_trait::async_trait;
 use std::sync::Arc;
 use std::time::{Duration, SystemTime};
 
-/// One kind of ephemeral resource.
+/// An ephemeral resource type.
 pub trait EphemeralResourceType<Data>: Send + Sync {
     /// The full name, with the provider's prefix.
     fn type_name(&self) -> &str;
 
-    /// What an `ephemeral` block may hold, and what it yields in computed attributes. Called at
-    /// most once in the life of a process.
+    /// The schema of the `ephemeral` block, including its computed results. Called at most once per
+    /// process.
     fn schema(&self) -> Schema;
 
-    /// Makes what acts on instances. `data` is `None` for validation, which comes before the
-    /// provider is configured.
+    /// Creates the ephemeral resource. `data` is `None` during validation, before the provider is
+    /// configured.
     fn ephemeral_resource(&self, data: Option<Arc<Data>>) -> Box<dyn EphemeralResource>;
 }
 
-/// Opens, renews and closes values of one kind.
+/// Opens, renews and closes instances of an ephemeral resource.
 ///
-/// A panic in any method becomes an error message.
+/// A panic in any method becomes an error diagnostic.
 #[async_trait]
 pub trait EphemeralResource: Send + Sync {
-    /// Checks a configuration further than its schema does. Values may be unknown.
+    /// Validates the configuration beyond its schema. Values may be unknown.
     async fn validate(&self, request: ValidateEphemeralRequest<'_>) -> Diagnostics {
         let _ = request;
         Diagnostics::new()
     }
 
-    /// How long opening may take where the configuration has no limit of its own
-    /// (`timeouts = { open = "5m" }`). Without an answer there is no limit.
+    /// The default timeout, used unless `timeouts = { open = "5m" }` is configured. `None` means no
+    /// timeout.
     fn time_limit(&self) -> Option<Duration> {
         None
     }
@@ -69,82 +69,82 @@ pub trait EphemeralResource: Send + Sync {
         let _ = request;
         response.diagnostics.error(
             "The value cannot be renewed",
-            "It asked to be renewed, but the provider has no way to do that. This is a bug in the provider; please report it to its developers.",
+            "The ephemeral resource requested renewal, but the provider does not implement it. This is a bug in the provider; please report it to its developers.",
         );
     }
 
-    /// Gives the value back: revokes a token, say. Called once for each successful `open`.
+    /// Releases the value, for example by revoking a token. Called once for each successful `open`.
     async fn close(&self, request: CloseRequest<'_>, response: &mut CloseResponse) {
         let _ = (request, response);
     }
 }
 
-/// A configuration to be checked.
+/// A request to validate a configuration.
 #[derive(Debug)]
 pub struct ValidateEphemeralRequest<'a> {
-    /// The call's context.
+    /// The request context.
     pub context: &'a Context,
     /// The `ephemeral` block, with unknowns.
     pub config: &'a Value,
 }
 
-/// A value to be obtained.
+/// A request to open an ephemeral resource.
 #[derive(Debug)]
 pub struct OpenRequest<'a> {
-    /// The call's context.
+    /// The request context.
     pub context: &'a Context,
     /// The `ephemeral` block, wholly known.
     pub config: &'a Value,
 }
 
-/// The value.
+/// The result of opening an ephemeral resource.
 #[derive(Debug, Default)]
 pub struct OpenResponse {
-    /// Holds the configuration when the call begins. Nothing may be left unknown.
+    /// Holds the configuration initially. Nothing may be left unknown.
     pub result: Value,
     /// When the value has to be renewed; `None` when it lasts as long as any run.
     pub renew_at: Option<SystemTime>,
-    /// What `renew` and `close` need to know: an id to revoke, say. Terraform keeps it in memory
-    /// only. Up to 1.11 at least it gives `close` what `open` wrote and not what `renew` did.
+    /// Private data for `renew` and `close`, such as an ID to revoke. Terraform keeps it in memory
+    /// only. Up to at least 1.11, `close` receives the data from `open`, not from `renew`.
     pub private: PrivateState,
     /// Why the value cannot be obtained yet.
     pub deferred: Option<Deferred>,
-    /// Messages.
+    /// Errors and warnings.
     pub diagnostics: Diagnostics,
 }
 
-/// A value to be kept valid.
+/// A request to renew an ephemeral resource.
 #[derive(Debug)]
 pub struct RenewRequest<'a> {
-    /// The call's context.
+    /// The request context.
     pub context: &'a Context,
-    /// What was remembered last.
+    /// The latest private data.
     pub private: &'a PrivateState,
 }
 
-/// What became of a renewal.
+/// The result of a renewal.
 #[derive(Debug, Default)]
 pub struct RenewResponse {
     /// When to renew again; `None` for never.
     pub renew_at: Option<SystemTime>,
-    /// Holds what was remembered last when the call begins.
+    /// Private data. Initially the latest stored data.
     pub private: PrivateState,
-    /// Messages.
+    /// Errors and warnings.
     pub diagnostics: Diagnostics,
 }
 
-/// A value to be given back.
+/// A request to close an ephemeral resource.
 #[derive(Debug)]
 pub struct CloseRequest<'a> {
-    /// The call's context.
+    /// The request context.
     pub context: &'a Context,
-    /// What was remembered.
+    /// The private data.
     pub private: &'a PrivateState,
 }
 
-/// What became of it.
+/// The result of closing an ephemeral resource.
 #[derive(Debug, Default)]
 pub struct CloseResponse {
-    /// Messages.
+    /// Errors and warnings.
     pub diagnostics: Diagnostics,
 }

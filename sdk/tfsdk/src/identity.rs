@@ -1,4 +1,5 @@
-//! Resource identity: what tells one object from all others, apart from its state.
+//! Resource identity: the attributes that uniquely identify an object, stored separately from its
+//! state.
 //!
 //! Terraform 1.12 stores it beside the state, shows it, and imports by it:
 //! `import { to = …, identity = { … } }`. Lists of existing objects yield identities as well.
@@ -23,18 +24,18 @@ pub struct IdentitySchema {
     pub version: i64,
     /// Attributes by name.
     pub attributes: BTreeMap<Text, IdentityAttribute>,
-    /// Whether an object may get another identity while it lives.
+    /// Whether an object's identity may change during its lifecycle.
     pub stability: Stability,
 }
 
-/// Whether an object may get another identity while it lives.
+/// Whether an object's identity may change during its lifecycle.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Stability {
-    /// It may not: a read or an update that answers with another identity is an error, because
-    /// Terraform would go on with another object.
+    /// A read or update that returns a different identity is an error, because Terraform would then
+    /// manage a different object.
     #[default]
     Fixed,
-    /// It may, when a rename changes it, say.
+    /// The identity may change, for example on a rename.
     Mutable,
 }
 
@@ -58,7 +59,7 @@ impl IdentitySchema {
         self
     }
 
-    /// Lets identities change while an object lives.
+    /// Allows the identity to change during an object's lifecycle.
     #[must_use]
     pub fn mutable(mut self) -> Self {
         self.stability = Stability::Mutable;
@@ -104,12 +105,12 @@ impl IdentitySchema {
     }
 }
 
-/// Whether an import by identity has to give an attribute.
+/// Whether an import by identity must specify the attribute.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum ForImport {
-    /// It has to.
+    /// The import must specify it.
     Required,
-    /// It may; the provider knows what stands for it otherwise.
+    /// The import may omit it; the provider supplies the value.
     Optional,
 }
 
@@ -118,7 +119,7 @@ pub enum ForImport {
 pub struct IdentityAttribute {
     /// `bool`, `number`, `string` or a list of one of these.
     pub value_type: Type,
-    /// Whether an import by identity has to give it.
+    /// Whether an import by identity must specify the attribute.
     pub import: ForImport,
     /// Text for the documentation.
     pub description: Text,

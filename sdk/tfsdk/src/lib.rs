@@ -1,9 +1,8 @@
 //! A framework for Terraform and OpenTofu providers.
 //!
-//! An author implements [`provider::Provider`], one [`resource::ResourceType`] with its
-//! [`resource::Resource`] for each kind of managed object and one
-//! [`data_source::DataSourceType`] for each kind of lookup, and calls `serve`.
-//! The engine keeps Terraform's rules so that authors cannot break them.
+//! Implement [`provider::Provider`], a [`resource::ResourceType`] and [`resource::Resource`] for
+//! each resource type, and a [`data_source::DataSourceType`] for each data source, then call
+//! `serve`. The engine enforces Terraform's rules for plans and states.
 #![deny(missing_docs)]
 
 pub mod action;

@@ -38,45 +38,44 @@ use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::mpsc;
 
-/// One kind of list resource.
+/// A list resource type.
 pub trait ListResourceType<Data>: Send + Sync {
     /// The full name of the managed resource type whose objects it finds.
     fn type_name(&self) -> &str;
 
-    /// What the `config` of a `list` block may hold: filters, for example. Called at most once in
-    /// the life of a process.
+    /// The schema of the `config` block of a `list`, such as filters. Called at most once per
+    /// process.
     fn schema(&self) -> Schema;
 
-    /// Makes what lists. `data` is `None` for validation, which comes before the provider is
+    /// Creates the list resource. `data` is `None` during validation, before the provider is
     /// configured.
     fn list_resource(&self, data: Option<Arc<Data>>) -> Box<dyn ListResource>;
 }
 
-/// Finds objects of one kind.
+/// Lists the objects of one resource type.
 #[async_trait]
 pub trait ListResource: Send + Sync {
-    /// Checks a configuration further than its schema does. Values may be unknown.
+    /// Validates the configuration beyond its schema. Values may be unknown.
     async fn validate(&self, request: ValidateListRequest<'_>) -> Diagnostics {
         let _ = request;
         Diagnostics::new()
     }
 
-    /// How long a list may take where the configuration has no limit of its own
-    /// (`timeouts = { list = "5m" }`). Without an answer there is no limit.
+    /// The default timeout, used unless `timeouts = { list = "5m" }` is configured. `None` means no
+    /// timeout.
     fn time_limit(&self) -> Option<Duration> {
         None
     }
 
-    /// Hands over one object after the other with [`ListResults::push`], and stops when that says
-    /// so. A panic becomes an error message. When the client goes away the call is dropped at its
-    /// next wait.
+    /// Sends each object with [`ListResults::push`], until that returns `Break`. A panic becomes an
+    /// error diagnostic. If the client disconnects, the future is dropped at its next await point.
     async fn list(&self, request: ListRequest<'_>, results: &mut ListResults);
 }
 
-/// A configuration to be checked.
+/// A request to validate a configuration.
 #[derive(Debug)]
 pub struct ValidateListRequest<'a> {
-    /// The call's context.
+    /// The request context.
     pub context: &'a Context,
     /// The `config` block, with unknowns.
     pub config: &'a Value,
@@ -86,22 +85,22 @@ pub struct ValidateListRequest<'a> {
     pub limit: &'a Value,
 }
 
-/// A list to be made.
+/// A request to list objects.
 #[derive(Debug)]
 pub struct ListRequest<'a> {
-    /// The call's context.
+    /// The request context.
     pub context: &'a Context,
     /// The `config` block, wholly known.
     pub config: &'a Value,
-    /// Whether whole objects are wanted. Otherwise their identities are enough, and what would
-    /// need further calls of the API should be left out.
+    /// Whether full resources are requested. Otherwise identities suffice, and additional API
+    /// requests should be skipped.
     pub include_resource: bool,
     /// How many objects are wanted at most; `None` for all. [`ListResults::push`] keeps count, but
     /// pages of the API need not be larger.
     pub limit: Option<u64>,
 }
 
-/// Where found objects go.
+/// The stream of list results.
 #[derive(Debug)]
 pub struct ListResults {
     sender: mpsc::Sender<ListItem>,
@@ -114,8 +113,8 @@ impl ListResults {
         (Self { sender }, receiver)
     }
 
-    /// Hands over an object or a message. `Break` when nothing more is wanted: the limit is
-    /// reached, an error was reported, or the client is gone.
+    /// Sends an object or a diagnostic. Returns `Break` when the limit is reached, an error was
+    /// reported, or the client has disconnected.
     pub async fn push(&mut self, item: ListItem) -> ControlFlow<()> {
         match self.sender.send(item).await {
             Ok(()) => ControlFlow::Continue(()),
@@ -136,13 +135,13 @@ impl ListResults {
 /// One object that was found.
 #[derive(Clone, Debug, Default)]
 pub struct ListItem {
-    /// What practitioners are shown; made of the identity when empty.
+    /// The name shown to users; derived from the identity when empty.
     pub display_name: String,
     /// Its identity, complete. When it is null, its attributes are taken from those of `resource`
     /// that have the same names.
     pub identity: Value,
     /// Its state, if whole objects are wanted: an object of the managed resource's schema.
     pub resource: Option<Value>,
-    /// Messages. An error ends the list.
+    /// Errors and warnings. An error ends the list.
     pub diagnostics: Diagnostics,
 }

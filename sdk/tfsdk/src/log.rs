@@ -1,12 +1,11 @@
-//! The log, which Terraform shows as `TF_LOG`, `TF_LOG_PROVIDER` and `TF_LOG_PROVIDER_<NAME>` ask.
+//! Logging, controlled by `TF_LOG`, `TF_LOG_PROVIDER` and `TF_LOG_PROVIDER_<NAME>`.
 //!
-//! Operations find theirs in their [`Context`](crate::Context). What code says through the `tracing`
-//! crate goes to the same place, with the fields of the spans around it; the SDK has a span around
-//! each call, so that every event names the call, its number and the kind that it is about.
+//! Operations get their logger from their [`Context`](crate::Context). `tracing` events go to the
+//! same log, with the fields of their enclosing spans. The SDK opens a span for each RPC, so every
+//! event names the RPC, its request ID and its type name.
 //!
-//! What must not be seen is masked before anything is written, by its text
-//! ([`Logger::add_secret`]), by the name of its field ([`Logger::mask_field`]) or by its form
-//! ([`Logger::mask_pattern`]). Masks hold for the whole process from then on, in events of `tracing`
-//! and in panic messages, too.
+//! Secrets are masked before anything is written: by value ([`Logger::add_secret`]), by field name
+//! ([`Logger::mask_field`]) or by pattern ([`Logger::mask_pattern`]). Masks apply to the whole
+//! process, including `tracing` events and panic messages.
 
 pub use crate::proto6::log::{Entry, Level, Logger, PatternError, TracingLayer};

@@ -1,4 +1,4 @@
-//! Where a value stands inside a resource, data source or provider configuration.
+//! Attribute paths: the location of a value in a resource, data source or provider configuration.
 
 mod expression;
 mod expression_text;
@@ -25,7 +25,7 @@ pub enum Step {
     Element(Value),
 }
 
-/// The way from the root object to one value.
+/// The path from the root object to a value.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct AttributePath {
     steps: Vec<Step>,
@@ -79,7 +79,7 @@ impl AttributePath {
         self.steps.is_empty()
     }
 
-    /// The way to what holds the value at this path; `None` for the root.
+    /// The parent path; `None` for the root.
     pub fn parent(&self) -> Option<Self> {
         let (_, steps) = self.steps.split_last()?;
         Some(Self {

@@ -1,4 +1,4 @@
-//! What a resource remembers beside its state, unseen by practitioners: JSON values by key.
+//! Private state: JSON values by key, stored with a resource and hidden from users.
 
 use crate::Diagnostics;
 use serde_json::value::RawValue;
@@ -14,7 +14,7 @@ pub struct PrivateState {
 }
 
 impl PrivateState {
-    /// Nothing remembered.
+    /// Creates an empty private state.
     pub fn new() -> Self {
         Self::default()
     }
@@ -37,7 +37,7 @@ impl PrivateState {
         self.store(key, json)
     }
 
-    /// Whether nothing is remembered.
+    /// Whether the private state is empty.
     pub fn is_empty(&self) -> bool {
         self.entries.is_empty()
     }
@@ -57,7 +57,7 @@ impl PrivateState {
         self.store(key, json)
     }
 
-    /// The bytes for Terraform to store: a JSON object by key, nothing when nothing is remembered.
+    /// The bytes for Terraform to store: a JSON object, or no bytes if the private state is empty.
     pub fn encode(&self) -> Vec<u8> {
         if self.entries.is_empty() {
             return Vec::new();
@@ -89,10 +89,7 @@ impl PrivateState {
                 Diagnostics::from_error(
                     "Private state cannot be read",
                     format!(
-                        "The provider's private data for this object, which Terraform keeps beside \
-                         the state, is not a JSON object by key ({error}). It was stored by another \
-                         program, or it is damaged. Restore the state from a backup, or remove the \
-                         object from the state and import it again."
+                        "The private state that Terraform stores for this resource is not a JSON object ({error}). Another program wrote it, or it is damaged. Restore the state from a backup, or remove the resource from the state and import it again."
                     ),
                 )
             })?;
@@ -128,13 +125,15 @@ fn check_key(key: &str) -> Result<(), Diagnostics> {
     let wrong = if key.is_empty() {
         "The key is empty. Give each private value a name of its own."
     } else if key.starts_with('.') {
-        "Keys that start with `.` belong to the framework. Choose a name without the dot in front."
+        "Keys that start with `.` are reserved for the framework. Choose a key without a leading dot."
     } else {
         return Ok(());
     };
     Err(Diagnostics::from_error(
         "Private state key not allowed",
-        format!("{wrong} The key was {key:?}. This is a bug in the provider."),
+        format!(
+            "{wrong} The key was {key:?}. This is a bug in the provider; please report it to its developers."
+        ),
     ))
 }
 
@@ -143,8 +142,7 @@ fn wrong_value(key: &str, what: &str) -> Diagnostics {
     Diagnostics::from_error(
         "Private state value not allowed",
         format!(
-            "The value for the key {key:?} {what}. Private values are JSON texts. \
-             This is a bug in the provider."
+            "The value for the key {key:?} {what}. Private state values must be JSON. This is a bug in the provider; please report it to its developers."
         ),
     )
 }

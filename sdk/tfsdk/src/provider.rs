@@ -16,7 +16,8 @@ use std::sync::Arc;
 /// A provider.
 #[async_trait]
 pub trait Provider: Send + Sync + 'static {
-    /// What `configure` makes and every resource and data source is given: an API client, say.
+    /// The data that `configure` returns and every resource and data source receives, such as an
+    /// API client.
     type Data: Send + Sync + 'static;
 
     /// The prefix of all type names: `kiosk` for `kiosk_drink`.
@@ -25,31 +26,30 @@ pub trait Provider: Send + Sync + 'static {
     /// The provider's own version.
     fn version(&self) -> &str;
 
-    /// What a `provider` block may hold.
+    /// The schema of the `provider` block.
     fn schema(&self) -> Schema;
 
-    /// What a `provider_meta` block of a module may hold; `None` when modules have nothing to say.
-    /// Handed to resources and data sources by
-    /// [`Context::provider_meta`](crate::Context::provider_meta).
+    /// The schema of a module's `provider_meta` block; `None` if unsupported. Resources and data
+    /// sources read it with [`Context::provider_meta`](crate::Context::provider_meta).
     fn meta_schema(&self) -> Option<Schema> {
         None
     }
 
-    /// What happens when the attribute `name` of the `provider` block is unknown while Terraform
-    /// plans. Of several unknown attributes the strictest word counts.
+    /// What happens when the attribute `name` of the `provider` block is unknown during planning.
+    /// With several unknown attributes, the strictest result applies.
     fn when_unknown(&self, name: &str) -> WhenUnknown {
         let _ = name;
         WhenUnknown::Configure
     }
 
-    /// Puts off everything that the provider has, for a reason other than an unknown attribute.
-    /// Asked before `configure`, which is not called when there is a reason.
+    /// Defers all of the provider's operations for a reason other than an unknown attribute. Called
+    /// before `configure`, which is skipped if this returns a reason.
     async fn deferral(&self, request: &ConfigureRequest<'_>) -> Option<Deferred> {
         let _ = request;
         None
     }
 
-    /// Checks a provider configuration further than its schema does. Values may be unknown.
+    /// Validates the provider configuration beyond its schema. Values may be unknown.
     async fn validate(&self, request: ValidateProviderRequest<'_>) -> Diagnostics {
         let _ = request;
         Diagnostics::new()
@@ -67,42 +67,42 @@ pub trait Provider: Send + Sync + 'static {
         diagnostics: &mut Diagnostics,
     ) -> Option<Arc<Self::Data>>;
 
-    /// All kinds of managed resources. Called once for each provider of Terraform's, and must not build schemas.
+    /// All managed resource types. Called once per provider instance; must not build schemas.
     fn resource_types(&self) -> Vec<Box<dyn ResourceType<Self::Data>>> {
         Vec::new()
     }
 
-    /// All kinds of data sources. Called once for each provider of Terraform's, and must not build schemas.
+    /// All data source types. Called once per provider instance; must not build schemas.
     fn data_source_types(&self) -> Vec<Box<dyn DataSourceType<Self::Data>>> {
         Vec::new()
     }
 
-    /// All functions. Called once for each provider of Terraform's, and must not build signatures.
-    /// Terraform 1.8 and later.
+    /// All functions. Called once per provider instance; must not build signatures. Terraform 1.8
+    /// and later.
     fn functions(&self) -> Vec<Box<dyn Function>> {
         Vec::new()
     }
 
-    /// All kinds of ephemeral resources. Called once for each provider of Terraform's, and must not build
-    /// schemas. Terraform 1.10 and later.
+    /// All ephemeral resource types. Called once per provider instance; must not build schemas.
+    /// Terraform 1.10 and later.
     fn ephemeral_resource_types(&self) -> Vec<Box<dyn EphemeralResourceType<Self::Data>>> {
         Vec::new()
     }
 
-    /// All kinds of list resources. Called once for each provider of Terraform's, and must not build
-    /// schemas. Terraform 1.14 and later.
+    /// All list resource types. Called once per provider instance; must not build schemas.
+    /// Terraform 1.14 and later.
     fn list_resource_types(&self) -> Vec<Box<dyn ListResourceType<Self::Data>>> {
         Vec::new()
     }
 
-    /// All kinds of actions. Called once for each provider of Terraform's, and must not build schemas.
-    /// Terraform 1.14 and later.
+    /// All action types. Called once per provider instance; must not build schemas. Terraform 1.14
+    /// and later.
     fn action_types(&self) -> Vec<Box<dyn ActionType<Self::Data>>> {
         Vec::new()
     }
 
-    /// All kinds of state stores. Called once for each provider of Terraform's, and must not build
-    /// schemas. An experiment of Terraform 1.15.
+    /// All state store types. Called once per provider instance; must not build schemas.
+    /// Experimental in Terraform 1.15.
     fn state_store_types(&self) -> Vec<Box<dyn StateStoreType<Self::Data>>> {
         Vec::new()
     }
@@ -111,7 +111,7 @@ pub trait Provider: Send + Sync + 'static {
 /// A provider configuration to be checked.
 #[derive(Debug)]
 pub struct ValidateProviderRequest<'a> {
-    /// The call's context.
+    /// The request context.
     pub context: &'a Context,
     /// The `provider` block, with unknowns.
     pub config: &'a Value,
@@ -120,7 +120,7 @@ pub struct ValidateProviderRequest<'a> {
 /// A provider configuration to be used.
 #[derive(Debug)]
 pub struct ConfigureRequest<'a> {
-    /// The call's context.
+    /// The request context.
     pub context: &'a Context,
     /// The `provider` block, with unknowns; all null when there is none.
     pub config: &'a Value,

@@ -13,13 +13,14 @@ pub use crate::proto6::{service, service_logged};
 ///
 /// Understands `--debug`, `--version` and `--help`. Nothing else may write to standard output.
 ///
-/// A panic while the provider says what it offers, or in any call, is an error message. One in the
-/// program before this call is not: where making the provider may fail, use [`serve_with`].
+/// A panic while the provider lists its types, or in any RPC, becomes an error diagnostic. A panic
+/// before this call does not: use [`serve_with`] if constructing the provider may panic.
 pub fn serve<P: Provider>(provider: P, address: &str) -> ExitCode {
     serve_with(|| provider, address)
 }
 
-/// Like [`serve`], and makes the provider too: a panic in `build` is an error message.
+/// Like [`serve`], but also constructs the provider, so that a panic in `build` becomes an error
+/// diagnostic.
 pub fn serve_with<P: Provider>(build: impl FnOnce() -> P, address: &str) -> ExitCode {
     let mut mode = proto6::Mode::Plugin;
     for argument in std::env::args().skip(1) {
@@ -33,7 +34,7 @@ pub fn serve_with<P: Provider>(build: impl FnOnce() -> P, address: &str) -> Exit
             "--help" | "-help" | "-h" => return print(&help(address)),
             other => {
                 let shown: String = other.escape_debug().take(60).collect();
-                eprintln!("unknown argument \"{shown}\"; --help lists those that there are");
+                eprintln!("unknown argument \"{shown}\"; use --help to list the options");
                 return ExitCode::from(2);
             }
         }

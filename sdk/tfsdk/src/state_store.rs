@@ -9,23 +9,23 @@ use crate::{Context, Diagnostics, Value};
 use async_trait::async_trait;
 use std::sync::Arc;
 
-/// One kind of state store.
+/// A state store type.
 pub trait StateStoreType<Data>: Send + Sync {
     /// The full name, with the provider's prefix.
     fn type_name(&self) -> &str;
 
-    /// What a `state_store` block may hold. Called at most once in the life of a process.
+    /// The schema of the `state_store` block. Called at most once per process.
     fn schema(&self) -> Schema;
 
-    /// Makes what can be configured. `data` is `None` for validation, which comes before the
-    /// provider is configured.
+    /// Creates the unconfigured store. `data` is `None` during validation, before the provider is
+    /// configured.
     fn state_store(&self, data: Option<Arc<Data>>) -> Box<dyn StateStore>;
 }
 
 /// A store that is not configured yet.
 #[async_trait]
 pub trait StateStore: Send + Sync {
-    /// Checks a configuration further than its schema does. Values may be unknown.
+    /// Validates the configuration beyond its schema. Values may be unknown.
     async fn validate(&self, request: ValidateStateStoreRequest<'_>) -> Diagnostics {
         let _ = request;
         Diagnostics::new()
@@ -42,7 +42,7 @@ pub trait StateStore: Send + Sync {
 
 /// The states in a configured store. Calls may come at the same time.
 ///
-/// A panic in any method becomes an error message.
+/// A panic in any method becomes an error diagnostic.
 #[async_trait]
 pub trait States: Send + Sync {
     /// Reads a state. `response.state` stays `None` when there is none of this id.
@@ -55,7 +55,7 @@ pub trait States: Send + Sync {
     /// somebody else holds is an error that says who.
     async fn lock(&self, request: LockStateRequest<'_>, response: &mut LockStateResponse);
 
-    /// Gives a lock back. An error when the lock is not the one that is held.
+    /// Releases a lock. Report an error if the lock ID does not match the held lock.
     async fn unlock(&self, request: UnlockStateRequest<'_>) -> Diagnostics;
 
     /// Lists the ids of all states.
@@ -65,10 +65,10 @@ pub trait States: Send + Sync {
     async fn delete(&self, request: StateRequest<'_>) -> Diagnostics;
 }
 
-/// A configuration to be checked.
+/// A request to validate a configuration.
 #[derive(Debug)]
 pub struct ValidateStateStoreRequest<'a> {
-    /// The call's context.
+    /// The request context.
     pub context: &'a Context,
     /// The `state_store` block, with unknowns.
     pub config: &'a Value,
@@ -77,7 +77,7 @@ pub struct ValidateStateStoreRequest<'a> {
 /// A store to be made ready.
 #[derive(Debug)]
 pub struct ConfigureStateStoreRequest<'a> {
-    /// The call's context.
+    /// The request context.
     pub context: &'a Context,
     /// The `state_store` block, wholly known.
     pub config: &'a Value,
@@ -93,14 +93,14 @@ pub struct ConfigureStateStoreResponse {
     /// The size of chunks in bytes. Holds what Terraform would like, within what messages can
     /// carry; may be made smaller.
     pub chunk_size: usize,
-    /// Messages.
+    /// Errors and warnings.
     pub diagnostics: Diagnostics,
 }
 
 /// A state to be read or deleted.
 #[derive(Debug)]
 pub struct StateRequest<'a> {
-    /// The call's context.
+    /// The request context.
     pub context: &'a Context,
     /// The state's id.
     pub state_id: &'a str,
@@ -111,14 +111,14 @@ pub struct StateRequest<'a> {
 pub struct ReadStateResponse {
     /// The state's bytes.
     pub state: Option<Vec<u8>>,
-    /// Messages.
+    /// Errors and warnings.
     pub diagnostics: Diagnostics,
 }
 
 /// A state to be written.
 #[derive(Debug)]
 pub struct WriteStateRequest<'a> {
-    /// The call's context.
+    /// The request context.
     pub context: &'a Context,
     /// The state's id.
     pub state_id: &'a str,
@@ -129,7 +129,7 @@ pub struct WriteStateRequest<'a> {
 /// A state to be locked.
 #[derive(Debug)]
 pub struct LockStateRequest<'a> {
-    /// The call's context.
+    /// The request context.
     pub context: &'a Context,
     /// The state's id.
     pub state_id: &'a str,
@@ -140,16 +140,16 @@ pub struct LockStateRequest<'a> {
 /// A lock.
 #[derive(Debug, Default)]
 pub struct LockStateResponse {
-    /// What the lock is given back by; to be set.
+    /// The ID used to release the lock. Must be set.
     pub lock_id: String,
-    /// Messages.
+    /// Errors and warnings.
     pub diagnostics: Diagnostics,
 }
 
-/// A lock to be given back.
+/// A request to release a lock.
 #[derive(Debug)]
 pub struct UnlockStateRequest<'a> {
-    /// The call's context.
+    /// The request context.
     pub context: &'a Context,
     /// The state's id.
     pub state_id: &'a str,
@@ -162,6 +162,6 @@ pub struct UnlockStateRequest<'a> {
 pub struct ListStatesResponse {
     /// Ids in any order; they are sorted and each is sent once.
     pub state_ids: Vec<String>,
-    /// Messages.
+    /// Errors and warnings.
     pub diagnostics: Diagnostics,
 }

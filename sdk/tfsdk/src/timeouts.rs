@@ -1,10 +1,9 @@
-//! Time limits that practitioners set: `timeouts = { create = "30m" }`.
+//! Time limits that users set: `timeouts = { create = "30m" }`.
 //!
-//! Put [`attribute`] or [`block`] into a schema under the name `timeouts`, and say in
-//! [`Resource::time_limit`](crate::resource::Resource::time_limit) how long each operation may take by
-//! default. The engine then ends an operation that takes longer. One that reads is dropped. One that
-//! changes something is asked to end, through its context, and has 30 seconds to do so; what it has
-//! recorded by then is kept, as after any other error.
+//! Add [`attribute`] or [`block`] to a schema under the name `timeouts`, and return each
+//! operation's default from [`Resource::time_limit`](crate::resource::Resource::time_limit). On a
+//! timeout the engine drops a read. It cancels the context of a write, which has 30 seconds to
+//! finish; any state recorded by then is kept, as after any other error.
 
 mod limit;
 
@@ -24,7 +23,7 @@ use std::time::Duration;
 /// The name of the attribute or block in a schema.
 pub const NAME: &str = "timeouts";
 
-/// What may take its time.
+/// An operation that can have a timeout.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub enum Operation {
     /// A resource is created.
@@ -44,7 +43,7 @@ pub enum Operation {
 }
 
 impl Operation {
-    /// The four of a resource.
+    /// The four operations of a managed resource.
     pub const RESOURCE: [Self; 4] = [Self::Create, Self::Read, Self::Update, Self::Delete];
 
     /// The name of its attribute: `create`.
@@ -94,7 +93,7 @@ struct AboveZero;
 
 impl Validator for AboveZero {
     fn describe(&self) -> String {
-        "a duration of more than nothing".to_owned()
+        "a duration greater than zero".to_owned()
     }
 
     fn validate(&self, path: &AttributePath, value: &Value, diagnostics: &mut Diagnostics) {
@@ -105,7 +104,7 @@ impl Validator for AboveZero {
             diagnostics.attribute_error(
                 path.clone(),
                 "Invalid value",
-                "A time limit must be more than nothing. Leave it out to have the default.",
+                "A timeout must be greater than zero. Omit it to use the default.",
             );
         }
     }

@@ -1,4 +1,4 @@
-//! Waiting for an API: ask again and again, until what was begun is done.
+//! Polling an API until an operation completes.
 
 #[cfg(test)]
 mod tests;
@@ -9,14 +9,14 @@ use std::hash::{BuildHasher, Hasher, RandomState};
 use std::time::Duration;
 use tokio::time::{sleep, timeout};
 
-/// What one question to the API came to.
+/// The result of one poll.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Poll<T> {
     /// It is done.
     Done(T),
-    /// Not yet; with the state that the API told, for the message when time runs out.
+    /// Not done yet, with the status that the API reported, for the timeout message.
     Pending(String),
-    /// Not yet, and the API has said when to ask again (`Retry-After`).
+    /// Not done yet, with the delay that the API requested (`Retry-After`).
     Later(String, Duration),
 }
 
@@ -36,7 +36,7 @@ pub enum WaitError {
         what: String,
         /// How long.
         limit: Duration,
-        /// The state that the API told last, if any.
+        /// The last status that the API reported, if any.
         last: Option<String>,
         /// The attribute that sets the limit, if any: `timeouts.create`.
         attribute: Option<String>,
@@ -46,7 +46,7 @@ pub enum WaitError {
         /// What was waited for.
         what: String,
     },
-    /// A question failed.
+    /// A poll failed.
     Failed(Diagnostics),
 }
 
@@ -96,8 +96,8 @@ impl From<WaitError> for Diagnostics {
     }
 }
 
-/// How to wait. By default it asks at once, then with pauses that grow from 1 second to 15, for 10
-/// minutes at most.
+/// A polling policy. By default it polls immediately, then at intervals growing from 1 to 15
+/// seconds, for at most 10 minutes.
 #[derive(Clone, Debug)]
 pub struct Wait {
     what: String,
@@ -111,7 +111,7 @@ pub struct Wait {
 }
 
 impl Wait {
-    /// Waits for `what`, in words that go on from "waited for": `the disk to be attached`.
+    /// Waits for `what`, which completes the phrase "waited for": `the disk to be attached`.
     pub fn new(what: impl Into<String>) -> Self {
         Self {
             what: what.into(),
@@ -125,7 +125,7 @@ impl Wait {
         }
     }
 
-    /// The longest time in all. A question under way is ended too.
+    /// The overall timeout. It also cancels a poll in flight.
     #[must_use]
     pub fn limit(mut self, limit: impl Into<Limit>) -> Self {
         let limit = limit.into();
@@ -134,14 +134,14 @@ impl Wait {
         self
     }
 
-    /// How long to wait before the first question.
+    /// The delay before the first poll.
     #[must_use]
     pub fn delay(mut self, delay: Duration) -> Self {
         self.delay = delay;
         self
     }
 
-    /// The pause after the first question, which grows by half each time up to `longest`.
+    /// The interval after the first poll, which grows by half each time up to `longest`.
     #[must_use]
     pub fn pauses(mut self, first: Duration, longest: Duration) -> Self {
         self.pause = first;
@@ -149,23 +149,23 @@ impl Wait {
         self
     }
 
-    /// Each pause is up to a fifth longer, at random, so that many that wait for one API do not all
-    /// ask it at the same moment.
+    /// Adds up to 20% random jitter to each interval, so that concurrent waits do not poll at the
+    /// same moment.
     #[must_use]
     pub fn spread(mut self) -> Self {
         self.spread = true;
         self
     }
 
-    /// How many times in a row the answer must be that it is done: for an API whose servers do
-    /// not agree at once. At least 1.
+    /// The number of consecutive successful polls required, for eventually consistent APIs. At
+    /// least 1.
     #[must_use]
     pub fn successes(mut self, count: u32) -> Self {
         self.successes = count.max(1);
         self
     }
 
-    /// Asks until the answer is that it is done, and gives back the last answer.
+    /// Polls until the operation is done, and returns the last result.
     ///
     /// # Errors
     /// Time ran out, that of the wait or of the whole operation; Terraform asked to stop; or a
@@ -200,8 +200,7 @@ impl Wait {
         }
     }
 
-    /// As [`Wait::until`], for an object that is there already but that not all of an API's
-    /// servers know yet: until it is found.
+    /// Like [`Wait::until`], but polls until a new object is found in an eventually consistent API.
     ///
     /// # Errors
     /// As for [`Wait::until`].
@@ -224,7 +223,7 @@ impl Wait {
         self.until(context, ask).await
     }
 
-    /// As [`Wait::until`], for an object that is being deleted: until it is not found any more.
+    /// Like [`Wait::until`], but polls until a deleted object is no longer found.
     ///
     /// # Errors
     /// As for [`Wait::until`].
@@ -241,7 +240,7 @@ impl Wait {
             let found = find();
             async move {
                 Ok::<_, E>(match found.await? {
-                    Some(_) => Poll::pending("still there"),
+                    Some(_) => Poll::pending("still exists"),
                     None => Poll::Done(()),
                 })
             }

@@ -14,8 +14,8 @@ use tracing_subscriber::registry::{LookupSpan, Registry};
 
 use super::{Level, Logger, plain_key};
 
-/// The target of the SDK's own spans, one for each call of Terraform. They are there whatever the level is, because
-/// all that happens in them inherits their fields.
+/// The target of the SDK's spans, one per RPC. They exist at every log level, because events inside
+/// them inherit their fields.
 pub const CALL: &str = "tfsdk::call";
 
 /// Crates below the provider that tell of every frame and every wake-up. Each is heard only when
@@ -40,9 +40,9 @@ const CHATTY: &[&str] = &[
 const CAUSES: usize = 20;
 
 impl Logger {
-    /// Takes over what the process says through `tracing`: its own code, and the libraries that it uses. Does nothing
-    /// when no part of the provider has a log, so that each event costs one comparison, and when the program has a
-    /// subscriber already.
+    /// Forwards the `tracing` events of the provider and its libraries to the logger. Does nothing
+    /// if the program already has a subscriber, or if all logging is off, so that each event costs
+    /// one comparison.
     ///
     /// An event of the crate or target `http` has the level of the subsystem of that name. Fields of the spans around
     /// an event are its fields too.

@@ -2,18 +2,18 @@
 
 use std::collections::BTreeMap;
 
-/// How much an entry matters.
+/// The severity of a log entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Level {
     /// Every step.
     Trace,
-    /// What helps to find a fault.
+    /// Details for debugging.
     Debug,
-    /// What happened.
+    /// Normal events.
     Info,
-    /// What is odd but goes on.
+    /// Unexpected conditions that do not stop the operation.
     Warn,
-    /// What failed.
+    /// Failures.
     Error,
 }
 

@@ -1,6 +1,7 @@
-//! The log: one JSON object a line on standard error, in the form that Terraform reads.
+//! Logging: one JSON object per line on standard error, in the format that Terraform reads.
 //!
-//! Terraform shows nothing of it unless its own logging is on; what users must see is a diagnostic.
+//! Terraform shows entries only when its own logging is on. Use a diagnostic for anything that
+//! users must see.
 
 use std::fmt;
 use std::io::{self, Write};
@@ -26,7 +27,7 @@ use regress::Regex;
 
 type Output = Arc<Mutex<dyn Write + Send>>;
 
-/// Writes log entries. Clones share the output and what is masked.
+/// Writes log entries. Clones share the output and the masks.
 #[derive(Clone)]
 pub struct Logger {
     output: Output,
@@ -60,7 +61,7 @@ impl fmt::Debug for Logger {
 }
 
 impl Logger {
-    /// A logger of its own output and threshold; without a threshold it writes nothing.
+    /// Creates a logger with its own output and threshold. Without a threshold it writes nothing.
     pub fn new(output: impl Write + Send + 'static, threshold: Option<Level>) -> Self {
         let output: Output = Arc::new(Mutex::new(output));
         Self {
@@ -108,8 +109,8 @@ impl Logger {
         self
     }
 
-    /// The same logger for another program part, such as the SDK's `sdk.proto`, whose level `TF_LOG_SDK_PROTO` or
-    /// `TF_LOG_SDK` may give.
+    /// Returns this logger for another module, such as the SDK's `sdk.proto`, whose level
+    /// `TF_LOG_SDK_PROTO` or `TF_LOG_SDK` sets.
     #[must_use]
     pub fn with_module(&self, module: &str) -> Self {
         let logger = Self {
@@ -130,7 +131,7 @@ impl Logger {
             .at_levels(|levels| levels.subsystem(name))
     }
 
-    /// The same logger with a field that all its entries have, such as the id of the call that they belong to.
+    /// Returns this logger with a field added to every entry, such as the request ID.
     #[must_use]
     pub fn with_field(&self, key: &str, value: impl Into<Value>) -> Self {
         let mut logger = self.clone();
@@ -140,19 +141,20 @@ impl Logger {
         logger
     }
 
-    /// From now on the text shows as `***` in all messages and fields, of all clones. One of up to
+    /// Masks a string as `***` in all later messages and fields, in all clones. A string of up to
     /// three letters or digits is masked only as a whole word.
     pub fn add_secret(&self, secret: &str) {
         self.masks.add_secret(secret);
     }
 
-    /// From now on fields of this name show as `***`, and so do members of that name inside of fields, whatever they
-    /// hold, of all clones. Upper and lower case are the same.
+    /// Masks fields and nested members with this name as `***`, in all clones. The name is
+    /// case-insensitive.
     pub fn mask_field(&self, name: &str) {
         self.masks.add_field(name);
     }
 
-    /// From now on what the pattern (ECMA-262) finds shows as `***` in all messages and fields, of all clones.
+    /// Masks matches of the ECMA-262 pattern as `***` in all later messages and fields, in all
+    /// clones.
     ///
     /// # Errors
     /// It is no pattern.
@@ -161,7 +163,7 @@ impl Logger {
         Ok(())
     }
 
-    /// From now on entries in whose message the pattern (ECMA-262) finds anything are left out, of all clones.
+    /// Omits later entries whose message matches the ECMA-262 pattern, in all clones.
     ///
     /// # Errors
     /// It is no pattern.
@@ -170,13 +172,13 @@ impl Logger {
         Ok(())
     }
 
-    /// From now on entries that have a field of this name are left out, of all clones. Upper and lower case are the
-    /// same.
+    /// Omits later entries that have a field with this name, in all clones. The name is
+    /// case-insensitive.
     pub fn omit_with_field(&self, name: &str) {
         self.masks.omit_field(name);
     }
 
-    /// A text with all that is masked by its text or its form masked.
+    /// Returns the text with all secrets and pattern matches masked.
     #[must_use]
     pub fn masked(&self, text: &str) -> String {
         self.masks.masked(text)
@@ -188,7 +190,7 @@ impl Logger {
         self.threshold.is_some_and(|threshold| level >= threshold)
     }
 
-    /// Whether nothing is ever written, not even by a part with a level of its own.
+    /// Whether all logging is off, including subsystems with their own level.
     #[must_use]
     pub fn is_silent(&self) -> bool {
         !self.heard
@@ -227,9 +229,9 @@ impl Logger {
     }
 }
 
-/// A pattern that cannot be understood.
+/// An invalid regular expression.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("the pattern {pattern:?} cannot be understood: {reason}")]
+#[error("the pattern {pattern:?} is not a valid regular expression: {reason}")]
 pub struct PatternError {
     pattern: String,
     reason: String,
@@ -253,19 +255,19 @@ struct Content<'a> {
     fields: Map<String, Value>,
 }
 
-/// An entry in the making.
+/// A log entry under construction.
 #[must_use = "an entry is written by `emit`"]
 pub struct Entry<'a> {
     content: Option<Content<'a>>,
 }
 
 impl Entry<'_> {
-    /// Adds a field. Keys that start with `@` belong to the format and lose it.
+    /// Adds a field. A leading `@` is reserved for the log format and is removed from the key.
     pub fn field(self, key: &str, value: impl Into<Value>) -> Self {
         self.field_with(key, || value.into())
     }
 
-    /// Adds a field whose value is made only when the entry is written.
+    /// Adds a field whose value is computed only if the entry is written.
     pub fn field_with(mut self, key: &str, value: impl FnOnce() -> Value) -> Self {
         if let Some(content) = &mut self.content {
             content.fields.insert(plain_key(key), value());

@@ -7,72 +7,72 @@ use crate::Value;
 use crate::path::{is_identifier, quoted};
 use std::fmt::Write as _;
 
-/// How an existing object is named to the provider.
+/// How an `import` block identifies an existing object.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ImportSource<'a> {
-    /// By its import id.
+    /// By its import ID.
     Id(&'a str),
-    /// By its identity: an object of text, numbers, truth values and lists of them. Terraform 1.12
-    /// and OpenTofu 1.12 are the first that read it.
+    /// By its identity: an object of strings, numbers, bools and lists of them. Requires Terraform
+    /// or OpenTofu 1.12.
     Identity(&'a Value),
 }
 
-/// What becomes of the objects of a resource that is no longer configured.
+/// What happens to the objects of a resource that is removed from the configuration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Removal {
     /// They are destroyed.
     Destroy,
-    /// They live on, and Terraform forgets them.
+    /// They are removed from the state without being destroyed.
     Forget,
 }
 
-/// Why there is no such block.
+/// Why a block could not be generated.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum BlockError {
     /// The address is not of the kind that the block takes.
-    #[error("{address} cannot stand in this block: {reason}")]
+    #[error("{address} cannot be used in this block: {reason}")]
     Address {
         /// The address.
         address: String,
-        /// What the block asks for.
+        /// What the block requires.
         reason: &'static str,
     },
-    /// A part of the address is no name of the Terraform language.
-    #[error("{0:?} is no name that a configuration can hold")]
+    /// Part of the address is not a valid Terraform identifier.
+    #[error("{0:?} is not a valid Terraform identifier")]
     Name(String),
-    /// The two addresses of a move do not belong together.
+    /// The two addresses of a move are incompatible.
     #[error("{from} cannot move to {to}: {reason}")]
     Move {
         /// The old address.
         from: String,
         /// The new address.
         to: String,
-        /// What does not fit.
+        /// Why they are incompatible.
         reason: &'static str,
     },
     /// The value does not name an object.
-    #[error("the object to import is named wrongly: {0}")]
+    #[error("invalid import ID or identity: {0}")]
     Source(String),
 }
 
 impl Address {
-    /// The block that brings an existing object under this address.
+    /// Returns an `import` block for this address.
     ///
     /// # Errors
     /// An address that is not a managed resource or an instance of one; an empty id; an identity
     /// that is no object of plain values.
     pub fn import_block(&self, source: ImportSource<'_>) -> Result<String, BlockError> {
-        let resource = self.managed_resource("it needs a managed resource")?;
+        let resource = self.managed_resource("the block requires a managed resource")?;
         let to = self.reference(Some(resource))?;
         match source {
-            ImportSource::Id("") => Err(BlockError::Source("the id is empty".to_owned())),
+            ImportSource::Id("") => Err(BlockError::Source("the ID is empty".to_owned())),
             ImportSource::Id(id) => Ok(format!(
                 "import {{\n  to = {to}\n  id = {}\n}}\n",
                 quoted(id)
             )),
             ImportSource::Identity(identity) => {
                 if !identity.as_object().is_some_and(has_member) {
-                    let problem = "the identity is no object with at least one value";
+                    let problem = "the identity must be an object with at least one value";
                     return Err(BlockError::Source(problem.to_owned()));
                 }
                 let identity = expression(identity, 1).map_err(BlockError::Source)?;
@@ -83,7 +83,7 @@ impl Address {
         }
     }
 
-    /// The block that says that what was at this address is now at `to`.
+    /// Returns a `moved` block from this address to `to`.
     ///
     /// # Errors
     /// Addresses that are not both managed resources or both modules, or that are equal.
@@ -98,7 +98,7 @@ impl Address {
         }
         let (old, new) = match (&self.resource, &to.resource) {
             (Some(_), Some(_)) => {
-                let wanted = "only managed resources move";
+                let wanted = "only managed resources can be moved";
                 (
                     self.reference(Some(self.managed_resource(wanted)?))?,
                     to.reference(Some(to.managed_resource(wanted)?))?,
@@ -110,7 +110,7 @@ impl Address {
         Ok(format!("moved {{\n  from = {old}\n  to   = {new}\n}}\n"))
     }
 
-    /// The block that says that what was at this address is no longer configured.
+    /// Returns a `removed` block for this address.
     ///
     /// # Errors
     /// A data source, an address with an instance key, or a resource type whose name is a word
@@ -123,10 +123,12 @@ impl Address {
         let has_key = self.module.steps.iter().any(|step| step.key.is_some())
             || resource.is_some_and(|resource| resource.key.is_some());
         if has_key {
-            return Err(self.unfit("it takes whole resources and modules, without instance keys"));
+            return Err(
+                self.unfit("the block takes whole resources and modules, without instance keys")
+            );
         }
         if resource.is_some_and(|resource| needs_prefix(&resource.type_name)) {
-            return Err(self.unfit("its type has a meaning of its own in the language"));
+            return Err(self.unfit("its resource type is a reserved word in Terraform"));
         }
         let destroy = removal == Removal::Destroy;
         let from = self.reference(resource)?;

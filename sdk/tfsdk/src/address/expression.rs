@@ -16,7 +16,10 @@ pub(super) fn expression(value: &Value, depth: usize) -> Result<String, String> 
             Ok(format!("[{}]", elements?.join(", ")))
         }
         Value::Object(members) => object(members, depth),
-        other => Err(format!("{} is no part of an identity", other.describe())),
+        other => Err(format!(
+            "{} is not allowed in an identity",
+            other.describe()
+        )),
     }
 }
 

@@ -31,7 +31,7 @@ pub enum InstanceKey {
     Text(String),
 }
 
-/// One call on the way to a module.
+/// One module call in a module path.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct ModuleStep {
     /// The name of the `module` block.
@@ -40,7 +40,7 @@ pub struct ModuleStep {
     pub key: Option<InstanceKey>,
 }
 
-/// The way from the root module, which is the empty path, to another.
+/// The path from the root module to a module. Empty for the root module.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct ModulePath {
     /// The calls in order.
@@ -60,7 +60,7 @@ pub struct ResourceAddress {
     pub key: Option<InstanceKey>,
 }
 
-/// What stands at an address: a module, or a resource or instance in it.
+/// The address of a module, resource or resource instance.
 ///
 /// Sorted as Terraform lists them: modules near the root first.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
@@ -71,7 +71,7 @@ pub struct Address {
     pub resource: Option<ResourceAddress>,
 }
 
-/// Text that is no address.
+/// An invalid address.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("not a resource or module address, at character {position}: {message}")]
 pub struct AddressError {
@@ -116,9 +116,9 @@ impl Address {
         self
     }
 
-    /// Whether `other` is at this address or below it: what `-target` selects, and what a listing
-    /// for this address shows. A module without a key stands for all its instances, and so does a
-    /// resource. In the module path of a resource a missing key is no such wildcard.
+    /// Whether `other` is at or below this address, as `-target` selects it. A module or resource
+    /// without a key matches all its instances. In the module path of a resource, a missing key is
+    /// not a wildcard.
     pub fn contains(&self, other: &Address) -> bool {
         let Some(own) = &self.resource else {
             return self.module.contains(&other.module);

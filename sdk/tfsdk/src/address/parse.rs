@@ -30,7 +30,7 @@ impl FromStr for Address {
 }
 
 impl Address {
-    /// Reads what `-target` takes: the address of a module, a resource or an instance.
+    /// Parses the address of a module, resource or instance, as `-target` accepts it.
     ///
     /// # Errors
     /// The first character that does not fit.
@@ -49,9 +49,12 @@ impl Address {
             None => Ok(Self { module, resource }),
             Some((position, Part::Name(_))) if resource_is_whole(resource.as_ref()) => Err(wrong(
                 position,
-                "an instance key stands in brackets; attributes are no part of an address",
+                "an instance key must be in brackets; an address cannot include attributes",
             )),
-            Some((position, _)) => Err(wrong(position, "the address was complete before")),
+            Some((position, _)) => Err(wrong(
+                position,
+                "unexpected text after the end of the address",
+            )),
         }
     }
 }
@@ -94,8 +97,8 @@ impl Parts {
             }
             Mode::Managed
         };
-        let type_name = self.name("the type of a resource must follow")?;
-        let name = self.name("the name of the resource must follow its type")?;
+        let type_name = self.name("expected a resource type")?;
+        let name = self.name("expected a resource name after the resource type")?;
         let key = self.key();
         Ok(ResourceAddress {
             mode,
@@ -110,7 +113,7 @@ impl Parts {
             Some((position, Part::Name(name))) if RESERVED.contains(&name.as_str()) => Err(wrong(
                 *position,
                 format!(
-                    "`{name}` has a meaning of its own; for a resource type of that name write `resource.{name}`"
+                    "`{name}` is a reserved word; for a resource type of that name, write `resource.{name}`"
                 ),
             )),
             _ => Ok(()),

@@ -81,13 +81,13 @@ fn key(reader: &mut Reader) -> Result<InstanceKey, AddressError> {
             InstanceKey::from(reader.string()?)
         }
         Some(digit) if digit.is_ascii_digit() => {
-            let wrong = reader.wrong("a key must be a whole number that fits 64 bits");
+            let wrong = reader.wrong("a numeric key must be an integer that fits in 64 bits");
             let whole = Number::parse(&number(reader)).ok();
             let whole = whole.and_then(|number| number.to_i64());
             InstanceKey::Number(whole.ok_or(wrong)?)
         }
         _ => {
-            let wrong = reader.wrong("a key is a plain number or a text in double quotes");
+            let wrong = reader.wrong("a key must be an integer or a string in double quotes");
             return Err(wrong.into());
         }
     };
@@ -148,7 +148,7 @@ fn skip_blank(reader: &mut Reader) -> Result<(), AddressError> {
             }
             ['/', '*', inside @ ..] => match inside.windows(2).position(|end| end == ['*', '/']) {
                 Some(length) => length + 4,
-                None => return Err(reader.wrong("the comment has no end").into()),
+                None => return Err(reader.wrong("unterminated comment").into()),
             },
             _ => return Ok(()),
         };
@@ -164,7 +164,7 @@ fn skip_lines(reader: &mut Reader) -> Result<(), AddressError> {
             Some('\n' | '\r') => {}
             Some(_) => {
                 reader.position -= 1;
-                return Err(reader.wrong("text after the address").into());
+                return Err(reader.wrong("unexpected text after the address").into());
             }
         }
     }

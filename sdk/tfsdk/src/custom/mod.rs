@@ -1,5 +1,5 @@
-//! Attributes for kinds of text and number that Terraform has no types for, each with the check
-//! and the equality that belong to it.
+//! Attributes for string and number formats that Terraform has no types for, each with its
+//! validation and semantic equality.
 //!
 //! As a schema: `custom::cidr().required()`. As the type of a model's field: [`Cidr`].
 
@@ -27,58 +27,57 @@ fn text(kind: TextKind) -> Attribute {
     Attribute::string().validator(kind).equality(kind)
 }
 
-/// JSON text; white space, the order of members and the form of numbers have no meaning.
+/// A JSON string. Whitespace, member order and number notation are ignored in comparisons.
 pub fn json() -> Attribute {
     text(TextKind::Json)
 }
 
-/// JSON text that the API gives back as it was sent, to the letter.
+/// A JSON string that the API returns exactly as it was sent.
 pub fn exact_json() -> Attribute {
     text(TextKind::ExactJson)
 }
 
-/// An address of IP version 4 or 6.
+/// An IPv4 or IPv6 address.
 pub fn ip() -> Attribute {
     text(TextKind::Ip)
 }
 
-/// An address of IP version 4.
+/// An IPv4 address.
 pub fn ipv4() -> Attribute {
     text(TextKind::Ipv4)
 }
 
-/// An address of IP version 6; all spellings of one address mean the same.
+/// An IPv6 address. All notations of one address are equal.
 pub fn ipv6() -> Attribute {
     text(TextKind::Ipv6)
 }
 
-/// An address range, `10.0.0.0/8` or `fd00::/8`.
+/// A CIDR block, such as `10.0.0.0/8` or `fd00::/8`.
 pub fn cidr() -> Attribute {
     text(TextKind::Cidr)
 }
 
-/// An address range of IP version 4.
+/// An IPv4 CIDR block.
 pub fn ipv4_cidr() -> Attribute {
     text(TextKind::Ipv4Cidr)
 }
 
-/// An address range of IP version 6; all spellings of one range mean the same.
+/// An IPv6 CIDR block. All notations of one block are equal.
 pub fn ipv6_cidr() -> Attribute {
     text(TextKind::Ipv6Cidr)
 }
 
-/// A hardware address: `00:1b:2c:3d:4e:5f`, `00-1B-2C-3D-4E-5F` or `001b.2c3d.4e5f`, which mean
-/// the same.
+/// A MAC address. `00:1b:2c:3d:4e:5f`, `00-1B-2C-3D-4E-5F` and `001b.2c3d.4e5f` are equal.
 pub fn mac_address() -> Attribute {
     text(TextKind::MacAddress)
 }
 
-/// A point in time as RFC 3339 writes it; equal points in different zones mean the same.
+/// An RFC 3339 timestamp. The same instant in different time zones is equal.
 pub fn timestamp() -> Attribute {
     text(TextKind::Timestamp)
 }
 
-/// A duration as Go writes it, `1h30m`; `90m` means the same.
+/// A Go duration. `1h30m` and `90m` are equal.
 pub fn duration() -> Attribute {
     text(TextKind::Duration)
 }

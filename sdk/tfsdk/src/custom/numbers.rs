@@ -3,12 +3,12 @@
 use crate::schema::{Attribute, Equality, Validator};
 use crate::{AttributePath, Diagnostics, Number, Value};
 
-/// A whole number in the range of `i32`.
+/// An integer in the range of `i32`.
 pub fn int32() -> Attribute {
     integer(i32::MIN, i32::MAX)
 }
 
-/// A whole number in the range of `i64`.
+/// An integer in the range of `i64`.
 pub fn int64() -> Attribute {
     integer(i64::MIN, i64::MAX)
 }
@@ -48,7 +48,7 @@ struct Whole {
 
 impl Validator for Whole {
     fn describe(&self) -> String {
-        format!("a whole number from {} to {}", self.least, self.most)
+        format!("an integer from {} to {}", self.least, self.most)
     }
 
     fn validate(&self, path: &AttributePath, value: &Value, diagnostics: &mut Diagnostics) {

@@ -254,7 +254,7 @@ fn a_message_names_what_is_wanted_and_no_value() {
     let message = diagnostics.iter().next().expect("an error");
     assert_eq!(
         message.detail,
-        "The value must be an address range, such as 192.0.2.0/24 or 2001:db8::/32."
+        "The value must be a CIDR block, such as 192.0.2.0/24 or 2001:db8::/32."
     );
     assert_eq!(message.path.as_ref(), Some(&path));
 }

@@ -11,7 +11,7 @@ use std::hash::{Hash, Hasher};
 use std::net::IpAddr;
 use std::str::FromStr;
 
-/// Text that is not what its type says.
+/// A string that does not have the required format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{} is required", .0.wanted())]
 pub struct TextError(TextKind);
@@ -109,25 +109,25 @@ macro_rules! text_types {
 text_types! {
     /// JSON text, compared as JSON.
     Json,
-    /// JSON text, compared to the letter.
+    /// A JSON string, compared exactly.
     ExactJson,
-    /// An address of IP version 4 or 6.
+    /// An IPv4 or IPv6 address.
     Ip,
-    /// An address of IP version 4.
+    /// An IPv4 address.
     Ipv4,
-    /// An address of IP version 6.
+    /// An IPv6 address.
     Ipv6,
-    /// An address range.
+    /// An IPv4 or IPv6 CIDR block.
     Cidr,
-    /// An address range of IP version 4.
+    /// An IPv4 CIDR block.
     Ipv4Cidr,
-    /// An address range of IP version 6.
+    /// An IPv6 CIDR block.
     Ipv6Cidr,
-    /// A hardware address.
+    /// A MAC address of 6, 8 or 20 bytes.
     MacAddress,
-    /// A point in time as RFC 3339 writes it. The order is that of the texts, not of the times.
+    /// An RFC 3339 timestamp. Ordered as a string, not chronologically.
     Timestamp,
-    /// A duration as Go writes it. The order is that of the texts, not of the durations.
+    /// A Go duration. Ordered as a string, not by length.
     Duration,
     /// A UUID.
     Uuid,
@@ -173,7 +173,7 @@ impl Duration {
         duration::parse(&self.canonical).unwrap_or_default()
     }
 
-    /// As a duration of Rust's; `None` if it is negative.
+    /// Converts to a standard duration; `None` if it is negative.
     pub fn to_std(&self) -> Option<std::time::Duration> {
         let nanoseconds = u64::try_from(self.nanoseconds()).ok()?;
         Some(std::time::Duration::from_nanos(nanoseconds))

@@ -6,55 +6,54 @@ use crate::schema::{Equality, Validator};
 use crate::value::json;
 use crate::{AttributePath, Diagnostics, Value};
 
-/// A kind of text with a form of its own. Checks and compares attributes.
+/// A string format. Validates and compares attribute values.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum TextKind {
-    /// JSON, whatever its spelling.
+    /// JSON, compared semantically.
     Json,
-    /// JSON to the letter.
+    /// A JSON string, compared exactly.
     ExactJson,
-    /// An address of IP version 4 or 6.
+    /// An IPv4 or IPv6 address.
     Ip,
-    /// An address of IP version 4.
+    /// An IPv4 address.
     Ipv4,
-    /// An address of IP version 6.
+    /// An IPv6 address.
     Ipv6,
-    /// An address range of IP version 4 or 6.
+    /// An IPv4 or IPv6 CIDR block.
     Cidr,
-    /// An address range of IP version 4.
+    /// An IPv4 CIDR block.
     Ipv4Cidr,
-    /// An address range of IP version 6.
+    /// An IPv6 CIDR block.
     Ipv6Cidr,
-    /// A hardware address of 6, 8 or 20 bytes.
+    /// A MAC address of 6, 8 or 20 bytes.
     MacAddress,
-    /// A point in time as RFC 3339 writes it.
+    /// An RFC 3339 timestamp.
     Timestamp,
-    /// A duration as Go writes it.
+    /// A Go duration.
     Duration,
     /// A UUID.
     Uuid,
 }
 
 impl TextKind {
-    /// What text must be, with an example.
+    /// Describes the format, with an example.
     pub fn wanted(self) -> &'static str {
         match self {
-            Self::Json | Self::ExactJson => "JSON text, such as jsonencode makes",
+            Self::Json | Self::ExactJson => "a JSON string, such as the result of jsonencode",
             Self::Ip => "an IP address, such as 192.0.2.1 or 2001:db8::1",
-            Self::Ipv4 => "an address of IP version 4, such as 192.0.2.1",
-            Self::Ipv6 => "an address of IP version 6, such as 2001:db8::1",
-            Self::Cidr => "an address range, such as 192.0.2.0/24 or 2001:db8::/32",
-            Self::Ipv4Cidr => "an address range of IP version 4, such as 192.0.2.0/24",
-            Self::Ipv6Cidr => "an address range of IP version 6, such as 2001:db8::/32",
-            Self::MacAddress => "a hardware address, such as 00:1b:2c:3d:4e:5f",
-            Self::Timestamp => "a point in time as RFC 3339 has it, such as 2024-05-01T12:00:00Z",
+            Self::Ipv4 => "an IPv4 address, such as 192.0.2.1",
+            Self::Ipv6 => "an IPv6 address, such as 2001:db8::1",
+            Self::Cidr => "a CIDR block, such as 192.0.2.0/24 or 2001:db8::/32",
+            Self::Ipv4Cidr => "an IPv4 CIDR block, such as 192.0.2.0/24",
+            Self::Ipv6Cidr => "an IPv6 CIDR block, such as 2001:db8::/32",
+            Self::MacAddress => "a MAC address, such as 00:1b:2c:3d:4e:5f",
+            Self::Timestamp => "an RFC 3339 timestamp, such as 2024-05-01T12:00:00Z",
             Self::Duration => "a duration, such as 1h30m or 45s",
             Self::Uuid => "a UUID, such as 6f1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d",
         }
     }
 
-    /// The one spelling that stands for all that mean the same as `text`; `None` when `text` is
-    /// not of this kind.
+    /// The canonical form of `text`; `None` if it does not have this format.
     pub fn canonical(self, text: &str) -> Option<String> {
         match self {
             Self::Json => canonical_by(&equalities::Json, text),

@@ -36,7 +36,7 @@ pub(crate) async fn invoke(
     progress: &Progress,
 ) -> Diagnostics {
     let mut response = InvokeResponse::default();
-    let default = guard::run_now(type_name, "giving its time limit", || action.time_limit());
+    let default = guard::run_now(type_name, "determining the timeout", || action.time_limit());
     let default = default.unwrap_or_default();
     let limit = Limit::of(default, Operation::Invoke, &schema.block, config);
     let limited = context.within(limit.as_ref());
@@ -50,7 +50,7 @@ pub(crate) async fn invoke(
         context: &limited,
         limit,
         type_name,
-        doing: "doing the action",
+        doing: "invoking the action",
         recorded: None,
     };
     let end = patience.wait(work).await;

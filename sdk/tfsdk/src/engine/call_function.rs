@@ -27,13 +27,13 @@ pub(crate) async fn call(
         arguments: &arguments,
     };
     let work = function.call(request);
-    let result = match guard::run(function.name(), "computing the function", work).await {
+    let result = match guard::run(function.name(), "calling the function", work).await {
         Ok(outcome) => outcome?,
         Err(panic) => return Err(in_words(&panic)),
     };
     let wrong = |what: String| {
         let name = function.name();
-        FunctionError::new(format!("{name} returned a wrong result: {what}. {BUG}"))
+        FunctionError::new(format!("{name} returned an invalid result: {what}. {BUG}"))
     };
     result
         .conforms(&signature.returns)
@@ -45,7 +45,7 @@ pub(crate) async fn call(
             })
         })?;
     if known && !result.is_wholly_known() {
-        let what = "it is not known, although all arguments are";
+        let what = "the result is unknown, although all arguments are known";
         return Err(wrong(what.to_owned()));
     }
     Ok(result)
@@ -68,7 +68,7 @@ fn check_arguments(
     let (wanted, given) = (signature.parameters.len(), arguments.len());
     if given < wanted || (given > wanted && signature.variadic.is_none()) {
         return Err(FunctionError::new(format!(
-            "the function takes {wanted} arguments, but there are {given}"
+            "the function takes {wanted} arguments, but received {given}"
         )));
     }
     let mut result = None;
@@ -108,25 +108,28 @@ pub(crate) fn check_signature(name: &str, signature: &Signature) -> Diagnostics 
     let mut faults = Faults::new(&owner, "The provider has an invalid function");
     let mut fault = |what: String| faults.at_path(AttributePath::root(), what);
     if !is_identifier(name) {
-        fault("its name is no identifier.".to_owned());
+        fault("the function name is not a valid identifier.".to_owned());
     }
     if dynamic_inside(&signature.returns) {
-        fault("its result is a collection of values of any type.".to_owned());
+        fault(
+            "the return type is a collection with dynamic elements, which is not supported."
+                .to_owned(),
+        );
     }
     let mut names = BTreeSet::new();
     for parameter in signature.parameters.iter().chain(&signature.variadic) {
         let shown = &parameter.name;
         if !is_identifier(shown) {
             fault(format!(
-                "the name of its parameter {shown:?} is no identifier."
+                "the parameter name {shown:?} is not a valid identifier."
             ));
         }
         if !names.insert(shown.as_ref()) {
-            fault(format!("two of its parameters are called {shown:?}."));
+            fault(format!("two parameters are named {shown:?}."));
         }
         if dynamic_inside(&parameter.value_type) {
             fault(format!(
-                "its parameter {shown:?} is a collection of values of any type."
+                "the parameter {shown:?} is a collection with dynamic elements, which is not supported."
             ));
         }
     }

@@ -21,7 +21,7 @@ pub(crate) fn check(
     if planned.is_null() {
         check.faults.at(
             &Trail::Root,
-            "the configuration has the object, but the plan is null.",
+            "the resource is in the configuration, but the plan is null.",
         );
     } else if planned.is_unknown() {
         check
@@ -82,7 +82,7 @@ impl Check<'_> {
         if config.is_null() {
             let planned = shown(planned, whole);
             let what = format!(
-                "the plan is {planned}, but the configuration leaves the attribute out and it is not computed."
+                "the planned value is {planned}, but the attribute is neither configured nor computed."
             );
             self.faults.at(trail, what);
             return;
@@ -98,10 +98,10 @@ impl Check<'_> {
         let or_prior = if prior.is_null() {
             String::new()
         } else {
-            format!(" or stay {}", shown(prior, whole))
+            format!(" or the prior value {}", shown(prior, whole))
         };
         let what = format!(
-            "the configuration says {wanted}, so the plan must be that{or_prior}, but it is {planned}."
+            "the planned value must be the configured value {wanted}{or_prior}, but it is {planned}."
         );
         self.faults.at(trail, what);
     }
@@ -123,9 +123,9 @@ impl Check<'_> {
         }
         if planned.is_null() != config.is_null() {
             let what = if planned.is_null() {
-                "the configuration has it, but the plan is null."
+                "the value is configured, but the plan is null."
             } else {
-                "the configuration leaves it out, but the plan has it."
+                "the value is not configured, but the plan includes it."
             };
             self.faults.at(trail, what);
             return;
@@ -136,7 +136,7 @@ impl Check<'_> {
         if planned.is_unknown() {
             self.faults.at(
                 trail,
-                "the configuration has it, so the plan may not be unknown as a whole; only attributes inside may be.",
+                "the value is configured, so the plan may not be unknown as a whole; only attributes inside may be.",
             );
             return;
         }
@@ -182,14 +182,18 @@ impl Check<'_> {
         };
         for key in configured.keys().filter(|key| !entries.contains_key(*key)) {
             let trail = Trail::Key(trail, key);
-            self.faults
-                .at(&trail, "the configuration has it, but the plan does not.");
+            self.faults.at(
+                &trail,
+                "the element is in the configuration, but not in the plan.",
+            );
         }
         for (key, planned) in entries {
             let trail = Trail::Key(trail, key);
             let Some(config) = configured.get(key) else {
-                self.faults
-                    .at(&trail, "the plan has it, but the configuration does not.");
+                self.faults.at(
+                    &trail,
+                    "the element is in the plan, but not in the configuration.",
+                );
                 continue;
             };
             let prior = tree::entries(prior).and_then(|prior| prior.get(key));

@@ -79,7 +79,8 @@ impl Check<'_> {
 
     fn leaf(&mut self, trail: &Trail<'_>, planned: &Value, state: &Value, hidden: Shown) {
         if !state.is_wholly_known() {
-            let what = "the provider left it unknown, but every value must be known after apply.";
+            let what =
+                "the provider left the value unknown, but every value must be known after apply.";
             self.faults.at(trail, what);
         } else if let Value::Unknown(promises) = planned {
             if let Err(broken) = promises.check(state) {
@@ -133,11 +134,12 @@ impl Check<'_> {
                         }
                         (Some(_), None) => self.faults.at(
                             &trail,
-                            "it was planned, but the provider did not return it.",
+                            "the element was planned, but the provider did not return it.",
                         ),
-                        _ => self
-                            .faults
-                            .at(&trail, "the provider returned it, but it was not planned."),
+                        _ => self.faults.at(
+                            &trail,
+                            "the provider returned an element that was not planned.",
+                        ),
                     }
                 }
             }

@@ -37,21 +37,24 @@ impl Arriving {
     /// # Errors
     /// A chunk that does not follow on the ones before, in words.
     pub(crate) fn take(&mut self, chunk: &[u8], start: i64, total: i64) -> Result<(), String> {
-        let total = usize::try_from(total).map_err(|_| format!("a length of {total} bytes"))?;
+        let total = usize::try_from(total)
+            .map_err(|_| format!("the declared length of {total} bytes is invalid"))?;
         let before = *self.total.get_or_insert(total);
         if before != total {
             return Err(format!(
-                "first {before} bytes were announced and then {total}"
+                "the declared length changed from {before} to {total} bytes"
             ));
         }
         let received = self.bytes.len();
         if usize::try_from(start) != Ok(received) {
             return Err(format!(
-                "{received} bytes have come, but the next chunk begins at {start}"
+                "the provider received {received} bytes, but the next chunk begins at {start}"
             ));
         }
         if chunk.len() > total - received {
-            return Err(format!("more than the announced {total} bytes have come"));
+            return Err(format!(
+                "the provider received more than the declared {total} bytes"
+            ));
         }
         self.bytes.extend_from_slice(chunk);
         Ok(())
@@ -66,7 +69,9 @@ impl Arriving {
         if received == total {
             return Ok(self.bytes);
         }
-        Err(format!("only {received} of {total} bytes have come"))
+        Err(format!(
+            "the provider received only {received} of {total} bytes"
+        ))
     }
 }
 
@@ -88,7 +93,12 @@ mod tests {
         let mut state = Arriving::default();
         assert!(state.take(b"abc", 0, 5).is_ok());
         assert!(state.take(b"c", 2, 5).unwrap_err().contains("begins at 2"));
-        assert!(state.take(b"c", 3, 6).unwrap_err().contains("announced"));
+        assert!(
+            state
+                .take(b"c", 3, 6)
+                .unwrap_err()
+                .contains("declared length changed")
+        );
         assert!(state.take(b"def", 3, 5).unwrap_err().contains("more than"));
         assert!(state.take(b"d", -1, 5).is_err());
         assert!(Arriving::default().take(b"", 0, -1).is_err());

@@ -71,8 +71,7 @@ pub(crate) async fn create(target: Target<'_>, order: CreateOrder) -> Applied {
                 diagnostics.error(
                     "The provider returned no object",
                     format!(
-                        "{}: the create reported no error, but recorded no object either: \
-                         `CreateResponse::created` was not called. {BUG}",
+                        "{}: create reported no error, but did not record an object with `CreateResponse::created`. {BUG}",
                         target.type_name
                     ),
                 );

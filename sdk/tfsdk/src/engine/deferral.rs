@@ -22,9 +22,9 @@ pub(super) fn checked(
 /// What the practitioner is told where nothing may be put off.
 pub(super) fn not_allowed(what: &str, reason: Deferred) -> Diagnostics {
     Diagnostics::from_error(
-        "This cannot be done yet",
+        "Deferral is not allowed",
         format!(
-            "{what} would have to be put off because {}. This run does not allow that. Create what is missing first, with -target or in a configuration of its own, or run Terraform with -allow-deferral where it has that option.",
+            "{what} must be deferred because {}, but this run does not allow deferral. Create the missing dependencies first, with -target or in a separate configuration, or run Terraform with -allow-deferral if your version supports it.",
             reason.because()
         ),
     )

@@ -68,12 +68,12 @@ fn member(
     let hidden = hidden.whole(member);
     let what = if config.is_null() {
         format!(
-            "the answer is {}, but the configuration leaves it out and it is not computed.",
+            "the provider returned {}, but the attribute is neither configured nor computed.",
             shown(answer, hidden)
         )
     } else {
         format!(
-            "the configuration says {}, but the answer is {}.",
+            "the configured value is {}, but the provider returned {}.",
             shown(config, hidden),
             shown(answer, hidden)
         )

@@ -27,7 +27,9 @@ pub(crate) async fn open(
         result: filled.clone(),
         ..OpenResponse::default()
     };
-    let default = guard::run_now(type_name, "giving its time limit", || resource.time_limit());
+    let default = guard::run_now(type_name, "determining the timeout", || {
+        resource.time_limit()
+    });
     let limit = Limit::of(
         default.unwrap_or_default(),
         Operation::Open,

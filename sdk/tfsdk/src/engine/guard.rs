@@ -101,7 +101,7 @@ pub(super) async fn run_within<T>(
     let work = tokio::time::timeout(limit.duration, work);
     let outcome = run(type_name, doing, work).await?;
     outcome.map_err(|_| {
-        let how = "and the provider stopped waiting. What it had begun may still go on.";
+        let how = "and the provider stopped waiting. The operation may still be running.";
         Diagnostics::from_error("Timed out", limit.overrun(type_name, doing, how))
     })
 }

@@ -16,7 +16,9 @@ pub(crate) async fn run(
     request: ListRequest<'_>,
     mut results: ListResults,
 ) {
-    let default = guard::run_now(type_name, "giving its time limit", || resource.time_limit());
+    let default = guard::run_now(type_name, "determining the timeout", || {
+        resource.time_limit()
+    });
     let default = default.unwrap_or_default();
     let limit = Limit::of(default, Operation::List, &schema.block, request.config);
     let limited = request.context.within(limit.as_ref());
@@ -98,7 +100,8 @@ fn faults(
 
 fn missing(type_name: &str) -> Diagnostics {
     let mut faults = Faults::new(type_name, "The provider returned an invalid list");
-    let what = "whole objects were asked for, but one came without its state.";
+    let what =
+        "Terraform requested full resources, but the provider returned a result without its state.";
     faults.at_path(AttributePath::root(), what);
     faults.diagnostics
 }
@@ -106,7 +109,8 @@ fn missing(type_name: &str) -> Diagnostics {
 /// A list resource whose managed resource cannot tell its objects apart.
 pub(crate) fn no_identity(type_name: &str) -> Diagnostics {
     let mut faults = Faults::new(type_name, "The provider has an invalid list resource");
-    let what = "it needs a managed resource type of the same name that has an identity.";
+    let what =
+        "a list resource requires a managed resource type with the same name and an identity.";
     faults.at_path(AttributePath::root(), what);
     faults.diagnostics
 }

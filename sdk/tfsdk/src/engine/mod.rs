@@ -79,7 +79,7 @@ impl<'a> Target<'a> {
 
     /// How long an operation may take with these values; none where the author wants no limit.
     fn limit(&self, operation: Operation, values: &Value) -> Option<Limit> {
-        let default = guard::run_now(self.type_name, "giving its time limit", || {
+        let default = guard::run_now(self.type_name, "determining the timeout", || {
             self.resource.time_limit(operation)
         });
         Limit::of(

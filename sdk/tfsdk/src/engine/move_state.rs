@@ -17,7 +17,7 @@ pub(crate) async fn move_state(
     let source = request.source_type_name.to_owned();
     let mut response = MoveStateResponse::default();
     let work = target.resource.move_state(request, &mut response);
-    guard::run(target.type_name, "moving a state", work).await?;
+    guard::run(target.type_name, "moving the state", work).await?;
     let MoveStateResponse {
         state,
         json,
@@ -57,7 +57,7 @@ fn unsupported(type_name: &str, source: &str) -> Diagnostics {
     Diagnostics::from_error(
         "The state cannot be moved",
         format!(
-            "An object of kind {source} cannot become one of kind {type_name}. Remove the moved block and import the object instead."
+            "The provider cannot move a resource of type {source} to type {type_name}. Remove the moved block and import the object instead."
         ),
     )
 }

@@ -71,7 +71,7 @@ impl Patience<'_> {
                 return End::Failed(Diagnostics::from_error(
                     "Stopped",
                     format!(
-                        "{}: the object was made, but it was not finished when Terraform was asked to stop.",
+                        "{}: the provider created the object, but Terraform was interrupted before the operation finished. Run terraform plan to see the remaining changes.",
                         self.type_name
                     ),
                 ));
@@ -82,13 +82,13 @@ impl Patience<'_> {
             }
         };
         match outcome {
-            Ok(Ok(())) => End::Late(self.timed_out("and was ended."), self.late()),
+            Ok(Ok(())) => End::Late(self.timed_out("and was cancelled."), self.late()),
             Ok(Err(mut panic)) => {
-                panic.extend(self.timed_out("and was ended."));
+                panic.extend(self.timed_out("and was cancelled."));
                 End::Failed(panic)
             }
             Err(_) => End::Failed(self.timed_out(&format!(
-                "and the provider stopped waiting. What it had begun may still go on.{}",
+                "and the provider stopped waiting. The operation may still be running.{}",
                 self.unknown_object()
             ))),
         }
@@ -108,7 +108,7 @@ impl Patience<'_> {
     fn unknown_object(&self) -> &'static str {
         match self.recorded {
             Some(recorded) if !recorded.load(Ordering::Acquire) => {
-                " It has not told of an object: look for one before you apply again, and import or delete it."
+                " The object may exist without being in the state: look for it before you apply again, and import or delete it."
             }
             _ => "",
         }
@@ -124,8 +124,12 @@ impl Patience<'_> {
     fn late(&self) -> Diagnostics {
         let mut warning = Diagnostics::new();
         if let Some(limit) = &self.limit {
-            let text = limit.overrun(self.type_name, self.doing, "but was done soon after.");
-            warning.warning("Done late", text);
+            let text = limit.overrun(
+                self.type_name,
+                self.doing,
+                "but completed shortly afterwards.",
+            );
+            warning.warning("Operation completed after its timeout", text);
         }
         warning
     }

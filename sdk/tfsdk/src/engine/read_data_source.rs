@@ -27,7 +27,7 @@ pub(crate) async fn read_data_source(
         state: config.clone(),
         ..ReadDataSourceResponse::default()
     };
-    let default = guard::run_now(type_name, "giving its time limit", || {
+    let default = guard::run_now(type_name, "determining the timeout", || {
         data_source.time_limit()
     });
     let limit = Limit::of(
@@ -80,9 +80,11 @@ pub(crate) async fn read_data_source(
 
 /// Whether it can be read while the provider is not configured.
 pub(crate) fn without_provider(type_name: &str, data_source: &dyn DataSource) -> WithoutProvider {
-    let asked = guard::run_now(type_name, "saying whether it needs the provider", || {
-        data_source.without_provider()
-    });
+    let asked = guard::run_now(
+        type_name,
+        "checking whether the data source needs a configured provider",
+        || data_source.without_provider(),
+    );
     asked.unwrap_or_default()
 }
 

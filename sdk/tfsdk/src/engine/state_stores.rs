@@ -32,7 +32,7 @@ impl Configured {
             Diagnostics::from_error(
                 "The state store is not configured",
                 format!(
-                    "{name} was not configured, or an earlier error says what is wrong with it."
+                    "The state store {name} is not configured. Check its state_store block and fix any earlier errors."
                 ),
             )
         })
@@ -79,13 +79,14 @@ pub(crate) async fn configure(
     if states.is_none() && !diagnostics.has_errors() {
         fault(
             type_name,
-            "its configuration made no store",
+            "configuring the state store reported no error, but returned no store",
             &mut diagnostics,
         );
     }
     if chunk_size == 0 || chunk_size > wished {
-        let what =
-            format!("it wants chunks of {chunk_size} bytes, but at most {wished} are possible");
+        let what = format!(
+            "the state store requested chunks of {chunk_size} bytes, but the maximum is {wished}"
+        );
         fault(type_name, &what, &mut diagnostics);
     }
     match states {
@@ -99,7 +100,7 @@ pub(crate) async fn configure(
 
 fn fault(type_name: &str, what: &str, diagnostics: &mut Diagnostics) {
     diagnostics.error(
-        "The state store answered wrongly",
+        "The state store returned an invalid response",
         format!("{type_name}: {what}. {BUG}"),
     );
 }
@@ -143,7 +144,7 @@ pub(crate) async fn lock(
         response.diagnostics.extend(panic);
     }
     if response.lock_id.is_empty() && !response.diagnostics.has_errors() {
-        let what = "it took a lock without an id, so that nobody could give it back";
+        let what = "the state store acquired a lock without an ID, so the lock cannot be released";
         fault(type_name, what, &mut response.diagnostics);
     }
     response

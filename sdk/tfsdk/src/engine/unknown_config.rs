@@ -50,7 +50,7 @@ fn refusal(name: &str) -> Diagnostics {
         crate::AttributePath::root().attribute(name),
         "The provider's configuration is not known yet",
         format!(
-            "The value of {name:?} comes from an object that does not exist yet, so that the provider cannot be configured while Terraform plans. Create that object first, with -target or in a configuration of its own, or give a value that is known."
+            "The value of {name:?} depends on a resource that does not exist yet, so the provider cannot be configured during the plan. Create that resource first, with -target or in a separate configuration, or set a known value."
         ),
     );
     diagnostics

@@ -77,7 +77,7 @@ fn nothing(target: &Target<'_>) -> Diagnostics {
     Diagnostics::from_error(
         "The provider returned no object",
         format!(
-            "{}: the update reported no error, but the object is gone from its answer. {BUG}",
+            "{}: update reported no error, but returned no state. {BUG}",
             target.type_name
         ),
     )

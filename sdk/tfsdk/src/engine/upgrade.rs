@@ -21,7 +21,7 @@ pub(crate) async fn upgrade(
     if version > target.schema.version {
         return Err(fault(
             &target,
-            "a newer release of the provider has stored it. Use that release or a later one.",
+            "a newer release of the provider stored this state. Use that release or a later one.",
         ));
     }
     for version in version.max(0)..target.schema.version {
@@ -47,7 +47,7 @@ async fn step(target: &Target<'_>, version: i64, json: &str) -> Result<String, D
         fault(
             target,
             format!(
-                "the state was stored with version {version} of the schema, and the provider does not say how to bring it to version {}.",
+                "the state was stored with version {version} of the schema, and the provider cannot upgrade it to version {}.",
                 version + 1
             ),
         )
@@ -57,8 +57,13 @@ async fn step(target: &Target<'_>, version: i64, json: &str) -> Result<String, D
 /// A state of the present schema version: what the schema does not know is passed over, and what
 /// the state does not have is null.
 pub(super) fn read_json(target: &Target<'_>, json: &str) -> Result<Value, Diagnostics> {
-    let state = decode(json.as_bytes(), target.value_type, Strictness::Lenient)
-        .map_err(|error| fault(target, format!("the stored state does not fit: {error}.")))?;
+    let state =
+        decode(json.as_bytes(), target.value_type, Strictness::Lenient).map_err(|error| {
+            fault(
+                target,
+                format!("the stored state does not match the schema: {error}."),
+            )
+        })?;
     if state.is_null() {
         return Err(fault(target, "the stored state is null."));
     }

@@ -140,7 +140,7 @@ impl Check<'_> {
                 self.error(
                     trail,
                     "Missing required attribute",
-                    "A value must be given; null does not count as one.",
+                    "This attribute is required. Set it to a value other than null.",
                 );
             }
             return;
@@ -149,14 +149,14 @@ impl Check<'_> {
             self.error(
                 trail,
                 "The attribute cannot be set",
-                "The provider decides its value. Remove it from the configuration.",
+                "This attribute is read-only: the provider computes its value. Remove it from the configuration.",
             );
             return;
         }
         if attribute.write_only && self.write_only == WriteOnlySupport::Missing {
             self.error(
                 trail,
-                "Write-only attributes need a newer version",
+                "Write-only attributes need a newer Terraform version",
                 "This version of Terraform or OpenTofu would store the value. Use 1.11 or later, or leave the attribute out.",
             );
             return;
@@ -195,14 +195,14 @@ impl Check<'_> {
         let count = u32::try_from(elements.len()).unwrap_or(u32::MAX);
         if certain && count < block.min_items {
             let detail = format!(
-                "At least {} blocks are needed, but there are {count}.",
+                "At least {} blocks are required, but the configuration has {count}.",
                 block.min_items
             );
             self.error(trail, "Too few blocks", &detail);
         }
         if certain && block.max_items != 0 && count > block.max_items {
             let detail = format!(
-                "At most {} blocks are allowed, but there are {count}.",
+                "At most {} blocks are allowed, but the configuration has {count}.",
                 block.max_items
             );
             self.error(trail, "Too many blocks", &detail);

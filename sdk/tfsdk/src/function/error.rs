@@ -2,7 +2,7 @@
 
 use crate::diagnostics::visible;
 
-/// What Terraform shows at the call, and at the argument that is wrong.
+/// An error that Terraform shows at the function call or at the invalid argument.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FunctionError {
     text: String,

@@ -1,8 +1,8 @@
 //! Provider functions: `provider::kiosk::slug("A name")`.
 //!
-//! Terraform calls a function several times in each run, also before the provider is configured
-//! and while it validates, and refuses one that answers differently to the same arguments. So a
-//! function has no access to the provider's data, and [`check_purity`] is for its tests.
+//! Terraform calls a function several times per run, including during validation and before the
+//! provider is configured, and rejects different results for the same arguments. Functions
+//! therefore have no access to the provider's data. Test them with [`check_purity`].
 
 mod arguments;
 mod error;
@@ -52,7 +52,7 @@ pub trait Function: Send + Sync {
     /// The name after `provider::<provider>::`; an identifier.
     fn name(&self) -> &str;
 
-    /// Parameters and result. Called at most once in the life of a process.
+    /// The parameters and return type. Called at most once per process.
     fn signature(&self) -> Signature;
 
     /// Computes the result. There are as many arguments as the signature says, each of its
@@ -67,7 +67,7 @@ pub trait Function: Send + Sync {
 /// A call of a function.
 #[derive(Debug)]
 pub struct CallRequest<'a> {
-    /// The call's context.
+    /// The request context.
     pub context: &'a Context,
     /// The arguments in order.
     pub arguments: &'a Arguments,

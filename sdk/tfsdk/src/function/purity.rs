@@ -4,9 +4,8 @@ use super::{Function, FunctionError};
 use crate::engine::call_function::call;
 use crate::{Context, Value};
 
-/// Calls a function twice, as Terraform does in each run, and checks everything that Terraform
-/// would: the signature, the arguments, the type of the result, and that both answers are the same.
-/// For tests.
+/// Test helper: calls a function twice, as Terraform does, and checks the signature, the arguments,
+/// the result type, and that both results are equal.
 ///
 /// # Errors
 /// The function's own error, or what Terraform would refuse.
@@ -28,7 +27,7 @@ pub async fn check_purity(
             Err(error) => format!("the error {:?}", error.text()),
         };
         return Err(FunctionError::new(format!(
-            "the function is not pure: it answered {} and then {}",
+            "the function is not pure: it returned {} and then {}",
             shown(&first),
             shown(&second)
         )));

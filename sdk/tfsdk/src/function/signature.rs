@@ -18,7 +18,7 @@ pub struct Signature {
     pub summary: Text,
     /// Markdown for the documentation.
     pub description: Text,
-    /// What to use instead; empty when not deprecated.
+    /// The deprecation message; empty when not deprecated.
     pub deprecation: Text,
 }
 
@@ -99,13 +99,13 @@ pub struct Parameter {
     pub description: Text,
 }
 
-/// Whether a function gets arguments of a special kind.
+/// Whether a function receives null or unknown arguments.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Passing {
-    /// They never reach it.
+    /// The function never receives them.
     #[default]
     Withheld,
-    /// It deals with them itself.
+    /// The function receives and handles them.
     Passed,
 }
 
@@ -146,7 +146,7 @@ impl Parameter {
         self
     }
 
-    /// Adds a check.
+    /// Adds a validator.
     #[must_use]
     pub fn validator(mut self, validator: impl Validator + 'static) -> Self {
         self.validators.push(Arc::new(validator));

@@ -1,4 +1,4 @@
-//! Import ids made of several parts: `{project}/{name}`.
+//! Import IDs made of several parts: `{project}/{name}`.
 
 mod parse;
 mod print;
@@ -10,10 +10,10 @@ mod tests;
 pub use print::PrintError;
 pub use template::TemplateError;
 
-/// The form of an import id, which reads ids and writes them.
+/// An import ID format, which parses and prints IDs.
 ///
-/// A template holds attributes in braces with text between them. An attribute is text unless the
-/// template says otherwise: `{number:integer}`, `{ratio:number}`, `{public:bool}`.
+/// A template consists of attribute names in braces, separated by literal text. An attribute is a
+/// string unless it has a type: `{number:integer}`, `{ratio:number}`, `{public:bool}`.
 ///
 /// ```
 /// use tfsdk::Value;
@@ -64,7 +64,7 @@ impl ImportId {
         self.parts.iter().map(|part| part.name.as_str())
     }
 
-    /// The form as practitioners are shown it: `<project>/<name>`.
+    /// The format as shown to users: `<project>/<name>`.
     pub fn form(&self) -> String {
         let mut form = self.prefix.clone();
         for part in &self.parts {

@@ -26,7 +26,7 @@ impl ImportId {
                 return Err(self.wrong(id, &format!("<{}> is empty", part.name)));
             }
             let text = decoded(text).ok_or_else(|| {
-                let what = format!("the escapes in <{}> do not make UTF-8 text", part.name);
+                let what = format!("the escapes in <{}> are not valid UTF-8", part.name);
                 self.wrong(id, &what)
             })?;
             let value = typed(part.kind, text).map_err(|(text, wanted)| {
@@ -42,18 +42,18 @@ impl ImportId {
     fn wrong(&self, id: &str, what: &str) -> Diagnostics {
         let shown: String = id.chars().take(200).collect();
         let mut detail = format!(
-            "The id must have the form {}, but in {shown:?} {what}.",
+            "The import ID must have the form {}, but in {shown:?} {what}.",
             self.form()
         );
         let separators: Vec<_> = self.parts.iter().rev().skip(1).collect();
         if let Some(part) = separators.first() {
             detail.push_str(&format!(
-                " Where a part itself contains {:?}, write {} for it.",
+                " If a part contains {:?}, write it as {}.",
                 part.separator,
                 super::print::escaped(&part.separator, &part.separator)
             ));
         }
-        Diagnostics::from_error("Invalid import id", detail)
+        Diagnostics::from_error("Invalid import ID", detail)
     }
 }
 
@@ -98,7 +98,7 @@ fn typed(kind: Kind, text: String) -> Result<Value, (String, &'static str)> {
         Kind::Text => Ok(Value::string(text)),
         Kind::Integer => match Number::parse(&text).ok().filter(Number::is_integer) {
             Some(number) => Ok(Value::Number(number)),
-            None => Err((text, "a whole number")),
+            None => Err((text, "an integer")),
         },
         Kind::Number => match Number::parse(&text) {
             Ok(number) => Ok(Value::Number(number)),

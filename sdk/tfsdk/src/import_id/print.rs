@@ -3,9 +3,9 @@
 use super::{ImportId, Kind, Part};
 use crate::Value;
 
-/// Why an object has no import id.
+/// Why an object has no import ID.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("no import id: {name:?} {problem}")]
+#[error("cannot build the import ID: {name:?} {problem}")]
 pub struct PrintError {
     name: String,
     problem: &'static str,
@@ -41,7 +41,7 @@ fn text(part: &Part, value: &Value) -> Result<String, &'static str> {
         (Kind::Integer, Value::Number(number)) if number.is_integer() => number.to_string(),
         (Kind::Number, Value::Number(number)) => number.to_string(),
         (Kind::Bool, Value::Bool(value)) => value.to_string(),
-        _ => return Err("is of another type than the template says"),
+        _ => return Err("does not have the type that the template specifies"),
     };
     if text.is_empty() {
         return Err("is empty");

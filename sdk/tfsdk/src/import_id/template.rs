@@ -2,9 +2,9 @@
 
 use super::{ImportId, Kind, Part};
 
-/// Why a text is no template. A bug in the provider: templates are part of the program.
+/// An invalid template. This is a provider bug, because templates are part of the program.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("not a template for import ids: {0}")]
+#[error("invalid import ID template: {0}")]
 pub struct TemplateError(String);
 
 impl ImportId {
@@ -22,12 +22,12 @@ impl ImportId {
                 .ok_or_else(|| wrong("a `{` without its `}`"))?;
             let (name, kind) = placeholder(inner)?;
             if parts.iter().any(|part| part.name == name) {
-                return Err(wrong(format!("{name:?} stands in it twice")));
+                return Err(wrong(format!("{name:?} appears twice")));
             }
             let (separator, next) = literal(after)?;
             if separator.is_empty() && !next.is_empty() {
                 return Err(wrong(format!(
-                    "nothing stands between {name:?} and the attribute after it, so that ids could not be taken apart"
+                    "{name:?} needs a separator before the next attribute"
                 )));
             }
             parts.push(Part {
@@ -38,7 +38,7 @@ impl ImportId {
             rest = next;
         }
         if parts.is_empty() {
-            return Err(wrong("no attribute in braces stands in it"));
+            return Err(wrong("the template contains no attribute in braces"));
         }
         Ok(Self {
             prefix: prefix.to_owned(),
@@ -56,13 +56,13 @@ fn literal(template: &str) -> Result<(&str, &str), TemplateError> {
     }
     if text.contains('%') {
         return Err(wrong(
-            "`%` is for escapes in ids and cannot stand between attributes",
+            "`%` is reserved for escapes and cannot be used in a separator",
         ));
     }
     // Digits and letters would make escapes ambiguous: the `2` of `%2F` could end a part.
     if text.chars().all(|c| c.is_ascii_hexdigit()) && !text.is_empty() {
         return Err(wrong(format!(
-            "{text:?} could be taken for part of an escape; put a sign such as `/` or `:` there"
+            "{text:?} could be mistaken for part of an escape; use a separator such as `/` or `:`"
         )));
     }
     Ok((text, rest))
@@ -77,13 +77,13 @@ fn placeholder(inner: &str) -> Result<(&str, Kind), TemplateError> {
         Some((name, "bool")) => (name, Kind::Bool),
         Some((_, other)) => {
             return Err(wrong(format!(
-                "{other:?} is none of string, integer, number and bool"
+                "unknown type {other:?}; use string, integer, number or bool"
             )));
         }
     };
     let fits = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '_';
     if name.is_empty() || !name.chars().all(fits) {
-        return Err(wrong(format!("{name:?} is no name of an attribute")));
+        return Err(wrong(format!("{name:?} is not a valid attribute name")));
     }
     Ok((name, kind))
 }

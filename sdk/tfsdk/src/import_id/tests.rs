@@ -52,7 +52,7 @@ fn a_wrong_id_is_refused_with_the_form_and_the_part() {
     assert!(refusal("{project}/{name}", "/x").contains("<project> is empty"));
     assert!(refusal("{project}/{name}", "x/").contains("<name> is empty"));
     assert!(refusal("pet-{id:integer}", "cat-7").contains("start with \"pet-\""));
-    assert!(refusal("{id:integer}", "7.5").contains("<id> must be a whole number, but is \"7.5\""));
+    assert!(refusal("{id:integer}", "7.5").contains("<id> must be an integer, but is \"7.5\""));
     assert!(refusal("{on:bool}", "yes").contains("true or false"));
     assert!(refusal("{name}", "%ff").contains("UTF-8"));
     assert!(!refusal("{id:integer}", "x").contains("write"));

@@ -5,7 +5,7 @@ use crate::schema::Attribute;
 use crate::value::ValueError;
 use std::fmt::Debug;
 
-/// Made from a value.
+/// Conversion from a Terraform value.
 pub trait FromValue: Sized {
     /// Reads `value`.
     ///
@@ -15,7 +15,7 @@ pub trait FromValue: Sized {
     fn from_value(value: &Value) -> Result<Self, ValueError>;
 }
 
-/// Becomes a value.
+/// Conversion into a Terraform value.
 pub trait IntoValue {
     /// The value.
     fn into_value(self) -> Value;
@@ -28,13 +28,13 @@ pub trait IntoValue {
 #[diagnostic::on_unimplemented(
     message = "`{Self}` cannot be the type of an attribute",
     label = "if this is a struct of yours, write `#[derive(tfsdk::Model)]` on it",
-    note = "there are `bool`, `String`, integers up to 64 bits, `f32`, `f64`, `tfsdk::Number`, `tfsdk::Value`, the types in `tfsdk::custom`, structs with `#[derive(Model)]` that have no blocks, and `Vec`, `Set` and `BTreeMap<String, _>` of these"
+    note = "supported types are `bool`, `String`, integers up to 64 bits, `f32`, `f64`, `tfsdk::Number`, `tfsdk::Value`, the types in `tfsdk::custom`, structs with `#[derive(Model)]` that have no blocks, and `Vec`, `Set` and `BTreeMap<String, _>` of these"
 )]
 pub trait AttributeType: FromValue + IntoValue {
-    /// What it is in a plan that is carried out.
+    /// The type used in a plan during apply.
     type Plan: FromValue + IntoValue + Clone + Debug + PartialEq;
 
-    /// What it is where any part may be null or unknown.
+    /// The type used where any part may be null or unknown.
     type Draft: FromValue + IntoValue + Clone + Debug + PartialEq;
 
     /// How deep objects are nested in it. Lets the compiler refuse structs that contain themselves

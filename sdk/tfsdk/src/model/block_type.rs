@@ -9,21 +9,21 @@ use std::fmt::Debug;
 /// `Option<S>` for at most one, and `S` for one that is always there, where `S` is a [`Model`].
 #[diagnostic::on_unimplemented(
     message = "`{Self}` cannot be the type of a nested block",
-    label = "no block of Terraform's is like this",
-    note = "there are `Vec<S>`, `Set<S>`, `BTreeMap<String, S>`, `Option<S>` and `S`, where `S` is a struct with `#[derive(Model)]`"
+    label = "unsupported block type",
+    note = "supported types are `Vec<S>`, `Set<S>`, `BTreeMap<String, S>`, `Option<S>` and `S`, where `S` is a struct with `#[derive(Model)]`"
 )]
 pub trait BlockType: FromValue + IntoValue {
-    /// What it is in a plan that is carried out.
+    /// The type used in a plan during apply.
     type Plan: FromValue + IntoValue + Clone + Debug + PartialEq;
 
-    /// What it is where any part may be null or unknown.
+    /// The type used where any part may be null or unknown.
     type Draft: FromValue + IntoValue + Clone + Debug + PartialEq;
 
     /// As [`AttributeType::DEPTH`](super::AttributeType::DEPTH).
     #[doc(hidden)]
     const DEPTH: u32;
 
-    /// How many there are, and what each holds.
+    /// The nesting mode and the block's schema.
     fn block() -> (BlockNestingMode, Block);
 }
 

@@ -8,11 +8,11 @@ use std::collections::BTreeMap;
 /// One attribute, or one member of an object or map inside it, that is to change.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Change {
-    /// Where. Lists and sets change as a whole.
+    /// The attribute path. Lists and sets change as a whole.
     pub path: AttributePath,
-    /// What it is now; null when there is nothing.
+    /// The prior value; null if absent.
     pub before: Value,
-    /// What it is to be; null when it is removed, unknown when the provider decides.
+    /// The planned value; null if removed, unknown if computed.
     pub after: Value,
 }
 

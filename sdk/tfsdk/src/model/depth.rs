@@ -1,6 +1,6 @@
 //! How deep models are nested, known while they are compiled.
 
-/// The depth of what holds parts of these depths. For `#[derive(Model)]`.
+/// Computes the nesting depth of a type from the depths of its parts. For `#[derive(Model)]`.
 ///
 /// Structs that contain each other are refused:
 ///

@@ -27,7 +27,7 @@ impl<T> Maybe<T> {
         matches!(self, Self::Unknown)
     }
 
-    /// What it is, if it is known and not null.
+    /// The value, if it is known and not null.
     pub fn known(&self) -> Option<&T> {
         match self {
             Self::Known(value) => Some(value),
@@ -35,7 +35,7 @@ impl<T> Maybe<T> {
         }
     }
 
-    /// What it is, if it is known and not null.
+    /// The value, if it is known and not null.
     pub fn into_known(self) -> Option<T> {
         match self {
             Self::Known(value) => Some(value),
@@ -43,17 +43,17 @@ impl<T> Maybe<T> {
         }
     }
 
-    /// What it is, or `default` if it is null or unknown.
+    /// The value, or `default` if it is null or unknown.
     pub fn known_or(self, default: T) -> T {
         self.into_known().unwrap_or(default)
     }
 
-    /// What it is, or what `default` makes if it is null or unknown.
+    /// The value, or the result of `default` if it is null or unknown.
     pub fn known_or_else(self, default: impl FnOnce() -> T) -> T {
         self.into_known().unwrap_or_else(default)
     }
 
-    /// What it is, or the type's default if it is null or unknown: an empty text, an empty list.
+    /// The value, or the type's default if it is null or unknown.
     pub fn known_or_default(self) -> T
     where
         T: Default,
@@ -73,7 +73,7 @@ impl<T> Maybe<T> {
         }
     }
 
-    /// A reference to what it is.
+    /// Borrows the value.
     pub fn as_ref(&self) -> Maybe<&T> {
         match self {
             Self::Known(value) => Maybe::Known(value),
@@ -82,7 +82,7 @@ impl<T> Maybe<T> {
         }
     }
 
-    /// The same with what `change` makes of a known value.
+    /// Applies `change` to a known value.
     pub fn map<U>(self, change: impl FnOnce(T) -> U) -> Maybe<U> {
         match self {
             Self::Known(value) => Maybe::Known(change(value)),

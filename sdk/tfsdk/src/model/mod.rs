@@ -41,11 +41,11 @@ use crate::schema::{Block, Schema};
 
 /// A struct with a field for each attribute of a block. Implemented by `#[derive(Model)]`.
 #[diagnostic::on_unimplemented(
-    message = "`{Self}` is no model",
+    message = "`{Self}` is not a model",
     label = "`#[derive(tfsdk::Model)]` is missing on this struct"
 )]
 pub trait Model: FromValue + IntoValue {
-    /// The struct for plans that are carried out.
+    /// The type used in a plan during apply.
     type Plan: FromValue + IntoValue + Clone + std::fmt::Debug + PartialEq;
 
     /// The struct in which each attribute may be null or unknown.

@@ -15,7 +15,7 @@ macro_rules! integers {
                     let number = value.as_number().ok_or_else(|| unfit(value, "a number"))?;
                     number.to_i128().and_then(|n| Self::try_from(n).ok()).ok_or_else(|| {
                         ValueError::new(format!(
-                            "a whole number from {} to {} is required",
+                            "an integer from {} to {} is required",
                             Self::MIN,
                             Self::MAX
                         ))

@@ -18,7 +18,7 @@ impl From<ValueError> for Diagnostics {
 }
 
 impl Diagnostics {
-    /// What was made, or `None` with the errors added to these messages:
+    /// Returns the successful value, or adds the errors to these diagnostics and returns `None`:
     ///
     /// ```
     /// # use tfsdk::{Diagnostics, Value, model::{Maybe, attribute}};

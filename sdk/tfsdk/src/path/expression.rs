@@ -16,13 +16,13 @@ pub enum ExpressionStep {
     AnyElement,
     /// Each element of a list, a map or a set: `[*]` in a text.
     Any,
-    /// Back to what holds the value.
+    /// The parent of the current value.
     Parent,
 }
 
-/// Stands for any number of paths, from the root or seen from another path.
+/// A pattern that matches attribute paths, from the root or relative to another path.
 ///
-/// Where a rule takes expressions, a text is the name of a neighbour: `"size".into()` is
+/// Where a rule takes expressions, a string names a sibling: `"size".into()` is
 /// `PathExpression::sibling("size")`. [`parse`](Self::parse) reads any expression:
 ///
 /// ```
@@ -43,9 +43,9 @@ pub struct PathExpression {
 /// A value that an expression has found.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Found<'a> {
-    /// Where it is. Ends early where something on the way is unknown.
+    /// The value's path. Ends early at an unknown ancestor.
     pub path: AttributePath,
-    /// The value; unknown where something on the way is.
+    /// The value; unknown if an ancestor is unknown.
     pub value: &'a Value,
 }
 
@@ -119,7 +119,7 @@ impl PathExpression {
         self.with(ExpressionStep::Any)
     }
 
-    /// What holds the value so far. The root has none: the step does nothing there.
+    /// Steps to the parent. Has no effect at the root.
     #[must_use]
     pub fn parent(self) -> Self {
         self.with(ExpressionStep::Parent)
@@ -142,8 +142,8 @@ impl PathExpression {
         self.relative
     }
 
-    /// The same from the root, where `base` is the path that it starts at. Nothing changes when it
-    /// starts at the root anyway.
+    /// Makes a relative expression absolute by starting it at `base`. An absolute expression is
+    /// unchanged.
     #[must_use]
     pub fn seen_from(&self, base: &AttributePath) -> Self {
         if !self.relative {
@@ -156,8 +156,7 @@ impl PathExpression {
         }
     }
 
-    /// `other` as it is seen from what this expression stands for: this one goes first when
-    /// `other` is relative.
+    /// Appends `other` to this expression if `other` is relative; otherwise returns `other`.
     #[must_use]
     pub fn merge(&self, other: &Self) -> Self {
         if !other.relative {
@@ -169,7 +168,7 @@ impl PathExpression {
         }
     }
 
-    /// The same without steps back, as far as they can be carried out.
+    /// Resolves parent steps where possible.
     #[must_use]
     pub fn resolve(&self) -> Self {
         let mut steps: Vec<ExpressionStep> = Vec::with_capacity(self.steps.len());
@@ -188,7 +187,7 @@ impl PathExpression {
         }
     }
 
-    /// Whether it stands for `path`. A relative expression stands for none by itself.
+    /// Whether the expression matches `path`. A relative expression matches nothing.
     pub fn matches(&self, path: &AttributePath) -> bool {
         let resolved = self.resolve();
         !self.relative
@@ -200,9 +199,8 @@ impl PathExpression {
                 .all(|(wanted, step)| wanted.matches(step))
     }
 
-    /// The values inside `root` that it stands for. Nothing is found inside null; where something
-    /// on the way is unknown, that unknown value stands for all that may be inside. A relative
-    /// expression finds nothing.
+    /// The matching values in `root`. Nothing matches inside null, and an unknown ancestor is
+    /// returned in place of its contents. A relative expression finds nothing.
     pub fn find<'a>(&self, root: &'a Value) -> Vec<Found<'a>> {
         let mut found = Vec::new();
         if !self.relative {

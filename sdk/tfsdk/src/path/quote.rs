@@ -129,7 +129,7 @@ impl Reader {
                 self.position += length;
                 Ok(character)
             }
-            None => Err(self.wrong("the number of a character expected")),
+            None => Err(self.wrong("expected a hexadecimal character code")),
         }
     }
 }

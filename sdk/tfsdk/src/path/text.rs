@@ -5,7 +5,7 @@ use super::{AttributePath, Step};
 use std::fmt;
 use std::str::FromStr;
 
-/// A text that is no path.
+/// An invalid attribute path.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("not an attribute path, at character {position}: {message}")]
 pub struct PathError {
@@ -93,7 +93,7 @@ impl Reader {
                     self.position += digits.chars().count();
                     Step::Index(index)
                 }
-                Err(_) => return Err(self.wrong("a number or a quoted text expected")),
+                Err(_) => return Err(self.wrong("expected an integer or a quoted string")),
             }
         };
         if self.peek() != Some(']') {

@@ -173,7 +173,7 @@ impl Running {
 
 fn broken_off() -> Diagnostics {
     Diagnostics::from_error(
-        "The action was broken off",
-        "It ended without saying how. This is a bug in the provider; please report it to its developers.",
+        "The action ended unexpectedly",
+        "The action ended without reporting a result. This is a bug in the provider; please report it to its developers.",
     )
 }

@@ -100,7 +100,7 @@ impl CallDump<'_> {
                 Some(checked) => Ok(Some(checked)),
                 None => Err(Diagnostics::from_error(
                     "No schema",
-                    "There is no provider meta.",
+                    "The provider has no provider_meta schema.",
                 )),
             };
         }
@@ -129,7 +129,7 @@ impl CallDump<'_> {
             Some(Some(parameter)) => Ok(&parameter.value_type),
             Some(None) => Err(Diagnostics::from_error(
                 "No parameter",
-                "There are too many.",
+                "There are more arguments than parameters.",
             )),
         }
     }
@@ -165,7 +165,7 @@ impl CallDump<'_> {
             .at(Level::Warn)
             .field("tf_rpc", self.rpc.as_str());
         let entry = entry.field("field", field).field("error", why);
-        entry.emit("a value was not written to the folder for protocol data");
+        entry.emit("cannot write a value to the protocol data directory");
     }
 }
 

@@ -79,7 +79,7 @@ fn unreadable(name: &str) -> Diagnostics {
     Diagnostics::from_error(
         "The data source cannot be read yet",
         format!(
-            "{name}: part of the provider's configuration is not known before apply, and this needs the API. Add depends_on to the data block, with the object that the provider's configuration comes from: Terraform then reads it during apply. Or create that object first, with -target."
+            "{name}: part of the provider's configuration is not known before apply, and this data source needs the API. Add depends_on to the data block, naming the resource that the provider block depends on, so that Terraform reads it during apply. Or create that resource first, with -target."
         ),
     )
 }

@@ -49,7 +49,7 @@ pub(super) fn raw_state(message: Option<&proto::RawState>) -> Result<&[u8], Diag
         Some(state) if !state.json.is_empty() => Ok(&state.json),
         Some(state) if !state.flatmap.is_empty() => Err(Diagnostics::from_error(
             "The stored state is too old",
-            "It was written by Terraform 0.11 or earlier. Upgrade it with Terraform 0.12 first.",
+            "Terraform 0.11 or earlier wrote this state. Upgrade it with Terraform 0.12 first.",
         )),
         _ => Err(Diagnostics::from_error(
             "The stored state is empty",

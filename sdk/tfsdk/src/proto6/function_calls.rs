@@ -71,7 +71,7 @@ impl Service {
         }
         if arguments.len() < request.arguments.len() {
             let (wanted, given) = (arguments.len(), request.arguments.len());
-            let text = format!("{name} takes {wanted} arguments, but there are {given}");
+            let text = format!("{name} takes {wanted} arguments, but received {given}");
             return Err(FunctionError::new(text));
         }
         let context = self.context_of("tf_function", name);

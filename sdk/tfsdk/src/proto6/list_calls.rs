@@ -166,7 +166,7 @@ fn stopped() -> ListItem {
     ListItem {
         diagnostics: Diagnostics::from_error(
             "The list was stopped",
-            "Terraform asked the provider to stop. What was found so far is not all.",
+            "Terraform asked the provider to stop, so the results are incomplete. Run the query again for the full list.",
         ),
         ..ListItem::default()
     }

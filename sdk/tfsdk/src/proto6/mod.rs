@@ -33,7 +33,7 @@ use std::sync::Arc;
 
 pub(crate) use tfplugin6::{Mode, log};
 
-/// What answers Terraform's calls to `provider`, to be served in process by tests.
+/// The gRPC service for `provider`, for serving in process in tests.
 pub fn service<P: Provider>(
     provider: P,
 ) -> impl tfplugin6::proto::provider_server::Provider + Clone {

@@ -186,8 +186,8 @@ fn untouched(
     let mut diagnostics = Diagnostics::new();
     if deferred.is_none() {
         diagnostics.warning(
-            "Planned without asking the API",
-            "Part of the provider's configuration is not known before apply. What is stored in the state was taken as it is, and changes made elsewhere are not seen.",
+            "Planned without refreshing from the API",
+            "Part of the provider's configuration is not known before apply. The provider used the stored state, so this plan does not detect changes made outside Terraform.",
         );
     }
     Applied {

@@ -131,7 +131,7 @@ impl Service {
                 .field("diagnostic_severity", name)
                 .field_with("diagnostic_summary", || found.summary.as_str().into())
                 .field_with("diagnostic_detail", || found.detail.as_str().into())
-                .emit("the answer has a diagnostic");
+                .emit("response diagnostic");
         }
     }
 
@@ -374,7 +374,7 @@ impl Service {
         self.wire.at(Level::Trace).emit("call received");
         let work = work.instrument(self.span.clone());
         let answer = match self.registry.started() {
-            Ok(()) => guard::run(call, "answering Terraform", work).await,
+            Ok(()) => guard::run(call, "responding to Terraform", work).await,
             Err(faults) => Err(faults),
         };
         let answer = answer.and_then(|answer| answer);

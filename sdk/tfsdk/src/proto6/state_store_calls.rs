@@ -133,7 +133,7 @@ impl Service {
             let taken = state.take(&chunk.bytes, start, chunk.total_length);
             taken.map_err(|what| broken(&what))?;
         }
-        let meta = meta.ok_or_else(|| broken("no chunk says which state it is of"))?;
+        let meta = meta.ok_or_else(|| broken("no chunk identifies the state"))?;
         let state = state.whole().map_err(|what| broken(&what))?;
         let name = &meta.type_name;
         let ready = self.registry.configured_stores.get(name)?;
@@ -220,8 +220,8 @@ impl Service {
 
 fn broken(what: &str) -> Diagnostics {
     Diagnostics::from_error(
-        "The state did not arrive whole",
-        format!("Nothing was written: {what}. Try again; the state that was there stays."),
+        "The provider received an incomplete state",
+        format!("Nothing was written: {what}. The previous state is unchanged; try again."),
     )
 }
 

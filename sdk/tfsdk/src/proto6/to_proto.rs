@@ -70,8 +70,8 @@ pub(super) fn diagnostics(diagnostics: Diagnostics) -> Vec<proto::Diagnostic> {
             .map_or(Severity::Warning, |found| found.severity);
         all.push(Diagnostic {
             severity,
-            summary: "There are more messages".to_owned(),
-            detail: format!("{} more messages are not shown.", rest.len()),
+            summary: "Too many diagnostics".to_owned(),
+            detail: format!("{} more diagnostics are not shown.", rest.len()),
             path: None,
         });
     }

@@ -6,10 +6,10 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-/// A plan that may still be changed.
+/// A request to modify a plan.
 #[derive(Debug)]
 pub struct ModifyPlanRequest<'a> {
-    /// The call's context.
+    /// The request context.
     pub context: &'a Context,
     /// The configuration; null when the resource is to be destroyed.
     pub config: &'a Value,
@@ -22,7 +22,7 @@ pub struct ModifyPlanRequest<'a> {
     pub planned_private: &'a PrivateState,
 }
 
-/// The plan as it stands.
+/// The modified plan.
 #[derive(Debug, Default)]
 pub struct ModifyPlanResponse {
     /// The planned state; null when the resource is to be destroyed.
@@ -31,39 +31,37 @@ pub struct ModifyPlanResponse {
     pub requires_replace: Vec<AttributePath>,
     /// Private data of the plan, given to apply.
     pub private: PrivateState,
-    /// The planned identity. Holds the stored one when the call begins. May have unknowns where
-    /// the object is to be created.
+    /// The planned identity. Holds the stored one initially. May have unknowns where the object is
+    /// to be created.
     pub identity: Value,
-    /// Why the change cannot be planned yet. Only where [`Context::allows_deferral`] says so.
+    /// Why the change is deferred. Allowed only if [`Context::allows_deferral`] is true.
     pub deferred: Option<Deferred>,
-    /// Messages.
+    /// Errors and warnings.
     pub diagnostics: Diagnostics,
 }
 
-/// An object to be made.
+/// A request to create an object.
 #[derive(Debug)]
 pub struct CreateRequest<'a> {
-    /// The call's context.
+    /// The request context.
     pub context: &'a Context,
     /// The configuration, the only place where write-only values are.
     pub config: &'a Value,
-    /// What is planned; unknown where the provider is to decide.
+    /// The planned state; computed values may be unknown.
     pub plan: &'a Value,
     /// The planned identity; null unless a plan gave one.
     pub identity: &'a Value,
 }
 
-/// What became of a create.
+/// The result of a create.
 ///
 /// The engine owns it, so what was recorded survives an error, a time-out, a cancellation or a
 /// panic: the object is then stored as tainted and never lost.
 ///
-/// A create is never dropped in the middle of a call whose answer would tell of an object. When
-/// its time is up, or when the practitioner asks to stop, its context is cancelled, and it has 30
-/// seconds to end by itself: to wait for the answer of a call that is under way, and to record the
-/// object. Only then is it broken off, and after a stop not even then, unless its object is
-/// recorded: before that nobody would know of the object. A create that is done without an error
-/// although its time was up is a success, with a warning.
+/// A create is not dropped during a request whose response may identify a new object. On a timeout
+/// or a stop, its context is cancelled and it has 30 seconds to await that response and record the
+/// object. After a timeout it is then dropped; after a stop it is dropped only once the object is
+/// recorded. A create that completes without an error after its timeout succeeds with a warning.
 #[derive(Debug, Default)]
 pub struct CreateResponse {
     state: Option<Value>,
@@ -76,15 +74,15 @@ pub struct CreateResponse {
     /// The identity. When it is left null, its attributes are taken from those of the state that
     /// have the same names.
     pub identity: Value,
-    /// Messages.
+    /// Errors and warnings.
     pub diagnostics: Diagnostics,
 }
 
 impl CreateResponse {
-    /// Records that the object exists, with what is known of it so far. To be called as soon as
-    /// the API has given its id; may be called again when more is known: an attribute that is left
-    /// out or unknown then stays as it was recorded before. Unknown values are stored as null when
-    /// the create fails afterwards. Null takes the record back: the object is gone again.
+    /// Records that the object exists, with its state so far. Call it as soon as the API returns
+    /// the ID, and again when more is known: omitted or unknown attributes keep their recorded
+    /// values. Unknown values are stored as null if the create then fails. Passing null records
+    /// that the object no longer exists.
     pub fn created(&mut self, mut state: Value) {
         self.recorded.store(!state.is_null(), Ordering::Release);
         if let Some(before) = self.state.take().filter(|_| !state.is_null()) {
@@ -119,20 +117,20 @@ impl CreateResponse {
         Arc::clone(&self.recorded)
     }
 
-    /// What was recorded last.
+    /// The last recorded state.
     pub fn state(&self) -> Option<&Value> {
         self.state.as_ref()
     }
 }
 
-/// An object to be changed.
+/// A request to update an object.
 #[derive(Debug)]
 pub struct UpdateRequest<'a> {
-    /// The call's context.
+    /// The request context.
     pub context: &'a Context,
     /// The configuration, the only place where write-only values are.
     pub config: &'a Value,
-    /// What is planned; unknown where the provider is to decide.
+    /// The planned state; computed values may be unknown.
     pub plan: &'a Value,
     /// The state before the change.
     pub prior: &'a Value,
@@ -140,24 +138,24 @@ pub struct UpdateRequest<'a> {
     pub identity: &'a Value,
 }
 
-/// What became of an update.
+/// The result of an update.
 #[derive(Debug, Default)]
 pub struct UpdateResponse {
-    /// The state. Holds the prior state when the call begins, so that a failed update changes nothing.
+    /// The state. Holds the prior state initially, so that a failed update changes nothing.
     pub state: Value,
-    /// Private data. Holds the planned data when the call begins.
+    /// Private data. Holds the planned data initially.
     pub private: PrivateState,
-    /// The identity. Holds the planned one when the call begins. Another one than before is an
-    /// error unless the identity schema says that identities change.
+    /// The identity, initially the planned one. Changing it is an error unless the identity schema
+    /// is mutable.
     pub identity: Value,
-    /// Messages.
+    /// Errors and warnings.
     pub diagnostics: Diagnostics,
 }
 
-/// An object to be deleted.
+/// A request to delete an object.
 #[derive(Debug)]
 pub struct DeleteRequest<'a> {
-    /// The call's context.
+    /// The request context.
     pub context: &'a Context,
     /// The state before.
     pub prior: &'a Value,
@@ -167,9 +165,9 @@ pub struct DeleteRequest<'a> {
     pub identity: &'a Value,
 }
 
-/// What became of a delete.
+/// The result of a delete.
 #[derive(Debug, Default)]
 pub struct DeleteResponse {
-    /// Messages. An error keeps the object in the state.
+    /// Errors and warnings. An error keeps the object in the state.
     pub diagnostics: Diagnostics,
 }

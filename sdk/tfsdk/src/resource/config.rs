@@ -2,29 +2,29 @@
 
 use crate::{Context, Diagnostics, Value};
 
-/// A configuration to be checked.
+/// A request to validate a configuration.
 #[derive(Debug)]
 pub struct ValidateRequest<'a> {
-    /// The call's context.
+    /// The request context.
     pub context: &'a Context,
     /// The `resource` block, with unknowns.
     pub config: &'a Value,
 }
 
-/// A state that is to become a configuration.
+/// A request to generate a configuration from a state.
 #[derive(Debug)]
 pub struct GenerateConfigRequest<'a> {
-    /// The call's context.
+    /// The request context.
     pub context: &'a Context,
     /// The state as it was read.
     pub state: &'a Value,
 }
 
-/// A configuration made out of a state.
+/// The generated configuration.
 #[derive(Debug, Default)]
 pub struct GenerateConfigResponse {
-    /// What goes into the `resource` block. Holds what the schema yields when the call begins.
+    /// The contents of the `resource` block, initially derived from the schema.
     pub config: Value,
-    /// Messages.
+    /// Errors and warnings.
     pub diagnostics: Diagnostics,
 }

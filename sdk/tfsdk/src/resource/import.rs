@@ -5,21 +5,20 @@ use crate::import_id::ImportId;
 use crate::{Context, Diagnostics, PrivateState, Value};
 use std::collections::BTreeMap;
 
-/// An object to be imported.
+/// A request to import an object.
 #[derive(Debug)]
 pub struct ImportRequest<'a> {
-    /// The call's context.
+    /// The request context.
     pub context: &'a Context,
-    /// What the practitioner gave: `terraform import ADDRESS ID`, or `id` of an `import` block.
-    /// Empty when the import is by identity.
+    /// The import ID, from `terraform import ADDRESS ID` or the `id` of an `import` block. Empty
+    /// when importing by identity.
     pub id: &'a str,
-    /// What the practitioner gave as `identity` of an `import` block (Terraform 1.12 and later):
-    /// an object of the identity schema, all that an import requires set. `None` when the import
-    /// is by id.
+    /// The `identity` of an `import` block (Terraform 1.12 and later), with all required attributes
+    /// set. `None` when importing by ID.
     pub identity: Option<&'a Value>,
 }
 
-/// The start of an imported object's state.
+/// The initial state of an imported object.
 ///
 /// ```
 /// use tfsdk::resource::{ImportRequest, ImportResponse};
@@ -38,23 +37,24 @@ pub struct ImportRequest<'a> {
 /// ```
 #[derive(Debug, Default)]
 pub struct ImportResponse {
-    /// All attributes null when the call begins; set those that identify the object.
+    /// All attributes null initially; set those that identify the object.
     pub state: Value,
     /// Private data to store. With it, all attributes may stay null, as those of a singleton can.
     pub private: PrivateState,
-    /// The identity. Holds the given one when the call begins. When it is left null, it is taken
-    /// from the state's attributes of the same names, or the read that follows supplies it.
+    /// The identity. Holds the given one initially. When it is left null, it is taken from the
+    /// state's attributes of the same names, or the read that follows supplies it.
     pub identity: Value,
-    /// Objects that are imported along with it, which `terraform import` takes. Terraform names
-    /// those of the same kind after it (`web-1`, `web-2`). An `import` block takes one object only.
+    /// Additional objects to import, which only `terraform import` accepts. Terraform names those
+    /// of the same type after the first (`web-1`, `web-2`). An `import` block takes one object
+    /// only.
     pub further: Vec<Imported>,
     /// Why the object cannot be imported yet.
     pub deferred: Option<Deferred>,
-    /// Messages.
+    /// Errors and warnings.
     pub diagnostics: Diagnostics,
 }
 
-/// One more object of an import: a firewall's rules with the firewall, say.
+/// An additional imported object, such as a rule of an imported firewall.
 ///
 /// ```
 /// use tfsdk::Value;
@@ -75,10 +75,9 @@ pub struct ImportResponse {
 /// ```
 #[derive(Clone, Debug)]
 pub struct Imported {
-    /// The kind of the object, one of the provider's resource types.
+    /// The object's resource type, which must belong to this provider.
     pub type_name: String,
-    /// The start of its state: an object with the attributes that identify it. Those that are
-    /// left out are null.
+    /// Its initial state: the attributes that identify it. Omitted attributes are null.
     pub state: Value,
     /// Private data to store.
     pub private: PrivateState,
@@ -88,7 +87,7 @@ pub struct Imported {
 }
 
 impl Imported {
-    /// An object of the kind `type_name` whose state starts with `state`.
+    /// An object of resource type `type_name` with the initial state `state`.
     pub fn new(type_name: impl Into<String>, state: Value) -> Self {
         Self {
             type_name: type_name.into(),
@@ -112,15 +111,15 @@ impl ImportResponse {
     pub fn pass_through(&mut self, request: &ImportRequest<'_>, attribute: &str) {
         match request.identity {
             None if request.id.is_empty() => self.diagnostics.error(
-                "No import id",
-                "The import id is empty. Give the object's id.",
+                "Missing import ID",
+                "The import ID is empty. Specify the ID of the object to import.",
             ),
             None => self.set(attribute, Value::string(request.id)),
             Some(identity) => self.take(identity, [attribute]),
         }
     }
 
-    /// As [`pass_through`](Self::pass_through), where the identity calls the attribute otherwise.
+    /// Like [`pass_through`](Self::pass_through), for an identity attribute with a different name.
     ///
     /// ```
     /// # use tfsdk::Value;
@@ -149,10 +148,10 @@ impl ImportResponse {
         }
     }
 
-    /// Takes the id apart as `template` says and sets the attributes that it names. In an import
-    /// by identity the values are those of the identity's attributes of the same names.
+    /// Parses the import ID with `template` and sets the attributes that it names. When importing
+    /// by identity, the values come from the identity attributes of the same names.
     ///
-    /// An id that does not fit the template is an error that shows the form.
+    /// An ID that does not match the template is an error that shows the expected format.
     pub fn pass_through_parts(&mut self, request: &ImportRequest<'_>, template: &ImportId) {
         match request.identity {
             None => match template.parse(request.id) {
@@ -163,8 +162,8 @@ impl ImportResponse {
         }
     }
 
-    /// As [`pass_through_parts`](Self::pass_through_parts), with the template as text. A text that
-    /// is no template is an error that says why.
+    /// Like [`pass_through_parts`](Self::pass_through_parts), with the template as a string. An
+    /// invalid template is reported as an error.
     ///
     /// ```
     /// # use tfsdk::Value;
@@ -181,7 +180,7 @@ impl ImportResponse {
         match ImportId::template(template) {
             Ok(form) => self.pass_through_parts(request, &form),
             Err(error) => self.diagnostics.error(
-                "The template of import ids is wrong",
+                "Invalid import ID template",
                 format!("{template:?}: {error}. This is a bug in the provider; please report it."),
             ),
         }
@@ -206,7 +205,7 @@ impl ImportResponse {
     fn lacks(&mut self, name: &str) {
         self.diagnostics.error(
             "The import by identity failed",
-            format!("The identity has no attribute {name:?}. Import by id instead."),
+            format!("The identity has no attribute {name:?}. Import by ID instead."),
         );
     }
 }

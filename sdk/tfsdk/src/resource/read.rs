@@ -3,10 +3,10 @@
 use crate::deferral::Deferred;
 use crate::{Context, Diagnostics, PrivateState, Value};
 
-/// An object to be read.
+/// A request to read an object.
 #[derive(Debug)]
 pub struct ReadRequest<'a> {
-    /// The call's context.
+    /// The request context.
     pub context: &'a Context,
     /// The state as stored; after an import no more than what identifies the object.
     pub prior: &'a Value,
@@ -17,15 +17,15 @@ pub struct ReadRequest<'a> {
 /// The present state of an object.
 #[derive(Debug, Default)]
 pub struct ReadResponse {
-    /// The state. Holds the prior state when the call begins; `None` means that the object is gone.
+    /// The state. Holds the prior state initially; `None` means that the object is gone.
     pub state: Option<Value>,
-    /// Private data. Holds the stored data when the call begins.
+    /// Private data. Holds the stored data initially.
     pub private: PrivateState,
-    /// The identity. Holds the stored one when the call begins. When it is left null, its
-    /// attributes are taken from those of the state that have the same names.
+    /// The identity. Holds the stored one initially. When it is left null, its attributes are taken
+    /// from those of the state that have the same names.
     pub identity: Value,
     /// Why the object could not be read yet. The prior state stays then.
     pub deferred: Option<Deferred>,
-    /// Messages.
+    /// Errors and warnings.
     pub diagnostics: Diagnostics,
 }

@@ -29,7 +29,7 @@ use crate::{Context, Diagnostics, PrivateState, Type, Value};
 /// ```
 #[derive(Debug)]
 pub struct UpgradeStateRequest<'a> {
-    /// The call's context.
+    /// The request context.
     pub context: &'a Context,
     /// The schema version that the state is of.
     pub version: i64,
@@ -59,17 +59,17 @@ impl UpgradeStateRequest<'_> {
 /// A stored state, one schema version later.
 #[derive(Debug, Default)]
 pub struct UpgradeStateResponse {
-    /// The state of the next version as JSON text. Members that the schema of the last version
-    /// does not have are passed over, and those that are not there become null.
+    /// The state at the next version, as JSON. Members that the latest schema lacks are ignored,
+    /// and missing ones become null.
     pub json: Option<String>,
-    /// Messages.
+    /// Errors and warnings.
     pub diagnostics: Diagnostics,
 }
 
 /// A stored identity of an older version of the identity schema.
 #[derive(Debug)]
 pub struct UpgradeIdentityRequest<'a> {
-    /// The call's context.
+    /// The request context.
     pub context: &'a Context,
     /// The version that the identity is of.
     pub version: i64,
@@ -92,34 +92,34 @@ impl UpgradeIdentityRequest<'_> {
 pub struct UpgradeIdentityResponse {
     /// The identity of the next version as JSON text.
     pub json: Option<String>,
-    /// Messages.
+    /// Errors and warnings.
     pub diagnostics: Diagnostics,
 }
 
-/// The state of an object that so far was of another kind.
+/// A request to move state from another resource type.
 #[derive(Debug)]
 pub struct MoveStateRequest<'a> {
-    /// The call's context.
+    /// The request context.
     pub context: &'a Context,
-    /// The address of the provider that kept it: `host/namespace/name`.
+    /// The source provider's address: `host/namespace/name`.
     pub source_provider: &'a str,
-    /// The kind that it was of.
+    /// The source resource type.
     pub source_type_name: &'a str,
-    /// The version of that kind's schema.
+    /// The source schema version.
     pub source_version: i64,
     /// The state as JSON text.
     pub source_json: &'a str,
-    /// What the other provider stored privately, as it is.
+    /// The source provider's raw private state.
     pub source_private: &'a [u8],
     /// The identity as JSON text, if the object had one.
     pub source_identity_json: Option<&'a str>,
-    /// The version of that kind's identity schema.
+    /// The source identity schema version.
     pub source_identity_version: i64,
 }
 
 impl MoveStateRequest<'_> {
-    /// Whether the object was of kind `type_name` of the provider `provider`. Given without a
-    /// host, `namespace/name`, the provider may come from any host.
+    /// Whether the source is resource type `type_name` of `provider`. An address without a host,
+    /// `namespace/name`, matches any host.
     ///
     /// ```
     /// # use tfsdk::{Context, resource::MoveStateRequest};
@@ -150,8 +150,8 @@ impl MoveStateRequest<'_> {
         tree(self.source_json)
     }
 
-    /// The state as a value of the other kind's schema, as far as this side knows it: members
-    /// that `source` does not have are passed over, and those that are not there become null.
+    /// Decodes the source state. Members that `source` lacks are ignored, and missing ones become
+    /// null.
     ///
     /// # Errors
     /// A state that does not fit the schema.
@@ -159,7 +159,7 @@ impl MoveStateRequest<'_> {
         value(self.source_json, &implied_type(&source.block))
     }
 
-    /// What the other provider stored privately, if it was written with this framework.
+    /// The source provider's private state, if this framework wrote it.
     ///
     /// # Errors
     /// Data of another form.
@@ -168,20 +168,20 @@ impl MoveStateRequest<'_> {
     }
 }
 
-/// The state in this kind's schema.
+/// The state in the target resource type's schema.
 #[derive(Debug, Default)]
 pub struct MoveStateResponse {
     /// The state. This or `json` must be set; null counts as not set.
     pub state: Value,
-    /// The state as JSON text of this kind's schema, where that is easier to make. Members that
-    /// the schema does not have are passed over, and those that are not there become null.
+    /// The target state as JSON, as an alternative to `state`. Members that the schema lacks are
+    /// ignored, and missing ones become null.
     pub json: Option<String>,
     /// Private data to store.
     pub private: PrivateState,
     /// The identity. When it is left null, its attributes are taken from those of the state that
     /// have the same names; where that is not enough, the next read supplies it.
     pub identity: Value,
-    /// Messages.
+    /// Errors and warnings.
     pub diagnostics: Diagnostics,
 }
 
@@ -189,7 +189,7 @@ fn tree(json: &str) -> Result<Json, Diagnostics> {
     Json::parse_bytes(json.as_bytes()).map_err(|error| {
         Diagnostics::from_error(
             "The stored state cannot be used",
-            format!("It is not JSON: {error}. Restore the state from a backup."),
+            format!("The stored state is not JSON: {error}. Restore the state from a backup."),
         )
     })
 }
@@ -198,7 +198,7 @@ fn value(json: &str, wanted: &Type) -> Result<Value, Diagnostics> {
     decode(json.as_bytes(), wanted, Members::Lenient).map_err(|error| {
         Diagnostics::from_error(
             "The stored state cannot be used",
-            format!("It does not fit the schema that it was stored with: {error}."),
+            format!("The stored state does not match the schema that it was stored with: {error}. Restore the state from a backup, or report this to the provider's developers."),
         )
     })
 }

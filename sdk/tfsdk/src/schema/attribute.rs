@@ -10,13 +10,13 @@ use std::sync::Arc;
 /// Who sets an attribute.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Presence {
-    /// The practitioner must.
+    /// The user must set it.
     Required,
-    /// The practitioner may; null otherwise.
+    /// The user may set it; otherwise it is null.
     Optional,
-    /// The provider does.
+    /// The provider sets it.
     Computed,
-    /// The practitioner may; the provider does otherwise.
+    /// The user may set it; otherwise the provider does.
     OptionalComputed,
 }
 
@@ -55,15 +55,15 @@ pub struct Attribute {
     pub write_only: bool,
     /// Markdown for the documentation.
     pub description: Cow<'static, str>,
-    /// What to use instead; empty when not deprecated.
+    /// The deprecation message; empty when not deprecated.
     pub deprecation: Cow<'static, str>,
-    /// Used where the configuration has nothing.
+    /// The value used when the attribute is not configured.
     pub default: Option<DefaultValue>,
     /// Checks of configured values.
     pub validators: Vec<Arc<dyn Validator>>,
-    /// How its plan comes about.
+    /// The rules for planning its value.
     pub plan_rules: Vec<PlanRule>,
-    /// When two values mean the same.
+    /// Semantic equality for its values.
     pub equality: Option<Arc<dyn Equality>>,
     /// The provider promises that a computed value is never null, so that an expression such as
     /// `id == null` is decided while Terraform plans.

@@ -85,13 +85,13 @@ impl Attribute {
 
 /// Rules.
 impl Attribute {
-    /// The practitioner must set it.
+    /// The user must set it.
     #[must_use]
     pub fn required(self) -> Self {
         self.presence(Presence::Required)
     }
 
-    /// The practitioner may set it.
+    /// The user may set it.
     #[must_use]
     pub fn optional(self) -> Self {
         self.presence(Presence::Optional)
@@ -103,7 +103,7 @@ impl Attribute {
         self.presence(Presence::Computed)
     }
 
-    /// The practitioner may set it; the provider does otherwise.
+    /// The user may set it; the provider does otherwise.
     #[must_use]
     pub fn optional_computed(self) -> Self {
         self.presence(Presence::OptionalComputed)
@@ -114,16 +114,16 @@ impl Attribute {
         self
     }
 
-    /// Optional, with this value where the configuration has nothing.
+    /// Makes the attribute optional, with this default.
     #[must_use]
     pub fn default_value(mut self, value: Value) -> Self {
         self.default = Some(DefaultValue::Static(value));
         self.optional_computed()
     }
 
-    /// As [`Attribute::default_value`], with a value that is made when it is needed: out of the
-    /// environment, say. It must be the same in the plan and in the apply that follows, which may
-    /// be another process. Makes the attribute optional and computed.
+    /// Like [`Attribute::default_value`], with a value computed on demand, for example from the
+    /// environment. It must be the same in the plan and the following apply, which may run in
+    /// another process. Makes the attribute optional and computed.
     ///
     /// ```
     /// use tfsdk::Value;
@@ -167,14 +167,14 @@ impl Attribute {
         self
     }
 
-    /// Adds a check.
+    /// Adds a validator.
     #[must_use]
     pub fn validator(mut self, validator: impl Validator + 'static) -> Self {
         self.validators.push(Arc::new(validator));
         self
     }
 
-    /// When two values mean the same.
+    /// Semantic equality for its values.
     #[must_use]
     pub fn equality(mut self, equality: impl Equality + 'static) -> Self {
         self.equality = Some(Arc::new(equality));

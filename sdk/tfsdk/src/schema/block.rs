@@ -13,7 +13,7 @@ pub struct Block {
     pub blocks: BTreeMap<Text, NestedBlock>,
     /// Markdown for the documentation.
     pub description: Text,
-    /// What to use instead; empty when not deprecated.
+    /// The deprecation message; empty when not deprecated.
     pub deprecation: Text,
 }
 
@@ -44,8 +44,8 @@ impl Block {
         self
     }
 
-    /// What to use instead; practitioners who write the block are warned. Of a resource's own block
-    /// it says that the whole kind is deprecated.
+    /// Deprecates the block: users who write it get this warning. On a resource's root block, it
+    /// deprecates the resource type.
     #[must_use]
     pub fn deprecated(mut self, instead: impl Into<Text>) -> Self {
         self.deprecation = instead.into();
@@ -71,17 +71,17 @@ pub enum BlockNestingMode {
 /// A nested block.
 #[derive(Clone, Debug)]
 pub struct NestedBlock {
-    /// How many.
+    /// The nesting mode.
     pub nesting: BlockNestingMode,
     /// The contents of each.
     pub block: Block,
-    /// At least so many; 0 for no limit.
+    /// The minimum number of blocks; 0 for no limit.
     pub min_items: u32,
-    /// At most so many; 0 for no limit.
+    /// The maximum number of blocks; 0 for no limit.
     pub max_items: u32,
     /// Checks of all blocks of this name together.
     pub validators: Vec<Arc<dyn Validator>>,
-    /// The attributes by which blocks of a list or set are told apart.
+    /// The attributes that identify a block in a list or set.
     pub keys: Vec<Text>,
     /// What a change of these blocks does to the object.
     pub on_change: OnChange,
@@ -119,8 +119,7 @@ impl NestedBlock {
         self
     }
 
-    /// Blocks of a list or set are the same when these of their attributes are, as for
-    /// [`Attribute::keyed_by`].
+    /// Identifies the blocks of a list or set by these attributes, like [`Attribute::keyed_by`].
     #[must_use]
     pub fn keyed_by<N: Into<Text>>(mut self, names: impl IntoIterator<Item = N>) -> Self {
         self.keys.extend(names.into_iter().map(Into::into));
@@ -134,7 +133,7 @@ impl NestedBlock {
         self
     }
 
-    /// Adds a check of all blocks of this name together.
+    /// Adds a validator of all blocks of this name together.
     #[must_use]
     pub fn validator(mut self, validator: impl Validator + 'static) -> Self {
         self.validators.push(Arc::new(validator));

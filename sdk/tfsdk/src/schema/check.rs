@@ -18,7 +18,7 @@ use crate::engine::identity;
 use crate::provider::Provider;
 use crate::{Diagnostics, PathExpression};
 
-/// What a schema describes: decides which names are Terraform's own.
+/// The kind of block that a schema describes. Determines which names are reserved.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SchemaKind {
     /// A `provider` block.
@@ -64,7 +64,7 @@ pub fn check(owner: &str, kind: SchemaKind, schema: &Schema) -> Diagnostics {
         diagnostics: Diagnostics::new(),
     };
     if schema.version < 0 {
-        report.fault("", "the version of the schema is below 0");
+        report.fault("", "the schema version is negative");
     }
     name::check_reserved(&mut report, Members::Block(&schema.block));
     block::check_contents(&mut report, "", &schema.block, block::Place::default());

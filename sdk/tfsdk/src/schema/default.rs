@@ -4,12 +4,12 @@ use crate::Value;
 use std::fmt;
 use std::sync::Arc;
 
-/// Used where the configuration has null.
+/// The value used when the attribute is not configured.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum DefaultValue {
     /// Always the same value.
     Static(Value),
-    /// Made when it is needed.
+    /// Computed on demand.
     Made(MadeDefault),
 }
 
@@ -23,7 +23,7 @@ impl DefaultValue {
     }
 }
 
-/// A default that is made by a function.
+/// A default computed by a function.
 #[derive(Clone)]
 pub struct MadeDefault {
     make: Arc<dyn Fn() -> Value + Send + Sync>,

@@ -1,4 +1,4 @@
-//! When two spellings mean the same, for the kinds of text and lists that APIs rewrite.
+//! Semantic equality for strings and lists that APIs normalise.
 
 mod json;
 mod text;

@@ -1,4 +1,4 @@
-//! Schemas: what a block may hold, and the rules that each attribute follows.
+//! Schemas: the attributes and nested blocks of a block, and their rules.
 
 mod attribute;
 mod attribute_builder;
@@ -30,7 +30,7 @@ use std::sync::Arc;
 /// Text of a schema: usually part of the program, sometimes made at run time.
 pub type Text = std::borrow::Cow<'static, str>;
 
-/// What a `resource`, `data` or `provider` block may hold.
+/// The schema of a `resource`, `data` or `provider` block.
 #[derive(Clone, Debug, Default)]
 pub struct Schema {
     /// Raised when stored states must be upgraded; 0 at first.
@@ -58,7 +58,7 @@ impl Schema {
         self
     }
 
-    /// Adds a check of the whole configuration: a combination of attributes, say.
+    /// Adds a validator of the whole configuration: a combination of attributes, say.
     #[must_use]
     pub fn validator(mut self, validator: impl Validator + 'static) -> Self {
         self.validators.push(Arc::new(validator));

@@ -34,11 +34,11 @@ pub(crate) struct RareRules {
 pub struct Change<'a> {
     /// Which attribute.
     pub path: &'a AttributePath,
-    /// What the configuration says, or the default; may be null or unknown.
+    /// The configured or default value; may be null or unknown.
     pub config: &'a Value,
-    /// What was there.
+    /// The prior value.
     pub prior: &'a Value,
-    /// What is planned; may be unknown.
+    /// The planned value; may be unknown.
     pub planned: &'a Value,
 }
 
@@ -50,7 +50,7 @@ pub struct ReplaceCondition {
 }
 
 impl ReplaceCondition {
-    /// `when` says when that is so, for the documentation: `it becomes smaller`.
+    /// `when` describes the condition for the documentation: `it becomes smaller`.
     pub fn new(
         when: impl Into<Text>,
         condition: impl Fn(&Change<'_>) -> bool + Send + Sync + 'static,
@@ -61,7 +61,7 @@ impl ReplaceCondition {
         }
     }
 
-    /// When that is so, in words.
+    /// The description of the condition.
     pub fn when(&self) -> &str {
         &self.when
     }

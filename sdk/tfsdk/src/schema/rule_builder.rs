@@ -31,9 +31,9 @@ impl Attribute {
         self.rule(PlanRule::ChangesOnUpdate)
     }
 
-    /// A computed value that becomes unknown when one of these changes, and stays as it was
-    /// otherwise. A text is the name of an attribute or block beside this one; expressions lead
-    /// from the root or into a neighbour.
+    /// Makes a computed value unknown when one of these attributes changes, and keeps the prior
+    /// value otherwise. A string names a sibling attribute or block; expressions start at the root
+    /// or descend into a sibling.
     #[must_use]
     pub fn depends_on<E: Into<PathExpression>>(
         mut self,
@@ -56,7 +56,7 @@ impl Attribute {
         self.rule(PlanRule::RequiresReplaceIfConfigured)
     }
 
-    /// A change replaces the object if `condition` says so. `when` says the same in words.
+    /// A change replaces the object if `condition` returns true. `when` describes the condition.
     #[must_use]
     pub fn requires_replace_if(
         mut self,
@@ -68,9 +68,8 @@ impl Attribute {
         self
     }
 
-    /// Objects of a list or set are the same when these of their attributes are: an object keeps
-    /// its computed values wherever it stands and whatever else of it changes. Positions then mean
-    /// nothing.
+    /// Identifies the objects of a list or set by these attributes instead of by position. An
+    /// object keeps its computed values when it moves or its other attributes change.
     #[must_use]
     pub fn keyed_by<N: Into<Text>>(mut self, names: impl IntoIterator<Item = N>) -> Self {
         let names = names.into_iter().map(Into::into);
@@ -86,7 +85,8 @@ impl Attribute {
         self
     }
 
-    /// A computed text that is never null and always starts so, for the same reason.
+    /// Declares that a computed string is never null and always has this prefix, which Terraform
+    /// can use during planning.
     #[must_use]
     pub fn known_prefix(mut self, prefix: impl Into<Text>) -> Self {
         self.rare_mut().known_prefix = prefix.into();
@@ -115,12 +115,12 @@ impl Attribute {
         self.rare.as_ref().map_or(&[], |rare| &rare.replace_if)
     }
 
-    /// The attributes by which its objects are told apart.
+    /// The attributes that identify its objects.
     pub fn keys(&self) -> &[Text] {
         self.rare.as_ref().map_or(&[], |rare| &rare.keyed_by)
     }
 
-    /// How its computed text always starts; empty when that is not known.
+    /// The known prefix of its computed string; empty if there is none.
     pub fn prefix(&self) -> &str {
         self.rare.as_ref().map_or("", |rare| &rare.known_prefix)
     }

@@ -8,8 +8,8 @@ pub trait Validator: Debug + Send + Sync {
     /// What is allowed, for messages and documentation: `at most 250 characters`.
     fn describe(&self) -> String;
 
-    /// The attributes beside its own that it looks at. A schema whose validators mention what it
-    /// does not have is refused when it is built.
+    /// The other attributes that the validator reads. A schema that lacks one of them is rejected
+    /// when it is built.
     fn mentions(&self) -> Vec<PathExpression> {
         Vec::new()
     }
@@ -20,8 +20,9 @@ pub trait Validator: Debug + Send + Sync {
         let _ = (path, value, diagnostics);
     }
 
-    /// Checks with sight of the whole configuration, also where the value is null or unknown.
-    /// Values of other attributes may be unknown: what may still turn out right is no error.
+    /// Validates with access to the whole configuration, even if the value is null or unknown.
+    /// Other attributes may be unknown: do not report an error that their values could still
+    /// resolve.
     fn validate_within(&self, validation: &Validation<'_>, diagnostics: &mut Diagnostics) {
         let value = validation.value;
         if !value.is_null() && !value.is_unknown() {
@@ -30,7 +31,7 @@ pub trait Validator: Debug + Send + Sync {
     }
 }
 
-/// What a validator sees.
+/// The input of a validator.
 #[derive(Clone, Copy, Debug)]
 pub struct Validation<'a> {
     /// Where the value is; the root for validators of a whole schema.
@@ -39,11 +40,11 @@ pub struct Validation<'a> {
     pub value: &'a Value,
     /// The whole configuration. A block that may repeat and is not written is null.
     pub config: &'a Value,
-    /// Whether the client knows write-only attributes.
+    /// Whether the client supports write-only attributes.
     pub write_only: WriteOnlySupport,
 }
 
-/// Whether the client knows write-only attributes.
+/// Whether the client supports write-only attributes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum WriteOnlySupport {
     /// Terraform and OpenTofu from 1.11 on.

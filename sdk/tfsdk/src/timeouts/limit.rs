@@ -6,12 +6,12 @@ use crate::wait::WaitError;
 use crate::{AttributePath, Context, Value};
 use std::time::Duration;
 
-/// How long something may take, and which attribute says so.
+/// A timeout and the attribute that configures it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Limit {
     /// How long.
     pub duration: Duration,
-    /// The attribute that a practitioner can set to change it: `timeouts.create`.
+    /// The attribute that a user can set to change it: `timeouts.create`.
     pub attribute: Option<String>,
 }
 
@@ -55,8 +55,8 @@ impl Limit {
         format!("{type_name}: {doing} took longer than {length}, {how}{advice}")
     }
 
-    /// Runs `work`, but not longer than the limit. `what` is in words that go on from "waited
-    /// for": `the disk to be attached`.
+    /// Runs `work` with this timeout. `what` completes the phrase "waited for":
+    /// `the disk to be attached`.
     ///
     /// # Errors
     /// The work was not done in time, its whole operation was not, or Terraform asked to stop. It

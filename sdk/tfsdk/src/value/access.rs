@@ -4,7 +4,7 @@ use super::{Number, Value};
 use std::collections::BTreeMap;
 
 impl Value {
-    /// The value without the type that it may bring.
+    /// The value without its dynamic type wrapper.
     pub fn undynamic(&self) -> &Value {
         match self {
             Value::Dynamic(inner) => inner.1.undynamic(),
@@ -36,7 +36,7 @@ impl Value {
         }
     }
 
-    /// The truth value, if it is a known bool.
+    /// The boolean, if it is a known bool.
     pub fn as_bool(&self) -> Option<bool> {
         match self.undynamic() {
             Value::Bool(value) => Some(*value),
@@ -57,7 +57,7 @@ impl Value {
         self.as_number()?.to_i64()
     }
 
-    /// The text, if it is known text.
+    /// The string, if it is a known string.
     pub fn as_str(&self) -> Option<&str> {
         match self.undynamic() {
             Value::String(text) => Some(text),

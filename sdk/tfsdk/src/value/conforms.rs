@@ -68,7 +68,7 @@ pub(crate) fn check_length(given: usize, wanted: usize) -> Result<(), ValueError
 /// As deep as a value may be to be sent.
 fn conforms(value: &Value, wanted: &Type, depth: usize) -> Result<(), ValueError> {
     let Some(depth) = depth.checked_sub(1) else {
-        return Err(ValueError::new("it is nested too deeply"));
+        return Err(ValueError::new("the value is nested too deeply"));
     };
     match (value, wanted) {
         (Value::Null | Value::Unknown(_), _)
@@ -77,7 +77,7 @@ fn conforms(value: &Value, wanted: &Type, depth: usize) -> Result<(), ValueError
         | (Value::String(_), Type::String) => Ok(()),
         // Terraform would take it, but it could not be read back.
         (Value::Dynamic(inner), Type::Dynamic) if inner.0.json_depth() > TYPE_DEPTH => {
-            Err(ValueError::new("it is nested too deeply"))
+            Err(ValueError::new("the value is nested too deeply"))
         }
         (Value::Dynamic(inner), Type::Dynamic) => conforms(&inner.1, &inner.0, depth),
         (Value::List(elements), Type::List(wanted)) => {

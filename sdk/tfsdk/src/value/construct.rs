@@ -89,12 +89,12 @@ impl Value {
         }
     }
 
-    /// A value of which nothing is known.
+    /// An unknown value without refinements.
     pub fn unknown() -> Self {
         Refinement::default().into()
     }
 
-    /// A value of which nothing is known but that it will not be null.
+    /// An unknown value that will not be null.
     pub fn unknown_not_null() -> Self {
         Refinement::not_null().into()
     }
@@ -116,7 +116,7 @@ impl Value {
         Self::Dynamic(Box::new((own_type, value)))
     }
 
-    /// What stands for an absent object: each attribute of `object` null. Null for other types.
+    /// An object of type `object` with every attribute null. Null for other types.
     pub fn null_object(object: &Type) -> Self {
         match object {
             Type::Object(members) => {

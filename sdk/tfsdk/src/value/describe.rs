@@ -11,7 +11,7 @@ impl Value {
     /// The value as a message shows it: as in a configuration, on one line, and cut when long.
     ///
     /// Never call it for a value that is sensitive or has sensitive parts: the text goes to the
-    /// practitioner's screen and logs.
+    /// user's screen and logs.
     pub fn describe(&self) -> String {
         let mut text = String::new();
         describe(self, &mut text);

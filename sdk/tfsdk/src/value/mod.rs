@@ -59,8 +59,8 @@ pub enum Value {
     Object(BTreeMap<String, Value>),
     /// A value of an attribute of type `dynamic` together with its own type.
     Dynamic(Box<(Type, Value)>),
-    /// Not known before apply; what is known about it all the same.
-    /// Boxed, because it is four times as large as all else and values are stored by the thousand.
+    /// Not known before apply, with its refinements. Boxed, because refinements are four times the
+    /// size of the other variants.
     Unknown(Box<Refinement>),
     /// Absent.
     #[default]

@@ -20,13 +20,13 @@ const SHORT_MANTISSA: u64 = 1 << 40;
 #[derive(Clone, PartialEq, Eq)]
 pub struct Number(BigDecimal);
 
-/// Why a text or a float is no number.
+/// Why a string or float is not a valid number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum NumberError {
-    /// Other characters than a decimal number has.
+    /// Not decimal notation.
     #[error("not a decimal number")]
     Syntax,
-    /// So large, or so small, that it would fill pages.
+    /// Too many digits before or after the decimal point.
     #[error("a number with more than 16384 digits before or after its decimal point")]
     TooLong,
     /// NaN or an infinity.

@@ -23,8 +23,8 @@ impl Value {
             })
     }
 
-    /// Replaces the part at `path`. A map gets a new key; all else must be there already.
-    /// A set is sorted anew.
+    /// Replaces the part at `path`. A map gets a new key; all else must be there already. A set is
+    /// re-sorted.
     ///
     /// # Errors
     /// When `path` leads nowhere; nothing is changed then.
@@ -75,11 +75,9 @@ fn set_at(place: &mut Value, steps: &[Step], value: Value) -> Result<(), ValueEr
             }
             Ok(())
         }
-        (Value::Null, _) => Err(ValueError::new(
-            "the value is null, nothing can be set in it",
-        )),
+        (Value::Null, _) => Err(ValueError::new("cannot set a value inside a null value")),
         (Value::Unknown(_), _) => Err(ValueError::new(
-            "the value is unknown, nothing can be set in it",
+            "cannot set a value inside an unknown value",
         )),
         _ => Err(ValueError::new("the path does not fit the value")),
     }

@@ -7,7 +7,7 @@ use super::{Number, Value};
 pub struct Refinement {
     /// The value will certainly not be null.
     pub not_null: bool,
-    /// The text will start so.
+    /// The string's known prefix.
     pub prefix: Option<String>,
     /// The number will be at least this; whether the bound itself is allowed.
     pub lower_bound: Option<(Number, bool)>,
@@ -33,8 +33,7 @@ impl Refinement {
         *self == Self::default()
     }
 
-    /// What is known when both `self` and `other` hold. Of two prefixes that exclude each other
-    /// the one of `self` stays.
+    /// Combines two refinements. If their prefixes conflict, that of `self` is kept.
     #[must_use]
     pub fn merge(&self, other: &Refinement) -> Refinement {
         let prefix = match (&self.prefix, &other.prefix) {

@@ -7,14 +7,14 @@ use serde_json::Value as Tree;
 /// inside of other JSON.
 pub(super) const TYPE_DEPTH: usize = 120;
 
-/// Why a text is no type.
+/// An invalid type expression.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("not a type: {0}")]
 pub struct TypeError(String);
 
 impl Type {
     /// Reads `"string"`, `["list","string"]` or `["object",{"a":"number"}]`. The names of optional
-    /// attributes that an object may list are passed over: values hold all attributes all the same.
+    /// attributes that an object may list are ignored: values hold all attributes all the same.
     ///
     /// # Errors
     /// Text that is not JSON, or JSON that is no type.
@@ -88,7 +88,7 @@ fn from_tree(tree: Tree) -> Result<Type, TypeError> {
             Ok(Type::Object(members?))
         }
         (kind, _) => Err(TypeError(format!(
-            "{kind:?} is no kind of type, or holds the wrong thing"
+            "{kind:?} is not a type constructor, or has invalid arguments"
         ))),
     }
 }
@@ -103,7 +103,7 @@ fn check_optional(
         Ok(())
     } else {
         Err(TypeError(
-            "the optional attributes of an object must be some of its names".into(),
+            "an optional attribute must be one of the object's attributes".into(),
         ))
     }
 }
@@ -114,7 +114,7 @@ fn primitive(name: &str) -> Result<Type, TypeError> {
         "number" => Ok(Type::Number),
         "string" => Ok(Type::String),
         "dynamic" => Ok(Type::Dynamic),
-        _ => Err(TypeError(format!("{name:?} is no type's name"))),
+        _ => Err(TypeError(format!("{name:?} is not a type name"))),
     }
 }
 

@@ -50,7 +50,7 @@ impl Type {
         Self::Object(named.collect())
     }
 
-    /// Whether `any` stands anywhere in it.
+    /// Whether the type contains `any`.
     pub fn has_dynamic(&self) -> bool {
         match self {
             Self::Dynamic => true,

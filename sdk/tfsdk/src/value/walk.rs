@@ -5,7 +5,7 @@ use crate::{AttributePath, Step};
 use std::collections::BTreeMap;
 use std::convert::Infallible;
 
-/// Whether a walk goes on into a value.
+/// Whether a walk descends into a value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Walk {
     /// Its elements and members too.
@@ -17,14 +17,14 @@ pub enum Walk {
 type Change<'a, E> = &'a mut dyn FnMut(&AttributePath, Value) -> Result<Value, E>;
 
 impl Value {
-    /// Shows each part, the whole first, to `visit`. The type that a value of type `any` brings
-    /// is no part of its own.
+    /// Calls `visit` for each part, parents first. The type of a dynamic value is not visited
+    /// separately.
     pub fn walk(&self, visit: &mut dyn FnMut(&AttributePath, &Value) -> Walk) {
         walk(self, &mut AttributePath::root(), visit);
     }
 
-    /// Replaces each part by what `change` makes of it, the innermost first. Sets are sorted anew.
-    /// A value of type `any` is given as a whole, with its type.
+    /// Replaces each part with the result of `change`, innermost first. Sets are re-sorted. A
+    /// dynamic value is passed as a whole, with its type.
     #[must_use]
     pub fn transform(self, change: &mut dyn FnMut(&AttributePath, Value) -> Value) -> Value {
         let mut infallible =

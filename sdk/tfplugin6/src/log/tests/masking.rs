@@ -50,7 +50,7 @@ fn what_a_pattern_finds_is_masked_everywhere() {
     assert_eq!(logger.masked("tok_a"), "***");
     let error = logger.mask_pattern("(").unwrap_err().to_string();
     assert!(
-        error.contains("the pattern \"(\" cannot be understood"),
+        error.contains("the pattern \"(\" is not a valid regular expression"),
         "{error}"
     );
 }

@@ -110,7 +110,7 @@ pub(super) fn plan(
     if let Err((path, message)) = given.conforms(&schema.value_type()) {
         faults.at_path(path, format!("{message}."));
     } else if !prior.is_null() && !given.is_wholly_known() {
-        let what = "the object exists, so that its identity cannot be unknown.";
+        let what = "the object exists, so its identity cannot be unknown.";
         faults.at_path(AttributePath::root(), what);
     } else if !prior.is_null() {
         faults
@@ -139,7 +139,7 @@ pub(super) fn start(
     if let Err((path, message)) = given.conforms(&schema.value_type()) {
         faults.at_path(path, format!("{message}."));
     } else if !given.is_wholly_known() {
-        faults.at_path(AttributePath::root(), "a part of it is unknown.");
+        faults.at_path(AttributePath::root(), "part of the identity is unknown.");
     }
     diagnostics.extend(faults.diagnostics);
     given
@@ -152,7 +152,7 @@ pub(super) fn check_import(target: &Target<'_>, given: &Value) -> Diagnostics {
         diagnostics.error(
             "Import by identity is not supported",
             format!(
-                "Objects of kind {} have no identity. Import by id.",
+                "The resource type {} has no identity. Import by ID instead.",
                 target.type_name
             ),
         );
@@ -164,7 +164,7 @@ pub(super) fn check_import(target: &Target<'_>, given: &Value) -> Diagnostics {
             diagnostics.error(
                 "The identity is incomplete",
                 format!(
-                    "An import of {} needs {name:?} in the identity.",
+                    "Importing {} requires {name:?}. Add it to the identity in the import block.",
                     target.type_name
                 ),
             );
@@ -197,7 +197,7 @@ pub(super) fn complete(type_name: &str, schema: &IdentitySchema, given: &Value) 
     {
         let names: Vec<_> = schema.attributes.keys().map(|name| name.as_ref()).collect();
         let what = format!(
-            "the kind has an identity ({}), but the answer has none, and the state does not show it.",
+            "the resource type has an identity ({}), but the provider returned none and cannot derive it from the state.",
             names.join(", ")
         );
         faults.at_path(root(), what);
@@ -224,7 +224,7 @@ fn check_stable(target: &Target<'_>, schema: &IdentitySchema, given: &Value) -> 
         let after = given.attribute(name).unwrap_or(&Value::Null);
         if !before.is_null() && !before.is_unknown() && before != after {
             let what = format!(
-                "{name:?} of the identity was {} and is now {}. An identity stays as long as its object.",
+                "the identity attribute {name:?} was {} and is now {}. An object's identity must not change.",
                 before.describe(),
                 after.describe()
             );
@@ -237,7 +237,8 @@ fn check_stable(target: &Target<'_>, schema: &IdentitySchema, given: &Value) -> 
 fn unwanted(target: &Target<'_>, given: &Value) -> Diagnostics {
     let mut faults = Faults::new(target.type_name, INVALID);
     if !given.is_null() {
-        let what = "the answer has an identity, but the kind declares none.";
+        let what =
+            "the provider returned an identity, but the resource type has no identity schema.";
         faults.at_path(AttributePath::root(), what);
     }
     faults.diagnostics

@@ -9,10 +9,10 @@ pub(crate) fn check_schema(owner: &str, schema: &IdentitySchema) -> Diagnostics 
     let mut faults = Faults::new(owner, "The provider has an invalid identity schema");
     let mut fault = |what: String| faults.at_path(AttributePath::root(), what);
     if schema.version < 0 {
-        fault("the version is below 0.".to_owned());
+        fault("the identity schema version is negative.".to_owned());
     }
     if schema.attributes.is_empty() {
-        fault("there are no attributes.".to_owned());
+        fault("the identity schema has no attributes.".to_owned());
     }
     for (name, attribute) in &schema.attributes {
         let primitive = |t: &Type| matches!(t, Type::Bool | Type::Number | Type::String);
@@ -22,7 +22,7 @@ pub(crate) fn check_schema(owner: &str, schema: &IdentitySchema) -> Diagnostics 
         };
         if !allowed {
             fault(format!(
-                "{name:?} is neither bool, number, string nor a list of these."
+                "{name:?} must be a bool, number, string or a list of one of these."
             ));
         }
         let fits = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '_';
@@ -30,7 +30,7 @@ pub(crate) fn check_schema(owner: &str, schema: &IdentitySchema) -> Diagnostics 
             || !name.chars().all(fits)
             || name.starts_with(|c: char| c.is_ascii_digit())
         {
-            fault(format!("{name:?} is no name of an attribute."));
+            fault(format!("{name:?} is not a valid attribute name."));
         }
     }
     faults.diagnostics

@@ -16,15 +16,15 @@ pub(crate) async fn upgrade(
     json: &[u8],
 ) -> Result<Value, Diagnostics> {
     let Some(schema) = target.identity.schema else {
-        return Err(fault(&target, "its kind has no identity."));
+        return Err(fault(&target, "the resource type has no identity schema."));
     };
     let mut json = std::str::from_utf8(json)
-        .map_err(|_| fault(&target, "it is not UTF-8."))?
+        .map_err(|_| fault(&target, "the stored identity is not UTF-8."))?
         .to_owned();
     if version > schema.version {
         return Err(fault(
             &target,
-            "a newer release of the provider has stored it.",
+            "a newer release of the provider stored this identity. Use that release or a later one.",
         ));
     }
     for version in version.max(0)..schema.version {
@@ -44,7 +44,7 @@ pub(crate) async fn upgrade(
             fault(
                 &target,
                 &format!(
-                    "the provider does not say how to bring version {version} to version {next}."
+                    "the provider cannot upgrade the identity from version {version} to version {next}."
                 ),
             )
         })?;
@@ -52,7 +52,7 @@ pub(crate) async fn upgrade(
     let identity = decode(json.as_bytes(), &schema.value_type(), Members::Lenient)
         .map_err(|error| fault(&target, &format!("{error}.")))?;
     if identity.is_null() {
-        return Err(fault(&target, "it is null."));
+        return Err(fault(&target, "the stored identity is null."));
     }
     Ok(identity)
 }

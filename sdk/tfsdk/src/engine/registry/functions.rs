@@ -24,7 +24,7 @@ impl Functions {
     ) -> Self {
         let mut all = BTreeMap::new();
         let mut twice = BTreeSet::new();
-        let doing = "listing each function that it has";
+        let doing = "listing its functions";
         let named = guard::run_now("provider", doing, || {
             let functions = functions().into_iter();
             let named = functions.map(|function| (function.name().to_owned(), function));

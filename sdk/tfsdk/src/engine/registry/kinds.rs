@@ -206,7 +206,7 @@ impl<I: ?Sized + 'static> Kinds<I> {
 /// # Errors
 /// It panicked.
 pub(super) fn listed<T>(sort: SchemaKind, list: impl FnOnce() -> T) -> Result<T, Diagnostics> {
-    let doing = format!("listing each {} that it has", sort.noun());
+    let doing = format!("listing each {} that it supports", sort.noun());
     guard::run_now("provider", &doing, list)
 }
 
@@ -215,7 +215,7 @@ pub(super) fn twice(noun: &str, names: &BTreeSet<String>) -> Diagnostics {
     let mut diagnostics = Diagnostics::new();
     for name in names {
         diagnostics.error(
-            "The provider has a name twice",
+            "The provider has a duplicate name",
             format!("There is more than one {noun} called {name:?}. {BUG}"),
         );
     }

@@ -101,7 +101,7 @@ impl<P: Provider> Owner for Of<P> {
         };
         let name = self.provider.type_name();
         let work = unknown_config::decide(self.provider.as_ref(), &request);
-        match guard::run(name, "being configured", work).await {
+        match guard::run(name, "configuring the provider", work).await {
             Ok(Ok(None)) => {}
             Ok(Ok(Some(standing))) => return (standing, Diagnostics::new()),
             Ok(Err(diagnostics)) | Err(diagnostics) => {
@@ -110,7 +110,7 @@ impl<P: Provider> Owner for Of<P> {
         }
         let mut diagnostics = Diagnostics::new();
         let work = self.provider.configure(request, &mut diagnostics);
-        let outcome = guard::run(name, "being configured", work).await;
+        let outcome = guard::run(name, "configuring the provider", work).await;
         let data = outcome.unwrap_or_else(|panic| {
             diagnostics.extend(panic);
             None

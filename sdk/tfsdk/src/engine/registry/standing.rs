@@ -38,13 +38,13 @@ impl Standing {
         let detail = match self {
             Self::Ready => return Ok(()),
             Self::Unconfigured => {
-                "Its configuration is not known yet, or an earlier error says what is wrong with it."
+                "The provider's configuration is not known yet, or is invalid. Fix any earlier errors and run Terraform again."
             }
             Self::Offline => {
-                "Part of its configuration is not known before apply, and this needs the API. Create what the provider's configuration comes from first, with -target or in a configuration of its own."
+                "Part of the provider's configuration is not known before apply, and this operation needs the API. Create the resources that the provider block depends on first, with -target or in a separate configuration."
             }
             Self::Deferred(_) => {
-                "Part of its configuration is not known before apply, so that everything it has is put off."
+                "Part of the provider's configuration is not known before apply, so all of its resources and data sources are deferred."
             }
         };
         Err(Diagnostics::from_error(

@@ -122,10 +122,11 @@ async fn build(manner: Manner, context: &Context) -> (Applied, u64) {
 /// and what is said.
 #[tokio::test(start_paused = true)]
 async fn after_its_time_a_create_has_time_to_tell_of_its_object() {
-    let ended = "toy_house: creating the object took longer than 1m0s, and was ended.";
+    let ended = "toy_house: creating the object took longer than 1m0s, and was cancelled.";
     let broken_off = "took longer than 1m0s, and the provider stopped waiting.";
-    let orphan = "It has not told of an object: look for one before you apply again";
-    let late = "took longer than 1m0s, but was done soon after.";
+    let orphan =
+        "The object may exist without being in the state: look for it before you apply again";
+    let late = "took longer than 1m0s, but completed shortly afterwards.";
     let cases = [
         (Manner::Obeys, 62, true, true, ended),
         (Manner::ObeysInSilence, 60, false, true, ended),
@@ -167,7 +168,7 @@ async fn after_its_time_a_create_has_time_to_tell_of_its_object() {
 /// After a stop 10 seconds in, with a limit of a minute in the background.
 #[tokio::test(start_paused = true)]
 async fn after_a_stop_a_create_has_time_to_tell_of_its_object() {
-    let stopped = "the object was made, but it was not finished when Terraform was asked to stop";
+    let stopped = "the provider created the object, but Terraform was interrupted before the operation finished";
     let cases = [
         (Manner::Obeys, 12, true, true, "It has no door."),
         (
@@ -186,7 +187,7 @@ async fn after_a_stop_a_create_has_time_to_tell_of_its_object() {
             90,
             false,
             true,
-            "It has not told of an object",
+            "The object may exist without being in the state",
         ),
         (Manner::PanicsAfterwards, 10, true, true, "the door fell"),
         (Manner::PanicsBefore, 10, false, true, "the door fell"),

@@ -113,8 +113,7 @@ async fn a_create_that_takes_too_long_keeps_what_it_recorded() {
     let text = text(&applied.diagnostics);
     assert!(
         text.contains(
-            "slow_thing: creating the object took longer than 2m0s, and the provider stopped \
-             waiting. What it had begun may still go on. If it needs more time, set \
+            "slow_thing: creating the object took longer than 2m0s, and the provider stopped waiting. The operation may still be running. If it needs more time, set \
              timeouts.create to more than 2m0s."
         ),
         "{text}"

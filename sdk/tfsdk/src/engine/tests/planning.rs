@@ -146,7 +146,7 @@ fn planning_a_value_for_what_is_not_configured_and_not_computed_is_reported() {
         ..Toy::default()
     };
     let answer = Run::new(&schema, toy).plan(config("a"), stored("a"));
-    assert!(text(&answer.diagnostics).contains("it is not computed"));
+    assert!(text(&answer.diagnostics).contains("neither configured nor computed"));
 }
 
 #[test]

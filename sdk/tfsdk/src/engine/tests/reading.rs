@@ -127,7 +127,7 @@ fn a_resource_without_import_says_so() {
     let schema = thing();
     let imported = Run::new(&schema, Toy::default()).import();
     assert!(imported.state.is_null());
-    assert!(text(&imported.diagnostics).contains("cannot be imported"));
+    assert!(text(&imported.diagnostics).contains("does not support import"));
 }
 
 #[test]

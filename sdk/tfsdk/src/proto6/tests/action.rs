@@ -231,7 +231,7 @@ async fn an_action_is_planned_and_may_be_put_off() {
     assert_eq!(later, (Some(3), String::new()));
     let (reason, found) = plan(&service, "later", Client::Plain).await;
     assert!(
-        reason.is_none() && found.contains("cannot be done yet"),
+        reason.is_none() && found.contains("Deferral is not allowed"),
         "{found}"
     );
     let (_, found) = plan(&service, "panics", Client::Plain).await;

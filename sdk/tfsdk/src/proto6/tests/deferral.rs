@@ -169,7 +169,11 @@ async fn a_resource_may_be_put_off_where_that_is_allowed() {
     assert_eq!((seen.deferred, seen.state), (Some(3), state.clone()));
     assert!(seen.found.is_empty(), "{}", seen.found);
     let seen = read_told(&service, state, Value::Null, "", None).await;
-    assert!(seen.found.contains("cannot be done yet"), "{}", seen.found);
+    assert!(
+        seen.found.contains("Deferral is not allowed"),
+        "{}",
+        seen.found
+    );
 }
 
 #[tokio::test]
@@ -232,7 +236,7 @@ async fn plans_are_made_offline_where_the_provider_says_so() {
     let seen = read_told(&service, state.clone(), Value::Null, "{\"a\":1}", None).await;
     assert_eq!((seen.state, seen.private.as_str()), (state, "{\"a\":1}"));
     assert!(
-        seen.found.contains("without asking the API"),
+        seen.found.contains("without refreshing from the API"),
         "{}",
         seen.found
     );
@@ -275,7 +279,7 @@ async fn a_provider_may_put_all_off_for_its_own_reasons() {
     assert_eq!(planned.deferred, Some(3));
     let found = configure(&service, &[], Client::Plain).await;
     assert!(
-        text(&found).contains("something that it needs"),
+        text(&found).contains("one of its prerequisites"),
         "{}",
         text(&found)
     );

@@ -150,7 +150,7 @@ async fn a_result_that_terraform_would_refuse_is_reported_in_words() {
     for (name, part) in [
         (
             "renamed",
-            "the configuration says \"renamed\", but the answer is \"other\"",
+            "the configured value is \"renamed\", but the provider returned \"other\"",
         ),
         ("vague", "unknown"),
         ("panics", "no paper"),

@@ -173,7 +173,7 @@ async fn errors_name_the_argument() {
     let fraction = Value::from(crate::Number::parse("1.5").unwrap());
     let (text, argument) = refusal(&["-".into(), fraction]).await;
     assert_eq!(argument, Some(1));
-    assert!(text.contains("whole number"), "{text}");
+    assert!(text.contains("an integer"), "{text}");
     let (text, argument) = refusal(&["-".into()]).await;
     assert_eq!(argument, None);
     assert!(text.contains("takes 2 arguments"), "{text}");
@@ -194,9 +194,9 @@ async fn unknown_arguments_reach_only_parameters_that_take_them() {
 #[tokio::test]
 async fn a_wrong_result_and_a_panic_are_errors() {
     let (text, _) = refusal(&texts(&["nul", "a"])).await;
-    assert!(text.contains("wrong result"), "{text}");
+    assert!(text.contains("invalid result"), "{text}");
     let (text, _) = refusal(&texts(&["lie", "a"])).await;
-    assert!(text.contains("not known"), "{text}");
+    assert!(text.contains("the result is unknown"), "{text}");
     let (text, _) = refusal(&texts(&["!!!", "a"])).await;
     assert!(text.contains("too loud"), "{text}");
 }

@@ -55,7 +55,7 @@ async fn an_author_may_set_another() {
 async fn a_missing_or_ill_typed_one_is_an_error_and_the_object_is_kept() {
     let (service, _) = shop::open().await;
     for (name, part) in [
-        ("nameless", "the answer has none"),
+        ("nameless", "the provider returned none"),
         ("stranger", "invalid identity"),
     ] {
         let created = apply(&service, Order::create(name)).await;
@@ -71,7 +71,7 @@ async fn it_stays_what_it_was() {
     let seen = read(&service, mug("swapped", 7.into()), stored.clone()).await;
     assert!(
         seen.found
-            .contains("\"id\" of the identity was 7 and is now 8"),
+            .contains("identity attribute \"id\" was 7 and is now 8"),
         "{}",
         seen.found
     );
@@ -196,8 +196,13 @@ fn identity_schemas_are_checked() {
     };
     let nested = IdentityAttribute::list(crate::Type::list(crate::Type::String));
     assert!(check(IdentitySchema::new()).contains("no attributes"));
-    assert!(check(IdentitySchema::new().attribute("a", nested)).contains("neither bool"));
+    assert!(check(IdentitySchema::new().attribute("a", nested)).contains("must be a bool"));
     let number = || IdentityAttribute::number();
-    assert!(check(IdentitySchema::new().attribute("A", number())).contains("no name"));
-    assert!(check(IdentitySchema::new().attribute("a", number()).version(-1)).contains("below 0"));
+    assert!(
+        check(IdentitySchema::new().attribute("A", number()))
+            .contains("not a valid attribute name")
+    );
+    assert!(
+        check(IdentitySchema::new().attribute("a", number()).version(-1)).contains("is negative")
+    );
 }

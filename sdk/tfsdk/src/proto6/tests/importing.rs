@@ -32,7 +32,7 @@ async fn an_import_may_be_put_off_where_that_is_allowed() {
     let later = import_by(&service, "later", None).await;
     assert_eq!(later.deferred, None);
     assert!(
-        later.found.contains("cannot be done yet"),
+        later.found.contains("Deferral is not allowed"),
         "{}",
         later.found
     );

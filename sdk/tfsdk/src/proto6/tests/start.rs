@@ -90,13 +90,16 @@ async fn whatever_panics_at_the_start_is_told() {
             "schema",
             "provider: the provider panicked while building its schema",
         ),
-        ("resource_types", "while listing each resource that it has"),
+        (
+            "resource_types",
+            "while listing each resource that it supports",
+        ),
         (
             "data_source_types",
-            "while listing each data source that it has",
+            "while listing each data source that it supports",
         ),
-        ("functions", "while listing each function that it has"),
-        ("type_name", "while listing each resource that it has"),
+        ("functions", "while listing its functions"),
+        ("type_name", "while listing each resource that it supports"),
         (
             "resource schema",
             "resource falls_thing: the provider panicked while building its schema",

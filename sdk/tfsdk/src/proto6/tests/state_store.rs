@@ -193,7 +193,7 @@ async fn the_size_of_chunks_is_agreed_on() {
     assert_eq!(store("small", 10).await.1, 4);
     for (how, part) in [
         ("greedy", "at most 10"),
-        ("nothing", "made no store"),
+        ("nothing", "returned no store"),
         ("panics", "no nails"),
     ] {
         let (mut client, size, found) = store(how, 10).await;
@@ -236,8 +236,8 @@ async fn a_state_that_does_not_arrive_whole_is_not_written() {
         ("a", &[(0, "new")][..], 4, "only 3 of 4"),
         ("a", &[(0, "new"), (4, "er")], 5, "begins at 4"),
         ("a", &[(0, "newer")], 4, "more than"),
-        ("a", &[], 0, "which state"),
-        ("", &[(0, "new")], 3, "which state"),
+        ("a", &[], 0, "identifies the state"),
+        ("", &[(0, "new")], 3, "identifies the state"),
     ] {
         let found = write(&mut client, id, chunks, total).await;
         assert!(found.contains(part), "{found}");
@@ -292,7 +292,7 @@ async fn states_are_locked_listed_and_deleted() {
         .await
         .unwrap()
         .into_inner();
-    assert!(text(&nameless.diagnostics).contains("without an id"));
+    assert!(text(&nameless.diagnostics).contains("without an ID"));
 
     for id in ["b", "a"] {
         assert_eq!(write(&mut client, id, &[(0, "x")], 1).await, "");

@@ -35,7 +35,7 @@ fn check_rules(report: &mut Report<'_>, path: &str, attribute: &Attribute) {
     if attribute.is_computed() && !answers {
         report.fault(
             path,
-            "the provider cannot set it: this kind of block has no answer that could hold a value",
+            "attributes of this block cannot be computed, because the provider returns no values for it",
         );
     }
     if attribute.default.is_some() && attribute.presence != Presence::OptionalComputed {
@@ -64,20 +64,17 @@ fn check_rules(report: &mut Report<'_>, path: &str, attribute: &Attribute) {
     if !used.is_empty() && !attribute.is_computed() {
         report.fault(
             path,
-            "rules about values that the provider computes are given for an attribute that is not computed",
+            "plan rules for computed values do not apply to an attribute that is not computed",
         );
     }
     if used.len() > 1 {
         report.fault(
             path,
-            "the rules say both that the value stays and that it changes",
+            "the plan rules conflict: one keeps the prior value and another changes it on update",
         );
     }
     if attribute.never_null && !attribute.is_computed() {
-        report.fault(
-            path,
-            "only a computed value can be promised never to be null",
-        );
+        report.fault(path, "`never_null` applies only to computed attributes");
     }
 }
 
@@ -103,17 +100,17 @@ fn check_write_only(report: &mut Report<'_>, path: &str, attribute: &Attribute, 
     if replaces {
         report.fault(
             path,
-            "a write-only attribute is not stored, so that a change of it cannot replace the object",
+            "a write-only attribute is not stored, so changing it cannot force replacement",
         );
     }
 }
 
 fn check_type(report: &mut Report<'_>, path: &str, plain: &Type, place: Place) {
     if place.in_set && holds_dynamic(plain) {
-        report.fault(path, "a set cannot hold values of any type");
+        report.fault(path, "a set cannot contain dynamic values");
     }
     if dynamic_in_collection(plain) {
-        report.fault(path, "a collection cannot hold values of any type");
+        report.fault(path, "a collection cannot contain dynamic values");
     }
 }
 

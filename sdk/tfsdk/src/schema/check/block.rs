@@ -41,13 +41,13 @@ fn check_limits(report: &mut Report<'_>, path: &str, nested: &NestedBlock) {
     match nested.nesting {
         BlockNestingMode::Single if least != most || least > 1 => report.fault(
             path,
-            "a single block needs limits of 0 and 0 (may be left out) or of 1 and 1 (must be there)",
+            "a single block needs limits of 0 and 0 (optional) or 1 and 1 (required)",
         ),
         BlockNestingMode::Group | BlockNestingMode::Map if least != 0 || most != 0 => {
-            report.fault(path, "a block of this mode takes no limits");
+            report.fault(path, "a block with this nesting mode takes no limits");
         }
         BlockNestingMode::List | BlockNestingMode::Set if most != 0 && least > most => {
-            report.fault(path, "the lower limit is above the upper one");
+            report.fault(path, "`min_items` is greater than `max_items`");
         }
         _ => {}
     }

@@ -32,7 +32,7 @@ pub(super) fn check_reserved(report: &mut Report<'_>, members: Members<'_>) {
         if reserved.contains(&name) {
             report.fault(
                 name,
-                "Terraform keeps this name for itself at the top of a block",
+                "Terraform reserves this name at the top level of a block",
             );
         }
     }
@@ -48,7 +48,7 @@ pub(super) fn check_form(report: &mut Report<'_>, path: &str, name: &str) {
     if !(starts_well && goes_on_well) {
         report.fault(
             path,
-            "a name may hold lower-case letters, digits and underscores only, and not start with a digit",
+            "a name may contain only lower-case letters, digits and underscores, and cannot start with a digit",
         );
     }
 }

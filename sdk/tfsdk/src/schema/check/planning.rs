@@ -38,7 +38,7 @@ pub(super) fn mentioned(
     for mentioned in validators.iter().flat_map(|validator| validator.mentions()) {
         let place = path.merge(&mentioned).resolve();
         if !leads_somewhere(report.root, place.steps()) {
-            let what = format!("a validator is about \"{place}\", which the schema does not have");
+            let what = format!("a validator refers to \"{place}\", which the schema does not have");
             report.fault(&path.to_string(), &what);
         }
     }
@@ -63,10 +63,7 @@ fn check_keys(report: &mut Report<'_>, path: &str, member: Member<'_>) {
     let inside = match member.nested() {
         Some((Nesting::List | Nesting::Set, inside)) => inside,
         _ => {
-            report.fault(
-                path,
-                "only the objects of a list or set are told apart by keys",
-            );
+            report.fault(path, "`keyed_by` applies only to lists and sets of objects");
             return;
         }
     };
@@ -76,7 +73,7 @@ fn check_keys(report: &mut Report<'_>, path: &str, member: Member<'_>) {
                 if !key.write_only && key.presence != crate::schema::Presence::Computed => {}
             _ => report.fault(
                 path,
-                &format!("the key {key:?} is no attribute of the objects that can be configured"),
+                &format!("the key {key:?} is not a configurable attribute of the objects"),
             ),
         }
     }
@@ -103,7 +100,7 @@ fn check_dependencies(
     if other_rules.into_iter().any(|rule| attribute.follows(rule)) {
         report.fault(
             path,
-            "what the value depends on says when it changes, so there can be no other rule about that",
+            "`depends_on` determines when the value changes, so it cannot be combined with another rule for updates",
         );
     }
     for dependency in dependencies {
@@ -114,7 +111,7 @@ fn check_dependencies(
         };
         if !exists {
             let what = format!(
-                "the value depends on \"{dependency}\", which is neither beside it nor found from the root"
+                "the value depends on \"{dependency}\", which is neither a sibling nor a path from the root"
             );
             report.fault(path, &what);
         }
@@ -159,6 +156,6 @@ fn leads_somewhere(members: Members<'_>, steps: &[ExpressionStep]) -> bool {
 
 fn check_prefix(report: &mut Report<'_>, path: &str, attribute: &Attribute) {
     if !attribute.prefix().is_empty() && attribute.value_type() != Type::String {
-        report.fault(path, "only a text can start with a known prefix");
+        report.fault(path, "`known_prefix` applies only to strings");
     }
 }

@@ -34,7 +34,7 @@ fn blocks_without_an_answer_have_nothing_computed() {
         SchemaKind::StateStore,
     ] {
         let found = faults(kind, block());
-        assert!(found[0].contains("no answer"), "{found:?}");
+        assert!(found[0].contains("returns no values"), "{found:?}");
     }
     assert!(faults(SchemaKind::EphemeralResource, block()).is_empty());
 }
@@ -46,7 +46,7 @@ fn names_must_be_spellable_and_not_reserved() {
     assert_fault(
         one("count", Attribute::number()),
         "count",
-        "keeps this name",
+        "reserves this name",
     );
     let of_provider = faults(SchemaKind::Provider, one("alias", Attribute::string()));
     assert_eq!(of_provider.len(), 1);
@@ -90,7 +90,11 @@ fn rules_about_computed_values_need_a_computed_attribute() {
         .computed()
         .keeps_prior_value()
         .changes_on_update();
-    assert_fault(one("a", both), "a", "stays and that it changes");
+    assert_fault(
+        one("a", both),
+        "a",
+        "keeps the prior value and another changes it",
+    );
 }
 
 #[test]
@@ -106,9 +110,13 @@ fn write_only_attributes_are_neither_computed_nor_in_sets() {
 
 #[test]
 fn values_of_any_type_are_not_held_by_collections() {
-    assert_fault(one("a", Attribute::list(Type::Dynamic)), "a", "any type");
+    assert_fault(
+        one("a", Attribute::list(Type::Dynamic)),
+        "a",
+        "dynamic values",
+    );
     let set = Attribute::set_nested([("b", Attribute::dynamic())]);
-    assert_fault(one("a", set), "a.b", "any type");
+    assert_fault(one("a", set), "a.b", "dynamic values");
 }
 
 #[test]
@@ -119,7 +127,11 @@ fn limits_of_blocks_fit_their_mode() {
     };
     assert_fault(block(BlockNestingMode::Single, 0, 1), "a", "single");
     assert_fault(block(BlockNestingMode::Group, 1, 1), "a", "no limits");
-    assert_fault(block(BlockNestingMode::List, 3, 2), "a", "lower limit");
+    assert_fault(
+        block(BlockNestingMode::List, 3, 2),
+        "a",
+        "`min_items` is greater",
+    );
     assert!(faults(SchemaKind::Resource, block(BlockNestingMode::List, 2, 3)).is_empty());
 }
 
@@ -140,7 +152,11 @@ fn dependencies_lead_to_attributes_of_the_schema() {
     assert_fault(block(computed().depends_on([root])), "a", "sise");
     let far = PathExpression::relative().parent().parent();
     let far = far.attribute("size");
-    assert_fault(block(computed().depends_on([far])), "a", "neither beside");
+    assert_fault(
+        block(computed().depends_on([far])),
+        "a",
+        "neither a sibling",
+    );
     assert_fault(
         block(Attribute::string().depends_on(["size"])),
         "a",
@@ -149,7 +165,7 @@ fn dependencies_lead_to_attributes_of_the_schema() {
     assert_fault(
         block(computed().keeps_prior_value().depends_on(["size"])),
         "a",
-        "no other rule",
+        "cannot be combined with another rule",
     );
     let inner = Attribute::list_nested([
         ("size", Attribute::string()),
@@ -183,20 +199,20 @@ fn keys_are_attributes_of_the_objects_of_a_list_or_set() {
     assert_fault(one("a", list.clone().keyed_by(["nome"])), "a", "\"nome\"");
     assert_fault(one("a", list.keyed_by(["id"])), "a", "\"id\"");
     let map = Attribute::map_nested(member()).keyed_by(["name"]);
-    assert_fault(one("a", map), "a", "list or set");
+    assert_fault(one("a", map), "a", "lists and sets");
     assert_fault(
         one("a", Attribute::string().keyed_by(["name"])),
         "a",
-        "list or set",
+        "lists and sets",
     );
 }
 
 #[test]
 fn only_computed_texts_have_a_known_prefix() {
     let number = Attribute::number().computed().known_prefix("1");
-    assert_fault(one("a", number), "a", "known prefix");
+    assert_fault(one("a", number), "a", "`known_prefix`");
     let optional = Attribute::string().known_prefix("arn:");
-    assert_fault(one("a", optional), "a", "never to be null");
+    assert_fault(one("a", optional), "a", "`never_null`");
 }
 
 #[test]
@@ -204,7 +220,7 @@ fn a_write_only_attribute_replaces_nothing_by_a_condition_either() {
     let attribute = Attribute::string()
         .write_only()
         .requires_replace_if("it changes", |_| true);
-    assert_fault(one("a", attribute), "a", "cannot replace");
+    assert_fault(one("a", attribute), "a", "cannot force replacement");
 }
 
 #[test]

@@ -93,7 +93,7 @@ impl Validator for NoNulls {
     fn validate(&self, path: &AttributePath, value: &Value, diagnostics: &mut Diagnostics) {
         for (step, element) in elements(value) {
             if element.is_null() {
-                refuse(&path.with(step), "given and not null", diagnostics);
+                refuse(&path.with(step), "set and not null", diagnostics);
             }
         }
     }

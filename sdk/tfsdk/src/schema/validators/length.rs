@@ -21,7 +21,7 @@ pub struct Length {
 }
 
 impl Length {
-    /// At least so many characters.
+    /// A minimum length.
     pub fn at_least(least: usize) -> Self {
         Self {
             least: Some(least),
@@ -29,7 +29,7 @@ impl Length {
         }
     }
 
-    /// At most so many characters.
+    /// A maximum length.
     pub fn at_most(most: usize) -> Self {
         Self {
             most: Some(most),
@@ -37,7 +37,7 @@ impl Length {
         }
     }
 
-    /// Between so many characters, both included.
+    /// An inclusive length range.
     pub fn between(least: usize, most: usize) -> Self {
         Self {
             least: Some(least),

@@ -51,7 +51,7 @@ impl OneOf {
         Self(Listed::new(allowed))
     }
 
-    /// In upper or lower case.
+    /// Compares case-insensitively.
     #[must_use]
     pub fn ignoring_case(mut self) -> Self {
         self.0.ignore_case();
@@ -82,7 +82,7 @@ impl NoneOf {
         Self(Listed::new(refused))
     }
 
-    /// Neither in upper nor in lower case.
+    /// Compares case-insensitively.
     #[must_use]
     pub fn ignoring_case(mut self) -> Self {
         self.0.ignore_case();
@@ -102,7 +102,7 @@ impl Validator for NoneOf {
     }
 }
 
-/// Allows one truth value only.
+/// Allows only one boolean value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Equals {
     /// Only `true`.

@@ -11,7 +11,7 @@ pub struct Pattern {
     regex: regress::Regex,
 }
 
-/// A regular expression that is none.
+/// An invalid regular expression.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{source:?} is not a regular expression: {reason}", source = .pattern)]
 pub struct PatternError {
@@ -38,7 +38,7 @@ impl Pattern {
 
 impl Validator for Pattern {
     fn describe(&self) -> String {
-        format!("text that matches {}", self.source)
+        format!("a string that matches {}", self.source)
     }
 
     fn validate(&self, path: &AttributePath, value: &Value, diagnostics: &mut Diagnostics) {

@@ -35,7 +35,7 @@ fn report(paths: &[AttributePath], summary: &str, detail: String, diagnostics: &
 pub struct ConflictsWith(Vec<PathExpression>);
 
 impl ConflictsWith {
-    /// Not together with these. A text is the name of a neighbour.
+    /// Conflicts with these attributes. A string names a sibling.
     pub fn new<E: Into<PathExpression>>(others: impl IntoIterator<Item = E>) -> Self {
         Self(collect(others))
     }
@@ -43,7 +43,7 @@ impl ConflictsWith {
 
 impl Validator for ConflictsWith {
     fn describe(&self) -> String {
-        format!("not given together with {}", names(&self.0))
+        format!("not set together with {}", names(&self.0))
     }
 
     fn mentions(&self) -> Vec<PathExpression> {
@@ -60,7 +60,7 @@ impl Validator for ConflictsWith {
         }
         if set.len() > 1 {
             let detail = format!(
-                "These cannot be given together: {}. Remove all but one.",
+                "These attributes cannot be set together: {}. Remove all but one.",
                 joined(&set)
             );
             report(&set, "Conflicting attributes", detail, diagnostics);
@@ -73,7 +73,7 @@ impl Validator for ConflictsWith {
 pub struct AlsoRequires(Vec<PathExpression>);
 
 impl AlsoRequires {
-    /// Only together with all of these. A text is the name of a neighbour.
+    /// Requires all of these attributes. A string names a sibling.
     pub fn new<E: Into<PathExpression>>(others: impl IntoIterator<Item = E>) -> Self {
         Self(collect(others))
     }
@@ -81,7 +81,7 @@ impl AlsoRequires {
 
 impl Validator for AlsoRequires {
     fn describe(&self) -> String {
-        format!("given only together with {}", names(&self.0))
+        format!("set only together with {}", names(&self.0))
     }
 
     fn mentions(&self) -> Vec<PathExpression> {
@@ -95,7 +95,7 @@ impl Validator for AlsoRequires {
         let missing = validation.configured(&self.0).unset;
         if !missing.is_empty() {
             let detail = format!(
-                "Where {} is given, these are needed too: {}.",
+                "When {} is set, these attributes must also be set: {}.",
                 validation.path,
                 missing.join(", ")
             );
@@ -110,7 +110,7 @@ impl Validator for AlsoRequires {
 pub struct RequiredTogether(Vec<PathExpression>);
 
 impl RequiredTogether {
-    /// All of these or none. A text is the name of a neighbour.
+    /// Requires all of these attributes or none. A string names a sibling.
     pub fn new<E: Into<PathExpression>>(all: impl IntoIterator<Item = E>) -> Self {
         Self(collect(all))
     }
@@ -118,7 +118,7 @@ impl RequiredTogether {
 
 impl Validator for RequiredTogether {
     fn describe(&self) -> String {
-        format!("given all together or not at all: {}", names(&self.0))
+        format!("set all together or not at all: {}", names(&self.0))
     }
 
     fn mentions(&self) -> Vec<PathExpression> {
@@ -129,7 +129,7 @@ impl Validator for RequiredTogether {
         let all = validation.configured_with_own(&self.0);
         if !all.set.is_empty() && !all.unset.is_empty() {
             let detail = format!(
-                "Where {} is given, these are needed too: {}.",
+                "When {} is set, these attributes must also be set: {}.",
                 joined(&all.set),
                 all.unset.join(", ")
             );
@@ -143,7 +143,7 @@ impl Validator for RequiredTogether {
 pub struct AtLeastOneOf(Vec<PathExpression>);
 
 impl AtLeastOneOf {
-    /// One of these or more. A text is the name of a neighbour.
+    /// Requires at least one of these attributes. A string names a sibling.
     pub fn new<E: Into<PathExpression>>(all: impl IntoIterator<Item = E>) -> Self {
         Self(collect(all))
     }
@@ -151,7 +151,7 @@ impl AtLeastOneOf {
 
 impl Validator for AtLeastOneOf {
     fn describe(&self) -> String {
-        format!("given unless one of these is: {}", names(&self.0))
+        format!("set unless one of these is set: {}", names(&self.0))
     }
 
     fn mentions(&self) -> Vec<PathExpression> {
@@ -162,7 +162,7 @@ impl Validator for AtLeastOneOf {
         let all = validation.configured_with_own(&self.0);
         if all.set.is_empty() && all.undecided.is_empty() {
             let detail = format!(
-                "At least one of these must be given: {}.",
+                "At least one of these attributes must be set: {}.",
                 all.unset.join(", ")
             );
             let own = std::slice::from_ref(validation.path);
@@ -176,7 +176,7 @@ impl Validator for AtLeastOneOf {
 pub struct ExactlyOneOf(Vec<PathExpression>);
 
 impl ExactlyOneOf {
-    /// One of these and no more. A text is the name of a neighbour.
+    /// Requires exactly one of these attributes. A string names a sibling.
     pub fn new<E: Into<PathExpression>>(all: impl IntoIterator<Item = E>) -> Self {
         Self(collect(all))
     }
@@ -184,7 +184,10 @@ impl ExactlyOneOf {
 
 impl Validator for ExactlyOneOf {
     fn describe(&self) -> String {
-        format!("given exactly if none of these is: {}", names(&self.0))
+        format!(
+            "set if and only if none of these is set: {}",
+            names(&self.0)
+        )
     }
 
     fn mentions(&self) -> Vec<PathExpression> {
@@ -195,13 +198,13 @@ impl Validator for ExactlyOneOf {
         let all = validation.configured_with_own(&self.0);
         if all.set.len() > 1 {
             let detail = format!(
-                "Only one of these can be given: {}. Remove all but one.",
+                "Only one of these attributes can be set: {}. Remove all but one.",
                 joined(&all.set)
             );
             report(&all.set, "Conflicting attributes", detail, diagnostics);
         } else if all.set.is_empty() && all.undecided.is_empty() {
             let detail = format!(
-                "Exactly one of these must be given: {}.",
+                "Exactly one of these attributes must be set: {}.",
                 all.unset.join(", ")
             );
             let own = std::slice::from_ref(validation.path);
@@ -210,12 +213,12 @@ impl Validator for ExactlyOneOf {
     }
 }
 
-/// An attribute that has a write-only neighbour which is not stored.
+/// Warns that a write-only alternative to the attribute exists.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PreferWriteOnly(Vec<PathExpression>);
 
 impl PreferWriteOnly {
-    /// Better give `write_only`. A text is the name of a neighbour.
+    /// Recommends the attribute `write_only`. A string names a sibling.
     pub fn new(write_only: impl Into<PathExpression>) -> Self {
         Self(vec![write_only.into()])
     }
@@ -223,7 +226,10 @@ impl PreferWriteOnly {
 
 impl Validator for PreferWriteOnly {
     fn describe(&self) -> String {
-        format!("better replaced by {}, which is not stored", names(&self.0))
+        format!(
+            "preferably replaced by {}, which is not stored",
+            names(&self.0)
+        )
     }
 
     fn mentions(&self) -> Vec<PathExpression> {
@@ -236,7 +242,7 @@ impl Validator for PreferWriteOnly {
             return;
         }
         let detail = format!(
-            "The value is stored in the state. Use {} instead, which is not.",
+            "Terraform stores this value in the state. Use the write-only attribute {} instead to keep it out of the state.",
             names(&self.0)
         );
         diagnostics.attribute_warning(

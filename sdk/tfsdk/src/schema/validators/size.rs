@@ -12,7 +12,7 @@ pub struct Size {
 }
 
 impl Size {
-    /// At least so many elements.
+    /// A minimum number of elements.
     pub fn at_least(least: usize) -> Self {
         Self {
             least: Some(least),
@@ -20,7 +20,7 @@ impl Size {
         }
     }
 
-    /// At most so many elements.
+    /// A maximum number of elements.
     pub fn at_most(most: usize) -> Self {
         Self {
             least: None,
@@ -28,7 +28,7 @@ impl Size {
         }
     }
 
-    /// Between so many elements, both included.
+    /// An inclusive range for the number of elements.
     pub fn between(least: usize, most: usize) -> Self {
         Self {
             least: Some(least),

@@ -12,8 +12,8 @@ enum Of {
     Product,
 }
 
-/// Limits a number by the sum or product of others. Others that are null do not count; while one
-/// is unknown nothing is refused.
+/// Limits a number by the sum or product of other attributes. Null operands are ignored, and
+/// validation is skipped while any is unknown.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Total {
     of: Of,
@@ -22,7 +22,7 @@ pub struct Total {
 }
 
 impl Total {
-    /// At least the sum of these. A text is the name of a neighbour.
+    /// At least the sum of these attributes. A string names a sibling.
     pub fn at_least_sum_of<E: Into<PathExpression>>(others: impl IntoIterator<Item = E>) -> Self {
         Self::new(Of::Sum, &[Ordering::Greater, Ordering::Equal], others)
     }

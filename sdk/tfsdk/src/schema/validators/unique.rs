@@ -11,7 +11,7 @@ pub struct Unique;
 
 impl Validator for Unique {
     fn describe(&self) -> String {
-        "a list without equal elements".to_owned()
+        "a list without duplicate elements".to_owned()
     }
 
     fn validate(&self, path: &AttributePath, value: &Value, diagnostics: &mut Diagnostics) {

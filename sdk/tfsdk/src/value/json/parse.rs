@@ -23,7 +23,7 @@ pub struct JsonError {
 }
 
 impl Json {
-    /// Reads a JSON text. A byte order mark is passed over; of equal members the last one counts.
+    /// Parses JSON. A byte order mark is ignored; for duplicate members the last one wins.
     ///
     /// # Errors
     /// Anything that is not JSON, nesting deeper than 160 levels, and numbers that would take
@@ -96,8 +96,8 @@ impl From<ReaderError> for JsonError {
 fn in_words(kind: &SyntaxErrorKind) -> &'static str {
     use SyntaxErrorKind as Kind;
     match kind {
-        Kind::IncompleteDocument => "the text ends too early",
-        Kind::TrailingData => "there is more after the end",
+        Kind::IncompleteDocument => "unexpected end of input",
+        Kind::TrailingData => "unexpected data after the value",
         Kind::CommentsNotEnabled | Kind::IncompleteComment | Kind::BlockCommentNotClosed => {
             "comments are not allowed"
         }
@@ -108,16 +108,14 @@ fn in_words(kind: &SyntaxErrorKind) -> &'static str {
         Kind::UnexpectedClosingBracket => "a closing bracket without an opening one",
         Kind::UnexpectedComma | Kind::TrailingCommaNotEnabled => "a comma without a value",
         Kind::MissingComma => "a comma is missing",
-        Kind::UnexpectedColon => "a colon in the wrong place",
+        Kind::UnexpectedColon => "unexpected colon",
         Kind::MissingColon => "a colon is missing",
         Kind::ExpectingMemberNameOrObjectEnd => "a name in double quotes or `}` expected",
         Kind::NotEscapedControlCharacter => "a control character in a string",
-        Kind::UnknownEscapeSequence | Kind::MalformedEscapeSequence => {
-            "an escape that JSON does not have"
-        }
+        Kind::UnknownEscapeSequence | Kind::MalformedEscapeSequence => "invalid escape sequence",
         Kind::UnpairedSurrogatePairEscapeSequence => "half of a surrogate pair",
         Kind::MalformedJson => "a value expected",
-        _ => "something else than JSON",
+        _ => "unexpected input",
     }
 }
 

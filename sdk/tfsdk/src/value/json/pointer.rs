@@ -22,9 +22,8 @@ impl Json {
         })
     }
 
-    /// Puts `value` where `pointer` leads, and objects where nothing or null is on the way.
-    /// Returns whether it could: text, numbers and elements that an array does not have stay in
-    /// the way, except that `-` or the array's length appends.
+    /// Sets the value at `pointer`, creating objects for missing or null ancestors. Returns false
+    /// if a scalar or a missing array element blocks the path; `-` or the array's length appends.
     pub fn insert(&mut self, pointer: &str, value: impl Into<Json>) -> bool {
         let Some(tokens) = tokens(pointer) else {
             return false;

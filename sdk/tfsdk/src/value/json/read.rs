@@ -7,13 +7,13 @@ use crate::{Number, Step, Type, Value};
 use indexmap::IndexMap;
 use std::collections::BTreeMap;
 
-/// What becomes of members that an object's type does not have, and of those that are not there.
+/// How unexpected and missing object members are handled.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Members {
     /// Both are errors.
     Exact,
-    /// Unknown members are passed over, missing ones are null: how a state is read that was
-    /// stored by another release of the provider with the same schema version.
+    /// Unexpected members are ignored and missing ones are null. Used for states that another
+    /// release of the provider stored with the same schema version.
     Lenient,
 }
 

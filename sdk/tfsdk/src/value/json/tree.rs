@@ -33,7 +33,7 @@ impl Json {
         *self == Self::Null
     }
 
-    /// The truth value, if it is one.
+    /// The boolean, if it is one.
     pub fn as_bool(&self) -> Option<bool> {
         match self {
             Self::Bool(value) => Some(*value),
@@ -49,7 +49,7 @@ impl Json {
         }
     }
 
-    /// The text, if it is text.
+    /// The string, if it is one.
     pub fn as_str(&self) -> Option<&str> {
         match self {
             Self::String(text) => Some(text),
@@ -86,7 +86,7 @@ impl Json {
         self.as_object()?.get(name)
     }
 
-    /// Text, a number or a truth value as text, as it would stand in a URL; `None` for the rest.
+    /// A string, number or boolean as text, as it would appear in a URL; otherwise `None`.
     pub fn scalar_text(&self) -> Option<String> {
         match self {
             Self::Bool(value) => Some(value.to_string()),

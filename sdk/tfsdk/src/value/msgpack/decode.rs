@@ -95,9 +95,7 @@ fn read_object(
         };
         let member = read(reader, wanted, depth).within(|| Step::Attribute(name.clone()))?;
         if members.contains_key(&name) {
-            return Err(ValueError::new(format!(
-                "attribute {name:?} is there twice"
-            )));
+            return Err(ValueError::new(format!("attribute {name:?} is duplicated")));
         }
         members.insert(name, member);
     }

@@ -1,4 +1,4 @@
-//! The MessagePack form in which values travel between Terraform and the provider.
+//! The MessagePack encoding of values between Terraform and the provider.
 
 mod decode;
 mod encode;

@@ -196,5 +196,5 @@ impl Token<'_> {
 }
 
 pub(super) fn utf8(bytes: &[u8]) -> Result<&str, DecodeError> {
-    std::str::from_utf8(bytes).map_err(|_| ValueError::new("the text is not UTF-8"))
+    std::str::from_utf8(bytes).map_err(|_| ValueError::new("the string is not UTF-8"))
 }

@@ -101,10 +101,10 @@ pub(super) fn read_unknown(code: i8, body: &[u8]) -> Result<Value, DecodeError> 
         _ if body.len() <= 1 => Ok(Value::unknown()),
         REFINED if body.len() <= REFINED_LENGTH => read_refined(body),
         REFINED => Err(ValueError::new(
-            "what is known of the unknown value is too long",
+            "the refinements of the unknown value are too long",
         )),
         code => Err(ValueError::new(format!(
-            "the extension {code} with {} bytes has no meaning",
+            "unsupported extension {code} with {} bytes",
             body.len()
         ))),
     }
@@ -165,5 +165,5 @@ fn read_length(reader: &mut Reader<'_>) -> Result<u64, DecodeError> {
 }
 
 fn wrong() -> DecodeError {
-    ValueError::new("what is known of the unknown value cannot be read")
+    ValueError::new("the refinements of the unknown value cannot be decoded")
 }

@@ -13,12 +13,12 @@ fn a_mistake_is_explained_with_its_attribute() {
     for (more, message) in [
         (
             "motor = \"{\"",
-            "such as jsonencode makes. Attribute: motor",
+            "such as the result of jsonencode. Attribute: motor",
         ),
         ("boards = [{ wood = \"pine\" }]", "boards[0].wood"),
         (
             "boards = [{ wood = \"oak\", height = 0.5 }]",
-            "a whole number from 0 to 65535",
+            "an integer from 0 to 65535",
         ),
         ("subjects = []", "subjects"),
         ("pin = \"1234\"", "pin_version"),
@@ -32,7 +32,7 @@ fn a_mistake_is_explained_with_its_attribute() {
         ),
         (
             "timeouts = { create = \"0s\" }",
-            "A time limit must be more than nothing",
+            "A timeout must be greater than zero",
         ),
         ("id = \"mine\"", "id"),
     ] {

@@ -103,7 +103,7 @@ fn an_error_says_where_and_what() {
     );
     assert_eq!(
         refused::<Drink>(&with("straws", Value::from(256))),
-        "straws: a whole number from 0 to 255 is required"
+        "straws: an integer from 0 to 255 is required"
     );
     let labels = Value::map([("a", Value::from(true))]);
     assert_eq!(
@@ -120,7 +120,7 @@ fn an_error_says_where_and_what() {
     );
     let secret = refused::<Drink>(&with("networks", Value::set([Value::from("s3cret")])));
     assert!(
-        secret.ends_with("an address range, such as 192.0.2.0/24 or 2001:db8::/32 is required"),
+        secret.ends_with("a CIDR block, such as 192.0.2.0/24 or 2001:db8::/32 is required"),
         "{secret}"
     );
     assert_eq!(

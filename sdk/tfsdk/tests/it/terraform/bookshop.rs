@@ -277,7 +277,10 @@ fn a_provider_is_planned_offline_while_its_configuration_is_unknown() {
     terraform.configure(&changed);
     let (code, text) = terraform.run(&["plan"]);
     assert_eq!(code, 0, "{text}");
-    assert!(text.contains("Planned without asking the API"), "{text}");
+    assert!(
+        text.contains("Planned without refreshing from the API"),
+        "{text}"
+    );
 }
 
 #[test]
@@ -291,7 +294,7 @@ fn a_provider_refuses_what_it_must_know() {
     ));
     let text = terraform.fails(&["plan"]);
     assert!(text.contains("configuration is not known yet"), "{text}");
-    assert!(text.contains("\"keeper\" comes from an object"), "{text}");
+    assert!(text.contains("\"keeper\" depends on a resource"), "{text}");
     let (code, text) = terraform.run(&["apply", "-auto-approve", "-target=terraform_data.keeper"]);
     assert_eq!(code, 0, "{text}");
     terraform.apply();

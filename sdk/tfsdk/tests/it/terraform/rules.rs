@@ -52,7 +52,12 @@ async fn books_are_moved_found_and_written_down() {
         .move_state("bookshop_book.other", &unknown)
         .await
         .unwrap_err();
-    assert!(refused.to_string().contains("cannot become"), "{refused}");
+    assert!(
+        refused
+            .to_string()
+            .contains("cannot move a resource of type"),
+        "{refused}"
+    );
 
     let emma = json!({ "shelf": "a", "title": "Emma" });
     core.apply("bookshop_book.it", emma).await.unwrap();

@@ -173,10 +173,10 @@ fn attributes_are_validated_beside_each_other_and_unknown_ones_may_turn_out_righ
             "mode = \"deep\"\nroom = \"hall\"",
             "one of \"wide\", \"high\"",
         ),
-        ("mode = \"wide\"", "these are needed too: room"),
+        ("mode = \"wide\"", "these attributes must also be set: room"),
         (
             "mode = \"wide\"\nroom = \"hall\"\nlimit { weight = 1 }",
-            "cannot be given together: limit, mode",
+            "cannot be set together: limit, mode",
         ),
     ];
     for (more, message) in refused {

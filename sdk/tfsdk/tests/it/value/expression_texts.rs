@@ -57,7 +57,7 @@ fn errors_say_which_character_is_wrong() {
         ("a/b", 3, "`..` expected"),
         ("a[*", 4, "`]` expected"),
         ("a[**]", 4, "`]` expected"),
-        ("a[b]", 3, "a number or a quoted text expected"),
+        ("a[b]", 3, "expected an integer or a quoted string"),
         ("a[\"b]", 6, "the closing quotation mark is missing"),
         (".b", 2, "`/` or `[` expected"),
         ("..b", 3, "`/` or `[` expected"),

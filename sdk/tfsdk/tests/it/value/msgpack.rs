@@ -171,11 +171,11 @@ fn mistakes_are_named_with_their_place() {
         ),
         (
             "81a6 6472696e6b73 c7030501020300",
-            "drinks: the extension 5 with 3 bytes has no meaning",
+            "drinks: unsupported extension 5 with 3 bytes",
         ),
         (
             "82a6 6472696e6b73 c0 a6 6472696e6b73 c0",
-            r#"attribute "drinks" is there twice"#,
+            r#"attribute "drinks" is duplicated"#,
         ),
         ("", "the MessagePack bytes end too early"),
     ];

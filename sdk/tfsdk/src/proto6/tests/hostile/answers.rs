@@ -63,10 +63,10 @@ async fn an_update_never_loses_the_object() {
         ("mistypes", "a string is required, not a number"),
         ("babbles", "an object is required, not a string"),
         ("doubts", "unknown as a whole"),
-        ("forgets", "left it unknown"),
+        ("forgets", "left the value unknown"),
         ("forgets and fails", "It failed"),
         ("digs", "nested too deeply"),
-        ("loses", "the object is gone from its answer"),
+        ("loses", "update reported no error, but returned no state"),
     ] {
         let planned = thing(name, "as planned", "7".into());
         let (state, found) = apply(&service, prior.clone(), planned).await;
@@ -90,7 +90,7 @@ async fn messages_never_make_an_answer_too_large_for_terraform() {
     let service = open().await;
     for (name, part) in [
         ("rants", "It broke"),
-        ("rants", "802 more messages"),
+        ("rants", "802 more diagnostics"),
         ("shouts", "(2097152 bytes)"),
     ] {
         let (state, found) = apply(&service, Value::Null, planned(name)).await;
