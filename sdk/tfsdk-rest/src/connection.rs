@@ -97,9 +97,8 @@ impl<'a> Given<'a> {
             false => Err(Failure::of_attribute(
                 attribute,
                 format!(
-                    "The API cannot be called yet: the provider's `{attribute}` depends on \
-                     something that is known only after apply. Apply what it depends on first \
-                     (with -target)."
+                    "The provider cannot call the API yet: its `{attribute}` is known only after \
+                     apply. Apply the resources it depends on first (with -target)."
                 ),
             )),
         }
@@ -121,7 +120,7 @@ impl<'a> Given<'a> {
             "" | "0" | "false" => Ok(false),
             "1" | "true" => Ok(true),
             _ => Err(Failure::new(format!(
-                "The environment variable {variable} should be `true` or `false`."
+                "The environment variable {variable} must be `true` or `false`."
             ))),
         }
     }

@@ -1,7 +1,8 @@
-//! For resources, data sources and functions that are written by hand beside what is declared: calls
-//! of the API that are signed, repeated, logged and masked as the provider's own are.
+//! API requests for hand-written resources, data sources and functions. They use the provider's
+//! authentication, retries, logging and secret masking.
 //!
-//! [`tfsdk`](crate::tfsdk) has the traits that they implement, with [`Client`](crate::Client) as their data.
+//! Implement the traits of [`tfsdk`](crate::tfsdk) with [`Client`](crate::Client) as the provider
+//! data.
 
 mod call;
 #[cfg(test)]

@@ -30,23 +30,24 @@ impl Endpoint {
         let wrong = |what: &str| {
             Failure::of_attribute(
                 attribute,
-                format!("{origin} {what}. Give an address such as \"https://api.example.com/v1\"."),
+                format!("{origin} {what}. Use a URL such as \"https://api.example.com/v1\"."),
             )
         };
-        let url = Url::parse(text.trim()).map_err(|_| wrong("is not an absolute address"))?;
+        let url = Url::parse(text.trim()).map_err(|_| wrong("is not an absolute URL"))?;
         if !matches!(url.scheme(), "http" | "https") {
             return Err(wrong("must start with http:// or https://"));
         }
         if !url.has_host() {
-            return Err(wrong("names no host"));
+            return Err(wrong("has no host"));
         }
         if !url.username().is_empty() || url.password().is_some() {
             return Err(wrong(
-                "must not hold a user name or password; the provider has attributes for them",
+                "must not contain a username or password; set credentials in their own provider \
+                 arguments",
             ));
         }
         if url.query().is_some() || url.fragment().is_some() {
-            return Err(wrong("must not hold a query or fragment"));
+            return Err(wrong("must not contain a query or fragment"));
         }
         let base = url.path().trim_end_matches('/').to_owned();
         Ok(Self { url, base })
@@ -154,12 +155,12 @@ mod tests {
     #[test]
     fn wrong_addresses_are_explained() {
         for (endpoint, words) in [
-            ("", "not an absolute address"),
-            ("api.example.com", "not an absolute address"),
-            ("/v1", "not an absolute address"),
+            ("", "not an absolute URL"),
+            ("api.example.com", "not an absolute URL"),
+            ("/v1", "not an absolute URL"),
             ("ftp://h", "http:// or https://"),
             ("file:///etc/passwd", "http:// or https://"),
-            ("https://user:pw@h", "user name or password"),
+            ("https://user:pw@h", "username or password"),
             ("https://h?x=1", "query"),
             ("https://h#x", "fragment"),
         ] {

@@ -135,7 +135,7 @@ impl<'a> Exchange<'a> {
             .message(&accepted.answer)
             .map_or_else(|| ".".to_owned(), |said| format!(": {said}"));
         Failure::new(format!(
-            "{} was answered {}, but not with {wanted}{said}",
+            "{} returned {}, but not {wanted}{said}",
             accepted.call,
             accepted.answer.status_text()
         ))
@@ -234,8 +234,8 @@ impl<'a> Exchange<'a> {
             .next(&Request::look(call), address, &self.secrets);
         let request = request.map_err(|_| {
             Failure::new(format!(
-                "The API says that the operation which it has begun is at {}. That is another host \
-                 than the API's, which must not get the credentials. Check the provider's `{}`.",
+                "The API started an asynchronous operation at {}. The provider cannot poll it \
+                 without sending credentials to another host. Check the provider's `{}`.",
                 self.shown_text(address),
                 Request::look(call).address()
             ))
@@ -280,8 +280,8 @@ impl<'a> Exchange<'a> {
             let failure = match answer.status {
                 412 => not_the_version(failure, request, &answer),
                 428 => failure.and(
-                    "The API wants to know the version that a change is meant for: the provider's \
-                     mapping must say `etag: required`.",
+                    "The API requires an If-Match header. Ask the provider's maintainer to set \
+                     `etag: required` in the mapping.",
                 ),
                 408 | 500..=599 if answer.late.is_none() => failure.passing(),
                 _ if answer.is_rate_limited() && answer.late.is_none() => failure.passing(),
@@ -310,7 +310,7 @@ impl<'a> Exchange<'a> {
         attributes: &[Attribute],
     ) -> Result<Json, Failure> {
         let text = whole::text(whole, &accepted.answer.body)
-            .map_err(|what| Failure::new(format!("The answer to {} {what}.", accepted.call)))?;
+            .map_err(|what| Failure::new(format!("The response to {} {what}.", accepted.call)))?;
         let mut json = Json::object();
         let mut attributes = attributes.iter();
         if let Some(attribute) = attributes.find(|one| one.name == whole.attribute()) {
@@ -323,7 +323,7 @@ impl<'a> Exchange<'a> {
         match &accepted.answer.cut_off {
             None => Ok(()),
             Some(cause) => Err(Failure::new(format!(
-                "The answer to {} broke off ({cause}).",
+                "The response to {} was truncated ({cause}).",
                 accepted.call
             ))),
         }
@@ -341,7 +341,7 @@ impl<'a> Exchange<'a> {
             return self.whole(whole, accepted, attributes).map(Some);
         }
         response::parse(&accepted.answer.body, &self.secrets)
-            .map_err(|what| Failure::new(format!("The answer to {} {what}", accepted.call)))
+            .map_err(|what| Failure::new(format!("The response to {} {what}", accepted.call)))
     }
 
     /// The object in an answer to `operation`; `None` when the answer is empty.
@@ -377,13 +377,15 @@ impl<'a> Exchange<'a> {
                 }
             }
             Some(other) => Err(Failure::new(format!(
-                "The answer to {} should hold an object{}, but has {} there.",
+                "The response to {} should contain an object{}, but has {}. Check the provider's \
+                 `endpoint`, or report this to the provider's maintainer.",
                 accepted.call,
                 place(operation),
                 other.noun()
             ))),
             None => Err(Failure::new(format!(
-                "The answer to {} holds no object{}.",
+                "The response to {} contains no object{}. Check the provider's `endpoint`, or \
+                 report this to the provider's maintainer.",
                 accepted.call,
                 place(operation)
             ))),
@@ -422,10 +424,10 @@ pub(crate) fn other_forms(
 ) {
     for text in described(exchange, decoded, Weight::OtherForm) {
         let detail = format!(
-            "{text} It is read as no value. Applying the configuration replaces it; a newer \
-             version of the provider may know the form."
+            "{text} The provider reads the value as null, and applying the configuration \
+             overwrites it. A newer provider version may support this variant."
         );
-        diagnostics.warning("Unknown form", detail);
+        diagnostics.warning("Unknown variant in the response", detail);
     }
     for text in described(exchange, decoded, Weight::Computed) {
         let detail = format!(

@@ -151,8 +151,8 @@ fn url(text: &str) -> Option<String> {
 pub(crate) fn wanted(form: Form) -> &'static str {
     match form {
         Form::Timestamp => TextKind::Timestamp.wanted(),
-        Form::Date => "a day, such as 2024-05-01",
-        Form::Duration => "a length of time, such as PT1H30M or 1h30m",
+        Form::Date => "a date, such as 2024-05-01",
+        Form::Duration => "a duration, such as PT1H30M or 1h30m",
         Form::Uuid => TextKind::Uuid.wanted(),
         Form::Ip => TextKind::Ip.wanted(),
         Form::Ipv4 => TextKind::Ipv4.wanted(),
@@ -161,17 +161,17 @@ pub(crate) fn wanted(form: Form) -> &'static str {
         Form::Ipv4Cidr => TextKind::Ipv4Cidr.wanted(),
         Form::Ipv6Cidr => TextKind::Ipv6Cidr.wanted(),
         Form::MacAddress => TextKind::MacAddress.wanted(),
-        Form::Base64 => "bytes in base 64, such as base64encode makes",
+        Form::Base64 => "a base64 string, such as base64encode returns",
         Form::Decimal => "a decimal number, such as 12.50",
         Form::Url => "a URL, such as https://example.com/",
         Form::DnsName => "a DNS name, such as example.com",
         Form::Quantity => "a quantity, such as 500m or 1Gi",
         Form::Float32 => "a number from -3.4e38 to 3.4e38",
         Form::Float64 => "a number from -1.79e308 to 1.79e308",
-        Form::Int32 => "a whole number from -2147483648 to 2147483647",
-        Form::Int64 => "a whole number from -9223372036854775808 to 9223372036854775807",
-        Form::Uint32 => "a whole number from 0 to 4294967295",
-        Form::Uint64 => "a whole number from 0 to 18446744073709551615",
+        Form::Int32 => "an integer from -2147483648 to 2147483647",
+        Form::Int64 => "an integer from -9223372036854775808 to 9223372036854775807",
+        Form::Uint32 => "an integer from 0 to 4294967295",
+        Form::Uint64 => "an integer from 0 to 18446744073709551615",
     }
 }
 

@@ -1,8 +1,8 @@
-//! The places where code of an author's own steps in between a resource and its API, and what it sees.
+//! Types for hooks: functions that adjust a resource's plans, requests and responses.
 //!
-//! The mapping's `hooks` lists the places. Each is a plain function in a file that `gen provider` writes
-//! once: a place that is listed and not written does not compile, and neither does the key of an
-//! attribute that is no longer there.
+//! List the hook points under `hooks` in the mapping. `gen provider` writes a stub for each, once.
+//! A listed hook without a function, or the key of a removed attribute, is a compile error. See
+//! [`Hooks`](crate::declaration::Hooks) for an example.
 
 mod apply;
 mod known;
@@ -20,24 +20,25 @@ pub use tfsdk::model::{Maybe, Set};
 pub use tfsdk::value::json::Json;
 pub use tfsdk::{Number, Value};
 
-/// What a hook says: nothing, or why it cannot go on. That stops the step with an error that shows
-/// the text to the practitioner, so it must hold no secret.
+/// The result of a hook. An error stops the operation and is shown to the user, so it must not
+/// contain secrets.
 pub type Outcome = Result<(), String>;
 
-/// Looks at a plan and may change what is left to the provider in it.
+/// Inspects a plan and may change the values that are not configured.
 pub type Plan = fn(&mut Planning<'_>) -> Outcome;
 
-/// Changes a request before it is sent. After an error nothing has happened.
+/// Modifies a request before it is sent. On error, the request is not sent.
 ///
-/// What is planned stays what Terraform was told: a hook changes what travels.
+/// The hook changes only the request, not Terraform's plan.
 pub type BeforeCall = fn(&mut Outgoing, Known<'_>) -> Outcome;
 
-/// Changes an object in an answer before it becomes attributes. It sees what was known before the answer;
-/// nothing in data sources but the arguments.
+/// Modifies an object in a response before it is decoded into attributes. [`Known`] holds the
+/// values from before the response; for a data source, only its arguments.
 pub type AfterRead = fn(&mut Json, Known<'_>) -> Outcome;
 
-/// Steps in when an object is gone from the API. An error becomes a warning: nothing brings it back.
+/// Runs after an object is deleted. An error becomes a warning, because the deletion cannot be
+/// undone.
 pub type AfterDelete = fn(Known<'_>) -> Outcome;
 
-/// Changes the value of one attribute, where there is one.
+/// Converts the value of one attribute, if it is present.
 pub type Convert = fn(&mut Json) -> Outcome;

@@ -1,7 +1,37 @@
-//! Resources and data sources of an HTTP API, from declarations.
+//! Build a Terraform provider for an HTTP API from static declarations.
 //!
-//! A provider crate states in `static` data what its attributes are and how they map onto the API
-//! ([`declaration`]); this crate interprets that data against Terraform's calls.
+//! A provider crate describes its schemas and their API operations as `static` data. This crate
+//! implements Terraform's RPCs from that data, including authentication, retries, pagination and
+//! polling. `gen provider` generates the declarations from an OpenAPI document.
+//!
+//! Start with [`declaration::Provider`] and [`declaration::Resource`]. Use [`hooks`] to adjust
+//! plans, requests and responses, and [`custom`] to write whole resources by hand.
+//!
+//! # Examples
+//!
+//! ```no_run
+//! use tfsdk_rest::declaration::*;
+//!
+//! static ATTRIBUTES: &[Attribute] = &[
+//!     string("id").computed().keeps_prior_value(),
+//!     string("name").required().forces_replacement(),
+//! ];
+//! static BINDING: Binding = Binding::new()
+//!     .create(post("/fridges"))
+//!     .read(get("/fridges/{id}"))
+//!     .delete(delete("/fridges/{id}"));
+//! static FRIDGE: Resource = Resource::new("kiosk_fridge", ATTRIBUTES, &BINDING);
+//!
+//! const ENDPOINT: Endpoint = Endpoint {
+//!     default: "https://api.kiosk.example",
+//!     environment: "KIOSK_ENDPOINT",
+//! };
+//! static PROVIDER: Provider = Provider::new("kiosk", "1.0.0", ENDPOINT).resources(&[&FRIDGE]);
+//!
+//! fn main() -> std::process::ExitCode {
+//!     tfsdk_rest::serve(&PROVIDER)
+//! }
+//! ```
 
 #![deny(missing_docs)]
 

@@ -62,8 +62,8 @@ impl Parameters {
         Failure::of_attribute(
             name,
             format!(
-                "`{name}` is not known. Set it here, or for all as `{source}` in the provider \
-                 block or in the environment variable {variable}."
+                "`{name}` is not set. Set it here, or set a default with `{source}` in the \
+                 provider block or the environment variable {variable}."
             ),
         )
     }
@@ -74,8 +74,8 @@ fn not_yet(name: &'static str, source: &str) -> Failure {
     Failure::of_attribute(
         name,
         format!(
-            "`{name}` comes from the provider's `{source}`, which is known only after apply. Set it \
-             here, or apply what that depends on first (with -target)."
+            "`{name}` comes from the provider's `{source}`, which is known only after apply. Set \
+             it here, or apply the resources it depends on first (with -target)."
         ),
     )
 }

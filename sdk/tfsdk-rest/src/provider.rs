@@ -29,9 +29,9 @@ use tfsdk::resource::ResourceType;
 use tfsdk::schema::{Attribute, AttributeKind, Block, Presence, Schema};
 use tfsdk::{AttributePath, Diagnostics, Type, Value};
 
-const NOT_WELL: &str = "The provider is not configured well";
+const NOT_WELL: &str = "Invalid provider configuration";
 
-/// A provider that is wholly declared.
+/// A provider backed by a declaration.
 #[derive(Clone, Debug)]
 pub struct RestProvider {
     declaration: &'static declaration::Provider,
@@ -121,11 +121,11 @@ enum Hidden {
 fn addresses(declaration: &declaration::Provider) -> Vec<(&'static str, String)> {
     let by = |variable: &str| format!(" May be set by the environment variable `{variable}`.");
     let endpoint = declaration.endpoint;
-    let mut text = "The address of the API.".to_owned();
+    let mut text = "The base URL of the API.".to_owned();
     match endpoint.default {
         "" => {}
         path if path.starts_with('/') => {
-            text.push_str(&format!(" `{path}` is added to one without a path."));
+            text.push_str(&format!(" `{path}` is appended if the URL has no path."));
         }
         default => text.push_str(&format!(" `{default}` by default.")),
     }
@@ -133,7 +133,7 @@ fn addresses(declaration: &declaration::Provider) -> Vec<(&'static str, String)>
     let mut addresses = vec![("endpoint", text)];
     for variable in declaration.variables {
         let mut text = match variable.doc {
-            "" => format!("`{{{}}}` in the address of the API.", variable.attribute),
+            "" => format!("`{{{}}}` in the API's URL.", variable.attribute),
             doc => doc.to_owned(),
         };
         if !variable.values.is_empty() {
@@ -148,7 +148,7 @@ fn addresses(declaration: &declaration::Provider) -> Vec<(&'static str, String)>
     for parameter in declaration.parameters {
         let text = match parameter.doc {
             "" => format!(
-                "What `{}` is where nothing else is said.",
+                "The default value of `{}` for resources and data sources.",
                 parameter.attribute
             ),
             doc => doc.to_owned(),
@@ -157,8 +157,8 @@ fn addresses(declaration: &declaration::Provider) -> Vec<(&'static str, String)>
     }
     for server in declaration.servers {
         let what = match server.default.starts_with('/') {
-            true => "The address for some of the calls, on the host of `endpoint`",
-            false => "The address for some of the calls",
+            true => "The base URL for some operations, on the host of `endpoint`",
+            false => "The base URL for some operations",
         };
         let text = format!("{what}. `{}` by default.", server.default);
         addresses.push((server.attribute, text + &by(server.environment)));
@@ -190,9 +190,9 @@ fn sign_in(scheme: &Authentication) -> Vec<(&'static str, Attribute)> {
         && let Some(source) = grant.address
     {
         let text = match grant.default_address {
-            "" => "Where tokens to sign in with are asked for.".to_owned(),
+            "" => "The URL of the token endpoint.".to_owned(),
             default => {
-                format!("Where tokens to sign in with are asked for. `{default}` by default.")
+                format!("The URL of the token endpoint. `{default}` by default.")
             }
         };
         attributes.push(described(source, &text, Hidden::No));
@@ -266,11 +266,11 @@ impl Provider for RestProvider {
             if let Some(name) = connections.unchecked {
                 diagnostics.attribute_warning(
                     AttributePath::root().attribute(name),
-                    "The API's certificate is not checked",
+                    "TLS certificate verification is disabled",
                     format!(
-                        "`{name}` is set, so anybody between here and the API can read and change \
-                         everything, credentials included. Give the certificate of the API's \
-                         authority instead."
+                        "`{name}` is set, so anyone on the network path to the API can read and \
+                         alter requests, including credentials. Configure the API's CA \
+                         certificate instead."
                     ),
                 );
             }

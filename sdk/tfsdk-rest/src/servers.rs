@@ -39,14 +39,14 @@ impl Servers<'_> {
             return Err(Failure::of_attribute(
                 "endpoint",
                 format!(
-                    "It is not known where the API is. Set `endpoint` in the provider block, or \
+                    "The API's URL is not configured. Set `endpoint` in the provider block, or \
                      the environment variable {}.",
                     declared.environment
                 ),
             ));
         }
         let text = self.filled(declared.default)?;
-        Endpoint::parse("endpoint", &text, "The provider's own default endpoint")
+        Endpoint::parse("endpoint", &text, "The provider's default endpoint")
     }
 
     /// The other servers, by the attributes that override them.
@@ -72,14 +72,14 @@ impl Servers<'_> {
             return Err(Failure::of_attribute(
                 name,
                 format!(
-                    "This call does not go to the provider's `endpoint`, which is set. Say where \
-                     it goes with `{name}` in the provider block, or the environment variable \
-                     {}; without both, it goes to {text}.",
+                    "The provider's `endpoint` is set, but this operation uses a separate \
+                     server. Set `{name}` in the provider block, or the environment variable {}. \
+                     Its default, {text}, applies only when `endpoint` is not set.",
                     server.environment
                 ),
             ));
         }
-        Endpoint::parse(name, &text, "The provider's own default")
+        Endpoint::parse(name, &text, "The provider's default URL")
     }
 
     /// What is wrong with the configuration, as far as it is known.
@@ -110,9 +110,8 @@ impl Servers<'_> {
             return Err(Failure::of_attribute(
                 attribute,
                 format!(
-                    "The API cannot be called yet: the provider's `{attribute}` depends on \
-                     something that is known only after apply. Apply what it depends on first \
-                     (with -target)."
+                    "The provider cannot call the API yet: its `{attribute}` is known only after \
+                     apply. Apply the resources it depends on first (with -target)."
                 ),
             ));
         }
@@ -135,8 +134,8 @@ impl Servers<'_> {
             let declared = self.declaration.variables.iter();
             let Some(variable) = declared.clone().find(|known| known.attribute == name) else {
                 return Err(Failure::new(format!(
-                    "Nothing stands for `{{{name}}}` in the address of the API. This is a mistake \
-                     in the provider."
+                    "The variable `{{{name}}}` in the API's URL is not declared. Report this to \
+                     the provider's maintainer."
                 )));
             };
             let text = self.variable(variable)?;
@@ -165,8 +164,8 @@ impl Servers<'_> {
             (None, None) => Err(Failure::of_attribute(
                 attribute,
                 format!(
-                    "It is not known where the API is. Set `{attribute}` in the provider block, or \
-                     the environment variable {environment}; or give the whole address as \
+                    "The API's URL is not configured. Set `{attribute}` in the provider block, \
+                     or the environment variable {environment}; or set the full URL in \
                      `endpoint`."
                 ),
             )),
@@ -178,7 +177,7 @@ fn unfit(variable: &Variable, what: &str) -> Failure {
     Failure::of_attribute(
         variable.attribute,
         format!(
-            "The value of `{}`, a part of the API's address, {what}.",
+            "The value of `{}`, a part of the API's URL, {what}.",
             variable.attribute
         ),
     )
@@ -196,7 +195,10 @@ fn fitting(variable: &Variable, text: &str, origin: &str) -> Result<(), Failure>
     }
     let ends = |c: char| matches!(c, '?' | '#' | '@' | '\\' | '{' | '}') || c.is_whitespace();
     if text.contains(|c: char| ends(c) || c.is_control()) {
-        return Err(unfit(variable, "has a character that it cannot have there"));
+        return Err(unfit(
+            variable,
+            "contains a character that is not allowed there",
+        ));
     }
     Ok(())
 }

@@ -42,7 +42,7 @@ async fn a_mill_lives_with_hooks_at_every_step() -> Result<(), Failure> {
     let refused = core.plan(address, json!({"beans": "stones"})).await;
     let refused = refused.expect_err("stones").to_string();
     assert!(
-        refused.contains("hook `plan` stopped this: stones break the mill."),
+        refused.contains("hook `plan` failed: stones break the mill."),
         "{refused}"
     );
     assert!(api.take().is_empty());

@@ -51,7 +51,7 @@ fn terraform_logs_calls_and_no_secrets() -> Result<(), std::io::Error> {
         "http_status=500",
         "tf_rpc=ApplyResourceChange",
         "tf_resource_type=kiosk_drink",
-        "what the API answered",
+        "HTTP response body",
     ] {
         assert!(text.contains(wanted), "{wanted} is not in the log");
     }
@@ -76,7 +76,7 @@ fn the_level_of_the_providers_own_log_is_the_users() -> Result<(), std::io::Erro
     workspace.init().success();
     workspace.apply().success();
     let text = std::fs::read_to_string(log)?;
-    assert!(text.contains("the API answered"), "{text}");
+    assert!(text.contains("received HTTP response"), "{text}");
     assert!(!text.contains("http_body"), "{text}");
     Ok(())
 }

@@ -23,14 +23,14 @@ use tfsdk::action::{Action, ActionType, InvokeRequest, InvokeResponse, Progress}
 use tfsdk::schema::{AttributeKind, Presence, Schema};
 use tfsdk::timeouts::{self, Operation};
 
-/// One kind of action, as declared.
+/// An action type backed by a declaration.
 #[derive(Clone, Copy, Debug)]
 pub struct RestActionType {
     declaration: &'static declaration::Action,
 }
 
 impl RestActionType {
-    /// The kind that `declaration` describes.
+    /// Creates the type that `declaration` describes.
     pub fn new(declaration: &'static declaration::Action) -> Self {
         Self { declaration }
     }
@@ -77,7 +77,7 @@ fn unanswered(attribute: &mut tfsdk::schema::Attribute) {
     }
 }
 
-/// Does what one kind of action is for.
+/// Invokes a declared action.
 #[derive(Clone, Debug)]
 pub struct RestAction {
     declaration: &'static declaration::Action,
@@ -93,7 +93,7 @@ impl Action for RestAction {
 
     async fn invoke(&self, request: InvokeRequest<'_>, response: &mut InvokeResponse) {
         if let Err(failure) = self.act(request).await {
-            let summary = format!("{} was not done", self.declaration.type_name);
+            let summary = format!("Action {} failed", self.declaration.type_name);
             failure.report(summary, &mut response.diagnostics);
         }
     }
@@ -103,7 +103,10 @@ impl RestAction {
     async fn act(&self, request: InvokeRequest<'_>) -> Result<(), Failure> {
         let declaration = self.declaration;
         let client = self.client.as_deref().ok_or_else(|| {
-            Failure::new("The provider has not been configured, so its API cannot be called.")
+            Failure::new(
+                "The provider is not configured, so it cannot call the API. Check the provider \
+                 block.",
+            )
         })?;
         let mut arguments = with_nulls(declaration.arguments, request.config);
         let (declared, from) = (declaration.arguments, declaration.from_provider);
@@ -126,7 +129,7 @@ impl RestAction {
         request.progress.send(format!("Calling {name}")).await;
         let accepted = match exchange.send(&call).await? {
             Reply::Gone(failure) => {
-                return Err(failure.and("There is no such object; check the action's arguments."));
+                return Err(failure.and("The object was not found. Check the action's arguments."));
             }
             reply => reply.done()?,
         };
@@ -161,14 +164,17 @@ impl RestAction {
         }
         let mut asked = exchange.asked_pause();
         for (wait, address) in operations {
-            let what = format!("the operation of {} to be done", self.declaration.type_name);
+            let what = format!(
+                "the operation of {} to complete",
+                self.declaration.type_name
+            );
             let patience = patience(what, wait, exchange, asked.take());
             let call = (&self.declaration.call, address.as_str());
             let tracked = track(exchange, patience, wait, call, Some(progress)).await;
             tracked.map_err(|trouble| match trouble {
                 Trouble::Stopped => Failure::new(
-                    "Terraform was asked to stop, so the provider does not wait any longer. The API \
-                     goes on with it.",
+                    "Terraform was interrupted, so the provider stopped waiting. The operation \
+                     continues in the API.",
                 ),
                 trouble => trouble.failure(),
             })?;
@@ -177,8 +183,8 @@ impl RestAction {
     }
 }
 
-const ACCEPTED: &str = "The API had accepted the call: look at what it did before the action is \
-                        invoked again.";
+const ACCEPTED: &str =
+    "The API accepted the request. Check its result before you invoke the action again.";
 
 /// The arguments with their defaults, and without what only Terraform knows.
 fn with_nulls(arguments: &'static [Attribute], config: &Value) -> Value {

@@ -15,12 +15,8 @@ pub(super) fn answer(places: &[&str], exchange: &Exchange<'_>, accepted: &Accept
         .collect();
     let status = accepted.answer.status_text();
     match parts.is_empty() {
-        true => format!("{} was answered with {status}", accepted.call),
-        false => format!(
-            "{} was answered with {status}: {}",
-            accepted.call,
-            parts.join(", ")
-        ),
+        true => format!("{} returned {status}", accepted.call),
+        false => format!("{} returned {status}: {}", accepted.call, parts.join(", ")),
     }
 }
 

@@ -136,7 +136,7 @@ pub(super) fn token(grant: &Grant, headers: &HeaderMap, body: &[u8]) -> Result<A
     let json = Json::parse_bytes(body);
     let found = match grant.token.strip_prefix("header:") {
         Some(name) => in_header(name, headers)?,
-        None => in_body(grant, json.as_ref().map_err(|_| "is no JSON")?)?,
+        None => in_body(grant, json.as_ref().map_err(|_| "is not JSON")?)?,
     };
     let json = json.unwrap_or_default();
     let text = |name: &str| {
@@ -176,7 +176,7 @@ fn in_header(name: &str, headers: &HeaderMap) -> Result<String, String> {
 fn in_body(grant: &Grant, json: &Json) -> Result<String, String> {
     match json.pointer(&crate::pointer::of(grant.token)) {
         Some(Json::String(text)) if !text.trim().is_empty() => Ok(text.trim().to_owned()),
-        Some(_) => Err(format!("has no text at `{}`", grant.token)),
+        Some(_) => Err(format!("has no token string at `{}`", grant.token)),
         None => Err(format!("has no token at `{}`", grant.token)),
     }
 }

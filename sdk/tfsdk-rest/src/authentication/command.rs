@@ -35,7 +35,7 @@ pub(super) async fn run(
     secrets: &Secrets,
 ) -> Result<String, String> {
     let [program, arguments @ ..] = words else {
-        return Err("no program is named".to_owned());
+        return Err("the command is empty".to_owned());
     };
     let mut child = Command::new(program)
         .args(arguments)
@@ -54,11 +54,11 @@ pub(super) async fn run(
             Ok(None) if started.elapsed() > patience => {
                 let seconds = patience.as_secs();
                 return Err(format!(
-                    "{program:?} did not end within {seconds} seconds and was stopped"
+                    "{program:?} did not exit within {seconds} seconds and was stopped"
                 ));
             }
             Ok(None) => tokio::time::sleep(LOOK).await,
-            Err(error) => return Err(format!("{program:?} cannot be waited for: {error}")),
+            Err(error) => return Err(format!("waiting for {program:?} failed: {error}")),
         }
     };
     if !status.success() {
@@ -66,7 +66,7 @@ pub(super) async fn run(
         let said = secrets.shown(&String::from_utf8_lossy(&said), 300);
         return Err(match said.as_str() {
             "" => format!("{program:?} failed ({status})"),
-            said => format!("{program:?} failed ({status}) and said: {said}"),
+            said => format!("{program:?} failed ({status}): {said}"),
         });
     }
     let printed = text(printed).await;
@@ -74,7 +74,7 @@ pub(super) async fn run(
         return Err(format!("{program:?} printed too much to be a token"));
     }
     let Ok(printed) = String::from_utf8(printed) else {
-        return Err(format!("{program:?} printed something that is no text"));
+        return Err(format!("{program:?} printed invalid UTF-8"));
     };
     match printed.trim() {
         "" => Err(format!("{program:?} printed nothing")),

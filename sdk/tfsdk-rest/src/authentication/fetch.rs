@@ -49,7 +49,7 @@ impl TokenSource {
                     if repetition < MOST_REPETITIONS
                         && asked.is_none_or(|asked| asked < patience) =>
                 {
-                    Outcome::Passing(format!("was answered {status}"))
+                    Outcome::Passing(format!("returned {status}"))
                 }
                 other => other,
             };
@@ -60,7 +60,7 @@ impl TokenSource {
                         .logger()
                         .at(Level::Debug)
                         .field("http_status", status)
-                        .emit("asked for a token to sign in with");
+                        .emit("requested an access token");
                     return self.understood(&place, status, &headers, &body);
                 }
                 Outcome::Passing(_) if repetition < MOST_REPETITIONS => {
@@ -70,12 +70,15 @@ impl TokenSource {
                 Outcome::Passing(what) | Outcome::Lasting(what) => {
                     return Err(Denied {
                         passing,
-                        ..denied(format!("The request for a token, {place}, {what}."))
+                        ..denied(format!("The token request {place} {what}."))
                     });
                 }
             }
         }
-        Err(denied("No token was asked for.".to_owned()))
+        Err(denied(
+            "The provider sent no token request. Report this to the provider's maintainer."
+                .to_owned(),
+        ))
     }
 
     /// `POST https://login.example/token`: never the query.
@@ -104,8 +107,8 @@ impl TokenSource {
         let failed = |error: &reqwest::Error| {
             let cause = transport::cause(error, self.secrets());
             match error.is_connect() {
-                true => format!("found no connection ({cause})"),
-                false => format!("got no proper answer ({cause})"),
+                true => format!("could not connect ({cause})"),
+                false => format!("got no valid response ({cause})"),
             }
         };
         let mut response = match request.send().await {
@@ -118,7 +121,7 @@ impl TokenSource {
         loop {
             match response.chunk().await {
                 Ok(Some(chunk)) if body.len() + chunk.len() > MOST_BYTES => {
-                    return Outcome::Lasting("was answered with more than 1 MiB".to_owned());
+                    return Outcome::Lasting("returned more than 1 MiB".to_owned());
                 }
                 Ok(Some(chunk)) => body.extend_from_slice(&chunk),
                 Ok(None) => return Outcome::Answered(status, headers, body),
@@ -137,14 +140,16 @@ impl TokenSource {
         if (200..300).contains(&status) {
             return asking::token(self.grant(), headers, body).map_err(|what| {
                 denied(format!(
-                    "The answer to the request for a token, {place}, {what}."
+                    "The response to the token request {place} {what}. Check the provider's \
+                     token URL or endpoint."
                 ))
             });
         }
         if (300..400).contains(&status) {
             return Err(denied(format!(
-                "The request for a token, {place}, was redirected ({status}), which was not \
-                 followed because it carries secrets. Set the address that it is redirected to."
+                "The token request {place} was redirected ({status}). The provider did not \
+                 follow the redirect because the request contains credentials. Configure the \
+                 redirect's target URL instead."
             )));
         }
         let content_type = headers.get(CONTENT_TYPE);
@@ -157,7 +162,7 @@ impl TokenSource {
         let error = asking::error(body).filter(|_| !passing);
         let refused = (400..500).contains(&status) && !matches!(status, 404 | 405 | 408 | 429);
         Err(Denied {
-            text: format!("The request for a token, {place}, was answered {status}{said}"),
+            text: format!("The token request {place} returned {status}{said}"),
             passing,
             error: error.or_else(|| refused.then(|| "refused".to_owned())),
         })

@@ -13,7 +13,7 @@ pub(super) fn read(path: &str) -> Result<String, String> {
     let wrong = |error: std::io::Error| format!("the file {path:?} cannot be read: {error}");
     // Opening a pipe waits for a writer.
     if !std::fs::metadata(path).map_err(wrong)?.is_file() {
-        return Err(format!("{path:?} is no file"));
+        return Err(format!("{path:?} is not a regular file"));
     }
     let file = std::fs::File::open(path).map_err(wrong)?;
     let mut text = String::new();

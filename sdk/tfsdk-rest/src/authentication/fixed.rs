@@ -89,8 +89,8 @@ fn basic(
 fn header_name(name: &str) -> Result<HeaderName, Failure> {
     name.parse().map_err(|_| {
         Failure::new(format!(
-            "The provider wants to sign in with a header named {name:?}, which is not a possible \
-             name. This is a mistake in the provider."
+            "The authentication header name {name:?} is invalid. Report this to the provider's \
+             maintainer."
         ))
     })
 }
@@ -105,8 +105,8 @@ fn unfit(attribute: &'static str) -> Failure {
     Failure::of_attribute(
         attribute,
         format!(
-            "The value of `{attribute}` has characters that cannot be sent (a line break in the \
-             middle, for example). Check how it was copied."
+            "The value of `{attribute}` contains characters that cannot be sent in an HTTP \
+             header, such as a line break. Check that it was copied correctly."
         ),
     )
 }

@@ -37,9 +37,9 @@ pub(crate) fn find(
         return Err(Failure::of_attribute(
             attribute,
             format!(
-                "The API cannot be called yet: the provider's `{attribute}` depends on something \
-                 that is known only after apply. Apply what it depends on first (with -target), \
-                 or give the value in another way."
+                "The provider cannot call the API yet: its `{attribute}` is known only after \
+                 apply. Apply the resources it depends on first (with -target), or set a known \
+                 value."
             ),
         ));
     }
@@ -65,8 +65,8 @@ pub(crate) fn find(
         Shape::Text => vec![text],
         Shape::Words => split(&text).ok_or_else(|| {
             Failure::new(format!(
-                "The environment variable {variable} should hold a program and its arguments, with \
-                 spaces between them, or as a JSON list of texts."
+                "The environment variable {variable} must contain a program and its arguments, \
+                 separated by spaces or as a JSON array of strings."
             ))
         })?,
     };

@@ -56,14 +56,11 @@ pub(crate) fn parameters(scheme: &Authentication) -> Vec<Parameter> {
             attribute,
             environment,
             ..
-        } => vec![secret((attribute, environment), "The key to sign in with.")],
+        } => vec![secret((attribute, environment), "The API key.")],
         Authentication::Bearer {
             attribute,
             environment,
-        } => vec![secret(
-            (attribute, environment),
-            "The token to sign in with.",
-        )],
+        } => vec![secret((attribute, environment), "The bearer token.")],
         Authentication::Basic {
             attributes,
             environment,
@@ -74,8 +71,8 @@ pub(crate) fn parameters(scheme: &Authentication) -> Vec<Parameter> {
 
 fn user(name: Source, password: Source) -> [Parameter; 2] {
     [
-        open(name, "The user name to sign in with."),
-        secret(password, "The password to sign in with."),
+        open(name, "The username to authenticate with."),
+        secret(password, "The password to authenticate with."),
     ]
 }
 
@@ -83,38 +80,34 @@ fn of_grant(grant: &Grant) -> Vec<Parameter> {
     let first = grant.first;
     let mut parameters = match (grant.flow, grant.second) {
         (Flow::ClientCredentials, second) => {
-            let id = open(first, "The id of the client to get tokens with.");
-            let secrets =
-                second.map(|second| secret(second, "The secret of the client to get tokens with."));
+            let id = open(first, "The OAuth 2 client ID.");
+            let secrets = second.map(|second| secret(second, "The OAuth 2 client secret."));
             std::iter::once(id).chain(secrets).collect()
         }
         (Flow::Password | Flow::Login, Some(second)) => user(first, second).to_vec(),
         (Flow::Password | Flow::Login, None) => Vec::new(),
         (Flow::RefreshToken, _) => {
-            vec![secret(first, "The refresh token to get tokens with.")]
+            vec![secret(first, "The OAuth 2 refresh token.")]
         }
         (Flow::Command, _) => vec![Parameter {
             shape: Shape::Words,
             ..open(
                 first,
-                "A program that prints the token to sign in with, and its arguments. It is started \
-                 without a shell, with all rights of Terraform; do not take it from where others \
-                 may write.",
+                "A program that prints the access token, and its arguments. It runs without a \
+                 shell and with Terraform's privileges, so use only a program that others cannot \
+                 modify.",
             )
         }],
         (Flow::File, _) => vec![open(
             first,
-            "The path of a file that holds the token to sign in with. Whoever can read the file \
-             can sign in.",
+            "The path of a file that contains the access token. Anyone who can read the file can \
+             use the token.",
         )],
     };
     if let Some((id, client_secret)) = grant.client {
         let optional = [
-            open(id, "The id of the client to get tokens with."),
-            secret(
-                client_secret,
-                "The secret of the client to get tokens with.",
-            ),
+            open(id, "The OAuth 2 client ID."),
+            secret(client_secret, "The OAuth 2 client secret."),
         ];
         parameters.extend(optional.map(|parameter| Parameter {
             need: Need::Optional,

@@ -210,7 +210,7 @@ impl SignIn {
         let ways = ways.collect::<Vec<_>>().join("; or set ");
         Some(Failure::of_attribute(
             blamed,
-            format!("Only a part of what is needed to sign in is set. Set {ways}."),
+            format!("The credentials are incomplete. Set {ways}."),
         ))
     }
 

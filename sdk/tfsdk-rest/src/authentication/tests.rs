@@ -102,8 +102,8 @@ fn half_a_scheme_is_an_error() {
     let failure = credentials(SCHEMES, &config(&[("username", "u")]), &nothing).unwrap_err();
     assert_eq!(
         failure.to_string(),
-        "Only a part of what is needed to sign in is set. Set `password` as well, or the \
-         environment variable ACME_PASSWORD."
+        "The credentials are incomplete. Set `password` as well, or the environment variable \
+         ACME_PASSWORD."
     );
 }
 
@@ -190,8 +190,7 @@ const CASES: &[Case] = &[
     (
         &[("api_key", "a")],
         &[],
-        "Only a part of what is needed to sign in is set. Set `app_key` as well, or the \
-         environment variable APP.",
+        "The credentials are incomplete. Set `app_key` as well, or the environment variable APP.",
     ),
     // An operation that wants another scheme uses that one.
     (
@@ -240,5 +239,5 @@ fn secrets_reach_another_host_only_when_that_is_said() {
     let both = [("endpoint", "https://own.example"), ("token_url", "/token")];
     assert_eq!(fault(&both), "");
     let wrong = fault(&[("token_url", "https://u:p@login.example")]);
-    assert!(wrong.contains("user name or password"), "{wrong}");
+    assert!(wrong.contains("username or password"), "{wrong}");
 }

@@ -166,7 +166,8 @@ impl TokenSource {
         let first = self.grant.first.0;
         let credentials = fixed::placed(first, self.grant.placement, &text).map_err(|_| {
             Failure::new(format!(
-                "The token that was got with {} has characters that cannot be sent.",
+                "The token obtained with {} contains characters that cannot be sent in an HTTP \
+                 header. Check that the source returns only the token.",
                 self.origins
             ))
         })?;
@@ -232,7 +233,10 @@ impl TokenSource {
                 lasts: None,
                 refresh: None,
             }),
-            Err(why) => Err(self.failure(&format!("No token came of {}: {why}.", self.origins))),
+            Err(why) => Err(self.failure(&format!(
+                "The provider could not obtain a token from {}: {why}.",
+                self.origins
+            ))),
         };
         match self.grant.flow {
             Flow::File => return fixed(file::read(first.first().map_or("", String::as_str))),
@@ -293,11 +297,12 @@ impl TokenSource {
             None if denied.passing => failure.passing(),
             None => failure,
             Some("invalid_scope") => failure.and(&format!(
-                "The provider asked for the scopes {:?}.",
+                "The provider requested the scopes {:?}. Check that the client is allowed to use \
+                 them.",
                 self.grant.scopes
             )),
             Some(_) => failure.and(&format!(
-                "It was given the value of {}: check that it is right and still valid.",
+                "The request used {}. Check that the credentials are correct and still valid.",
                 self.origins
             )),
         }

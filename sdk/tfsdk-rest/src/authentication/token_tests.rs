@@ -181,9 +181,9 @@ async fn a_token_that_is_refused_again_is_explained() {
     let text = called(&client(&mock, CLIENT, &pair())).await.unwrap_err();
     assert_eq!(
         text.to_string(),
-        "POST /things answered 401 Unauthorized: who are you? It was given a token that was got \
-         with `id` in the provider block and `secret` in the provider block, and then another one: \
-         check that tokens got so may be used for this API."
+        "POST /things answered 401 Unauthorized: who are you? The API rejected a token obtained \
+         with `id` in the provider block and `secret` in the provider block, and then a new one. \
+         Check that these tokens are valid for this API."
     );
     assert_eq!(asked(&mock), 2);
 }
@@ -294,24 +294,25 @@ async fn refusals_are_told_without_secrets() {
     .await;
     assert_eq!(
         text,
-        "The request for a token, POST http://mock/token, was answered 401: invalid_client: no \
-         (sensitive) like this. It was given the value of `id` in the provider block and `secret` \
-         in the provider block: check that it is right and still valid. POST /things was not sent."
+        "The token request POST http://mock/token returned 401: invalid_client: no (sensitive) \
+         like this. The request used `id` in the provider block and `secret` in the provider \
+         block. Check that the credentials are correct and still valid. POST /things was not \
+         sent."
     );
     assert_eq!(asked, 1);
     let (text, _) = failure(|_| answer(200, r#"{"token":"secret-token"}"#)).await;
     assert_eq!(
         text,
-        "The answer to the request for a token, POST http://mock/token, has no token at \
-         `/access_token`. POST /things was not sent."
+        "The response to the token request POST http://mock/token has no token at \
+         `/access_token`. Check the provider's token URL or endpoint. POST /things was not sent."
     );
     let (text, _) = failure(|_| answer(200, "secret-token")).await;
     assert!(
-        text.contains("is no JSON") && !text.contains("secret-token"),
+        text.contains("is not JSON") && !text.contains("secret-token"),
         "{text}"
     );
     let (text, asked) = failure(|_| answer(503, "")).await;
-    assert!(text.contains("was answered 503"), "{text}");
+    assert!(text.contains("returned 503"), "{text}");
     assert_eq!(asked, 3);
     let (text, asked) =
         failure(|_| answer(307, "").header("location", "https://elsewhere.example")).await;
@@ -386,7 +387,7 @@ async fn a_program_prints_a_token() {
     for (command, told) in [
         (
             &["sh", "-c", "echo token-to-hide; echo no vault >&2; exit 3"][..],
-            "\"sh\" failed (exit status: 3) and said: no vault",
+            "\"sh\" failed (exit status: 3): no vault",
         ),
         (&["true"], "\"true\" printed nothing"),
         (&["/no/such/program"], "cannot be started"),
@@ -394,7 +395,9 @@ async fn a_program_prints_a_token() {
         let failure = called(&client(&mock, COMMAND, &words(command))).await;
         let text = failure.unwrap_err().to_string();
         assert!(
-            text.starts_with("No token came of `command` in the provider block: "),
+            text.starts_with(
+                "The provider could not obtain a token from `command` in the provider block: "
+            ),
             "{text}"
         );
         assert!(

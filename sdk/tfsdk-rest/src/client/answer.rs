@@ -89,14 +89,15 @@ impl Answer {
                 let most = most >> 20;
                 if answer.is_success() && request.method == Method::Get {
                     return Err(SendError::lasting(Failure::new(format!(
-                        "{} was answered with more than {most} MiB, which is too much.",
+                        "{} returned more than {most} MiB, which exceeds the provider's limit. \
+                         Narrow the request, or report this to the provider's maintainer.",
                         request.describe(secrets),
                     ))));
                 }
                 if answer.is_success() {
                     answer.body.clear();
                 }
-                let cause = format!("it has more than {most} MiB, which is too much");
+                let cause = format!("it exceeds the limit of {most} MiB");
                 answer.cut_off = Some(secrets.shown(&cause, 200));
                 return Ok(answer);
             }

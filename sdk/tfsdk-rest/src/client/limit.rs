@@ -82,8 +82,8 @@ impl Pace {
 
 fn calls(number: u32) -> String {
     match number {
-        1 => "1 call".to_owned(),
-        number => format!("{number} calls"),
+        1 => "1 request".to_owned(),
+        number => format!("{number} requests"),
     }
 }
 
@@ -154,8 +154,11 @@ mod tests {
     #[test]
     fn limits_are_spelled_out() {
         let both = Limit::new(&connection().concurrency(4).rate_limit(300, 60));
-        assert_eq!(both.to_string(), "4 calls at a time and 300 calls in 60 s");
+        assert_eq!(
+            both.to_string(),
+            "4 requests at a time and 300 requests in 60 s"
+        );
         let one = Limit::new(&connection().concurrency(1));
-        assert_eq!(one.to_string(), "1 call at a time");
+        assert_eq!(one.to_string(), "1 request at a time");
     }
 }

@@ -40,7 +40,7 @@ impl Log<'_> {
             .field_with("http_body", || {
                 redaction::body(request.body.as_deref().unwrap_or_default(), self.secrets).into()
             })
-            .emit("calling the API");
+            .emit("sending HTTP request");
     }
 
     /// What came of it.
@@ -53,13 +53,13 @@ impl Log<'_> {
                     .entry(Level::Warn)
                     .field("http_ms", milliseconds)
                     .field_with("error", || error.failure.to_string().into())
-                    .emit("the API gave no answer");
+                    .emit("HTTP request failed");
             }
         };
         self.entry(Level::Debug)
             .field("http_status", answer.status)
             .field("http_ms", milliseconds)
-            .emit("the API answered");
+            .emit("received HTTP response");
         self.entry(Level::Trace)
             .field("http_status", answer.status)
             .field_with("http_content_type", || {
@@ -68,7 +68,7 @@ impl Log<'_> {
             .field_with("http_body", || {
                 redaction::body(&answer.body, self.secrets).into()
             })
-            .emit("what the API answered");
+            .emit("HTTP response body");
     }
 
     /// That the request is sent once more.
@@ -78,6 +78,6 @@ impl Log<'_> {
             .field_with("http_wait_ms", || {
                 u64::try_from(wait.as_millis()).unwrap_or(u64::MAX).into()
             })
-            .emit("calling the API again after a pause");
+            .emit("retrying HTTP request after a delay");
     }
 }

@@ -87,7 +87,7 @@ pub(crate) struct Settings {
     pub limit: Arc<Limit>,
 }
 
-/// Talks to one API. Made when the provider is configured; connects when first used.
+/// The API client. It is created when the provider is configured and connects on first use.
 #[derive(Debug)]
 pub struct Client {
     settings: Settings,
@@ -101,7 +101,8 @@ pub struct Client {
 const MOST_REDIRECTS: usize = 5;
 
 /// What is added where the last attempt of a change alone would say that nothing has happened.
-pub(crate) const EARLIER: &str = "An earlier attempt may have been carried out: look in the API.";
+pub(crate) const EARLIER: &str =
+    "The API may have applied an earlier attempt. Check the object before you retry.";
 
 impl Client {
     pub(crate) fn new(settings: Settings) -> Self {
@@ -249,7 +250,7 @@ impl Client {
         let limit = &self.settings.limit;
         limit.slot(context).await.ok_or_else(|| {
             SendError::unsent(unsent().and(&format!(
-                "It was waiting for its turn: the provider makes at most {limit}."
+                "The request was queued because the provider sends at most {limit}."
             )))
         })
     }
@@ -276,7 +277,7 @@ impl Client {
                     request.describe(secrets),
                     why(context),
                     if request.method == Method::Get { "" } else {
-                        " The API may have carried it out all the same."
+                        " The API may still have applied the request."
                     }
                 ))))
             }
@@ -303,7 +304,11 @@ impl Client {
         let endpoint = self.endpoint(request).map_err(SendError::lasting)?;
         let http = self.http.get(request.server).or(self.http.get(""));
         let http = http
-            .ok_or_else(|| SendError::lasting(Failure::new("No server is known.")))?
+            .ok_or_else(|| {
+                SendError::lasting(Failure::new(
+                    "The request has no server URL. Report this to the provider's maintainer.",
+                ))
+            })?
             .get_or_try_init(|| async { transport::build(&endpoint, &self.settings) })
             .await
             .map_err(|failure| SendError::lasting(failure.clone()))?;

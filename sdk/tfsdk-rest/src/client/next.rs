@@ -36,12 +36,12 @@ impl Client {
         let address = &self.unsigned(request.signing, address);
         let found = endpoint.resolve(&request.path, address).map_err(|host| {
             let (place, why) = match host.as_str() {
-                "" | "null" => ("what is no address", "there is nothing to follow"),
-                host => (host, "that is another host"),
+                "" | "null" => ("an invalid URL", "it cannot be resolved"),
+                host => (host, "it is on another host"),
             };
             Failure::new(format!(
-                "The answer to {} says that more is at {}, which was not followed because {why}. \
-                 Check the provider's `{}`.",
+                "The response to {} links to {}. The provider did not follow the link because \
+                 {why}. Check the provider's `{}`.",
                 request.describe(secrets),
                 secrets.shown(place, 200),
                 request.address()

@@ -44,32 +44,29 @@ pub(super) fn follow(
 ) -> Result<Url, SendError> {
     // These may lead to the result of a change as well as to a page to sign in at.
     let doubt = match request.method != Method::Get && matches!(status.as_u16(), 302 | 303) {
-        true => " The API may have carried it out all the same.",
+        true => " The API may still have applied the request.",
         false => "",
     };
     let refuse = |place: &str, why: &str| {
         SendError::lasting(Failure::new(format!(
-            "{} was redirected to {place}, which was not followed because {why}. Check the \
-             provider's `{}`.{doubt}",
+            "{} was redirected to {place}. The provider did not follow the redirect because \
+             {why}. Check the provider's `{}`.{doubt}",
             request.describe(secrets),
             request.address()
         )))
     };
     let Ok(target) = target else {
-        return Err(refuse(
-            "an address that makes no sense",
-            "there is nothing to follow",
-        ));
+        return Err(refuse("an invalid URL", "it cannot be resolved"));
     };
     let origin = secrets.shown(&target.origin().ascii_serialization(), 200);
     let origin = origin.as_str();
     if target.origin() != from.origin() {
-        return Err(refuse(origin, "that is another host"));
+        return Err(refuse(origin, "it is on another host"));
     }
     if request.method != Method::Get && !matches!(status.as_u16(), 307 | 308) {
         return Err(refuse(
             origin,
-            "the answer does not say to repeat the change there",
+            "only a 307 or 308 redirect allows a write to be resent",
         ));
     }
     Ok(target.clone())

@@ -97,15 +97,14 @@ impl Next {
                 fits.then_some(pause).ok_or(None)
             }
             (Self::Asked(pause), Some(left)) if pause >= left => Err(Some(format!(
-                "The API asks to wait {} s before the next try, but only {} s are left of the time \
-                 that the operation may take. Nothing waits for that: apply again then, or allow more \
-                 time.",
+                "The API asks to wait {} s before retrying, but only {} s remain until the \
+                 operation times out. Run Terraform again later, or increase the timeout.",
                 pause.as_secs(),
                 left.as_secs()
             ))),
             (Self::Asked(pause), None) if pause > limits.longest_asked => Err(Some(format!(
-                "The API asks to wait {} s before the next try. The provider waits {} s at most, so \
-                 apply again then.",
+                "The API asks to wait {} s before retrying, but the provider waits {} s at most. \
+                 Run Terraform again later.",
                 pause.as_secs(),
                 limits.longest_asked.as_secs()
             ))),

@@ -92,7 +92,7 @@ fn unconfirmed(write: &Request, location: &str, secrets: &Secrets) -> Failure {
     let without_query = location.split(['?', '#']).next().unwrap_or_default();
     Failure::new(format!(
         "{} was redirected to {} (303 See Other), which did not confirm the write. Check the \
-         provider's `{}` and credentials. The API may have carried it out all the same.",
+         provider's `{}` and credentials. The API may still have applied the request.",
         write.describe(secrets),
         secrets.shown(without_query, 200),
         write.address()

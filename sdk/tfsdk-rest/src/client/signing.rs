@@ -92,8 +92,7 @@ impl Client {
         };
         if !choice.lacking.is_empty() {
             return failure.and(&format!(
-                "The API wants something else for this call than for others, which is not set: set \
-                 {}.",
+                "This operation requires its own credentials, which are not configured: set {}.",
                 choice.lacking
             ));
         }
@@ -104,15 +103,14 @@ impl Client {
         let origins = choice.origins.join(" and ");
         match (choice.origins.is_empty(), choice.tokens.is_empty()) {
             (true, _) if ways.is_empty() => failure,
-            (true, _) => failure.and(&format!(
-                "Nothing was sent to sign in with, because nothing is set: set {ways}."
-            )),
+            (true, _) => failure.and(&format!("No credentials are configured: set {ways}.")),
             (false, true) => failure.and(&format!(
-                "It was given the value of {origins}: check that it is right and still valid."
+                "The request used {origins}. Check that the credentials are correct and still \
+                 valid."
             )),
             (false, false) => failure.and(&format!(
-                "It was given a token that was got with {origins}, and then another one: check \
-                 that tokens got so may be used for this API."
+                "The API rejected a token obtained with {origins}, and then a new one. Check \
+                 that these tokens are valid for this API."
             )),
         }
     }

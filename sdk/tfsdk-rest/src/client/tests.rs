@@ -129,7 +129,7 @@ async fn a_small_answer_may_not_become_a_large_one() {
         .send(&Context::default(), &look("/a"), &secrets)
         .await;
     let text = answer.unwrap_err().to_string();
-    assert!(text.contains("was answered with more than 8 MiB"), "{text}");
+    assert!(text.contains("returned more than 8 MiB"), "{text}");
     assert_eq!(mock.lines().len(), 1, "it is not asked for again");
 }
 

@@ -26,7 +26,7 @@ pub(crate) fn build(endpoint: &Endpoint, settings: &Settings) -> Result<reqwest:
     }
     builder.build().map_err(|error| {
         Failure::new(format!(
-            "The HTTP client cannot be made: {}.",
+            "The provider could not create its HTTP client: {}. Check the proxy and TLS settings.",
             cause(&error, &Secrets::default())
         ))
     })
@@ -42,9 +42,9 @@ fn encryption(endpoint: &Endpoint, settings: &Settings) -> Result<ClientConfig, 
         .certificates;
     let wrong = |error: rustls::Error| {
         Failure::new(format!(
-            "Encryption cannot be set up: {error}. Check the certificates that are configured, \
-             install the certificate authorities of this system, or name a file of them in the \
-             environment variable SSL_CERT_FILE."
+            "The provider could not set up TLS: {error}. Check the configured certificates, \
+             install the system's CA certificates, or set the environment variable SSL_CERT_FILE \
+             to a CA bundle."
         ))
     };
     if endpoint.is_encrypted() {
@@ -70,12 +70,12 @@ pub(super) fn explain(
 ) -> SendError {
     let timed_out = error.is_timeout();
     let what = match kind(error) {
-        _ if error.is_connect() && timed_out => "found no connection in time",
-        _ if error.is_connect() => "found no connection",
-        _ if timed_out => "was not answered in time",
-        Kind::NotHttp => "was answered with something that is not HTTP",
-        Kind::Closed => "was not answered: the connection was closed before an answer came",
-        Kind::Other => "got no proper answer",
+        _ if error.is_connect() && timed_out => "could not connect in time",
+        _ if error.is_connect() => "could not connect",
+        _ if timed_out => "timed out waiting for a response",
+        Kind::NotHttp => "returned a response that is not HTTP",
+        Kind::Closed => "failed: the connection was closed before a response arrived",
+        Kind::Other => "got no valid response",
     };
     let mut text = format!("{} {what}", request.describe(secrets));
     let cause = cause(error, secrets);
@@ -91,7 +91,7 @@ pub(super) fn explain(
     }
     // A change may have arrived although its answer has not.
     if request.method != Method::Get && !error.is_connect() && !error.is_builder() {
-        text.push_str(" The API may have carried it out all the same.");
+        text.push_str(" The API may still have applied the request.");
     }
     let failure = Failure::new(text);
     if error.is_builder() {
@@ -114,7 +114,7 @@ pub(super) fn cut_off(
     secrets: &Secrets,
 ) -> SendError {
     let failure = Failure::new(format!(
-        "{} was answered {status}, but the answer broke off ({}).",
+        "{} returned {status}, but the response was truncated ({}). Run Terraform again.",
         request.describe(secrets),
         cause(error, secrets)
     ));

@@ -92,7 +92,7 @@ pub(super) fn read(
         Ok(found) if !found.is_empty() => Ok(found),
         _ => Err(Failure::of_attribute(
             attribute,
-            format!("`{attribute}` holds no certificate that can be read."),
+            format!("`{attribute}` contains no valid PEM certificate."),
         )),
     }
 }
@@ -107,8 +107,8 @@ pub(super) fn key(
         Failure::of_attribute(
             attribute,
             format!(
-                "`{attribute}` holds no private key that can be read. Keys with a passphrase cannot \
-                 be used."
+                "`{attribute}` contains no valid PEM private key. Keys with a passphrase are not \
+                 supported."
             ),
         )
     })

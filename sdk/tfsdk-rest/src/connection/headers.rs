@@ -31,8 +31,8 @@ pub(super) fn read(
         for line in text.lines().filter(|line| !line.trim().is_empty()) {
             let Some((name, value)) = line.split_once(':') else {
                 return Err(Failure::new(format!(
-                    "A line of the environment variable {variable} is no header: write \
-                     `Name: value`."
+                    "A line of the environment variable {variable} is not a header: write `Name: \
+                     value`."
                 )));
             };
             pairs.push((name.trim().to_owned(), value.trim().to_owned()));
@@ -42,12 +42,12 @@ pub(super) fn read(
     for (name, value) in pairs {
         let wrong =
             |what: &str| Failure::of_attribute(attribute, format!("The header {name:?} {what}."));
-        let known: HeaderName = name.parse().map_err(|_| wrong("has no possible name"))?;
+        let known: HeaderName = name.parse().map_err(|_| wrong("has an invalid name"))?;
         if OURS.contains(&known) {
-            return Err(wrong("says how a request travels and cannot be set"));
+            return Err(wrong("is managed by the HTTP client and cannot be set"));
         }
-        let mut text =
-            HeaderValue::from_str(&value).map_err(|_| wrong("has a value that cannot be sent"))?;
+        let mut text = HeaderValue::from_str(&value)
+            .map_err(|_| wrong("has a value with invalid characters"))?;
         text.set_sensitive(true);
         secrets.add(&value);
         headers.insert(known, text);

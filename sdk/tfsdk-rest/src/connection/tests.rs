@@ -166,7 +166,7 @@ fn what_makes_no_sense_is_told_without_secrets() {
         (vec![("ca", "/no/such/file".into())], "neither PEM"),
         (
             vec![("ca", "-----BEGIN nothing".into())],
-            "holds no certificate",
+            "contains no valid PEM certificate",
         ),
         (
             vec![
@@ -177,15 +177,15 @@ fn what_makes_no_sense_is_told_without_secrets() {
         ),
         (
             vec![("headers", Value::map([("Host", Value::from("hunter22"))]))],
-            "says how a request travels",
+            "is managed by the HTTP client",
         ),
         (
             vec![("headers", Value::map([("a b", Value::from("hunter22"))]))],
-            "no possible name",
+            "an invalid name",
         ),
         (
             vec![("headers", Value::map([("A", Value::from("hunter22\n"))]))],
-            "cannot be sent",
+            "a value with invalid characters",
         ),
         (vec![("ca", Value::unknown())], "known only after apply"),
     ] {

@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 use tfsdk::Context;
 use tfsdk::value::json::Json;
 
-/// A call below the provider's endpoint.
+/// An API request whose path is relative to the provider's endpoint.
 #[derive(Clone, Debug)]
 pub struct Call {
     operation: Operation,
@@ -22,19 +22,19 @@ pub struct Call {
     secrets: Vec<String>,
 }
 
-/// What the API answered to a call that it did not refuse.
+/// A successful or not-found response to a [`Call`].
 #[derive(Clone, Debug)]
 pub struct Reply {
-    /// The status, 2xx; or 404 or 410 where there is no such object.
+    /// The status code: 2xx, 404 or 410.
     pub status: u16,
-    /// The body, where it is JSON.
+    /// The body, if it is JSON.
     pub body: Option<Json>,
     /// The headers.
     pub headers: HeaderMap,
 }
 
 impl Reply {
-    /// Whether there is no such object.
+    /// Whether the status is 404 or 410.
     pub fn is_gone(&self) -> bool {
         matches!(self.status, 404 | 410)
     }
@@ -77,45 +77,47 @@ impl Call {
         }
     }
 
-    /// Stands for `{name}` in the path, as one segment.
+    /// Substitutes `value` for `{name}` in the path, encoded as one segment.
     #[must_use]
     pub fn parameter(mut self, name: &str, value: impl Into<String>) -> Self {
         self.parameters.insert(name.to_owned(), value.into());
         self
     }
 
-    /// Has `value` in the query.
+    /// Adds a query parameter.
     #[must_use]
     pub fn query(mut self, name: &str, value: impl Into<String>) -> Self {
         self.query.push((name.to_owned(), value.into()));
         self
     }
 
-    /// Has a header.
+    /// Adds a header.
     #[must_use]
     pub fn header(mut self, name: &str, value: impl Into<String>) -> Self {
         self.headers.push((name.to_owned(), value.into()));
         self
     }
 
-    /// Has a body.
+    /// Sets the JSON body.
     #[must_use]
     pub fn body(mut self, body: Json) -> Self {
         self.body = Some(body);
         self
     }
 
-    /// Masks `secret` in messages and in the log of this call. The provider's own secrets are masked anyway.
+    /// Masks `secret` in this request's errors and logs. The provider's credentials are always
+    /// masked.
     #[must_use]
     pub fn hiding(mut self, secret: impl Into<String>) -> Self {
         self.secrets.push(secret.into());
         self
     }
 
-    /// Sends it, as often as is safe.
+    /// Sends the request, with retries where they are safe.
     ///
     /// # Errors
-    /// What to tell the practitioner: the API was not reached, or has refused.
+    /// A message for the user if the request fails or the API returns an error status other than
+    /// 404 or 410.
     pub async fn send(self, client: &Client, context: &Context) -> Result<Reply, String> {
         let sent = self.sent(client, context).await;
         sent.map_err(|failure| failure.to_string())
@@ -136,7 +138,7 @@ impl Call {
         if let Some(cause) = &answer.cut_off {
             let call = request.describe(&secrets);
             return Err(Failure::new(format!(
-                "The answer to {call} broke off ({cause})."
+                "The response to {call} was truncated ({cause})."
             )));
         }
         Ok(Reply {
@@ -154,7 +156,8 @@ impl Call {
             let value = self.parameters.get(name).cloned();
             value.ok_or_else(|| {
                 Failure::new(format!(
-                    "The value of `{name}` in `{}` is missing. This is a mistake in the provider.",
+                    "The value of `{name}` in `{}` is missing. Report this to the provider's \
+                     maintainer.",
                     self.operation.path
                 ))
             })
@@ -171,7 +174,8 @@ impl Call {
                 .and_then(|header| Ok((header, HeaderValue::try_from(value).map_err(|_| ())?)))
             else {
                 return Err(Failure::new(format!(
-                    "The header {name:?} has a name or a value that is not possible."
+                    "The header {name:?} has an invalid name or value. Check the arguments that \
+                     it is built from."
                 )));
             };
             request.headers.push((header, value));

@@ -3,33 +3,33 @@
 use super::{Attribute, Operation, Wait};
 use std::time::Duration;
 
-/// An action as it is declared.
+/// An action: an API operation that users invoke and that has no state.
 #[derive(Clone, Copy, Debug)]
 pub struct Action {
     /// The full type name, with the provider's prefix.
     pub type_name: &'static str,
-    /// What the practitioner gives.
+    /// The arguments.
     pub arguments: &'static [Attribute],
-    /// The call.
+    /// The API operation.
     pub call: Operation,
-    /// Path parameters whose attribute has another name: parameter, attribute.
+    /// Pairs of path parameter and attribute, where their names differ.
     pub path_parameters: &'static [(&'static str, &'static str)],
-    /// Attributes that may be left out where the provider block has a value: attribute, provider's.
+    /// Pairs of attribute and the provider argument that supplies its default.
     pub from_provider: &'static [(&'static str, &'static str)],
-    /// Operations that are waited for after the call.
+    /// Asynchronous operations to wait for after the request.
     pub waits: &'static [Wait],
-    /// How long it may take, where practitioners may say otherwise: the attribute `timeouts` has it.
+    /// The default timeout, which users can override in `timeouts`.
     pub limit: Option<Duration>,
-    /// What the practitioner is told of the answer: places in it, none of which is secret.
+    /// Response properties to print in Terraform's output. They must not be secret.
     pub tells: &'static [&'static str],
     /// Markdown for documentation.
     pub doc: &'static str,
-    /// Why it should not be used any more.
+    /// The deprecation message.
     pub deprecated: &'static str,
 }
 
 impl Action {
-    /// An action that `call` does.
+    /// Declares an action that invokes `call`.
     pub const fn new(
         type_name: &'static str,
         arguments: &'static [Attribute],
@@ -49,7 +49,7 @@ impl Action {
         }
     }
 
-    /// Path parameters whose attribute has another name.
+    /// Maps path parameters to attributes with different names.
     pub const fn path_parameters(
         mut self,
         parameters: &'static [(&'static str, &'static str)],
@@ -58,7 +58,7 @@ impl Action {
         self
     }
 
-    /// Attributes that may be left out where the provider block has a value.
+    /// Maps attributes to the provider arguments that supply their defaults.
     pub const fn from_provider(
         mut self,
         attributes: &'static [(&'static str, &'static str)],
@@ -67,19 +67,19 @@ impl Action {
         self
     }
 
-    /// Operations that are waited for after the call.
+    /// Asynchronous operations to wait for after the request.
     pub const fn waits(mut self, waits: &'static [Wait]) -> Self {
         self.waits = waits;
         self
     }
 
-    /// It may take so many seconds, where the configuration says nothing else.
+    /// Sets the default timeout in seconds.
     pub const fn limit(mut self, seconds: u64) -> Self {
         self.limit = Some(Duration::from_secs(seconds));
         self
     }
 
-    /// Places in the answer that the practitioner is told, names with dots between them.
+    /// Prints these response properties, given as dotted paths, in Terraform's output.
     pub const fn tells(mut self, places: &'static [&'static str]) -> Self {
         self.tells = places;
         self
@@ -91,7 +91,7 @@ impl Action {
         self
     }
 
-    /// Why it should not be used any more.
+    /// The deprecation message.
     pub const fn deprecated(mut self, why: &'static str) -> Self {
         self.deprecated = why;
         self

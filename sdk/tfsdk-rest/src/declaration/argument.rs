@@ -3,17 +3,17 @@
 /// The value of a query parameter, header or cookie.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Argument {
-    /// The value of an attribute; left out when that is null. Elements of a collection and members
-    /// of an object are parameters of their own.
+    /// The value of an attribute, omitted if null. Each element or object property becomes a
+    /// separate parameter.
     Attribute(&'static str),
-    /// The value of an attribute, written in this way.
+    /// The value of an attribute, serialized in the given style.
     Styled(&'static str, Style),
-    /// Always the same text.
+    /// A constant string.
     Constant(&'static str),
 }
 
 impl Argument {
-    /// The attribute that has the value; `None` for a constant.
+    /// The attribute that supplies the value; `None` for a constant.
     pub const fn source(&self) -> Option<&'static str> {
         match self {
             Argument::Attribute(name) | Argument::Styled(name, _) => Some(name),
@@ -22,22 +22,22 @@ impl Argument {
     }
 }
 
-/// How what is more than one text is written.
+/// The serialization style of a parameter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Style {
-    /// One text with commas: `tags=a,b`, and `size=width,3,height,4` for an object.
+    /// Comma-separated: `tags=a,b`, or `size=width,3,height,4` for an object.
     Commas,
-    /// One text with spaces: `tags=a%20b`.
+    /// Space-separated: `tags=a%20b`.
     Spaces,
-    /// One text with vertical lines: `tags=a|b`.
+    /// Pipe-separated: `tags=a|b`.
     Pipes,
-    /// One text with tabs.
+    /// Tab-separated.
     Tabs,
-    /// Members of an object by name: `filter[city]=Graz`.
+    /// OpenAPI's `deepObject`: `filter[city]=Graz`.
     Members,
     /// JSON text.
     Json,
-    /// As it is, but for what would end the value: `path=/a/b`.
+    /// Reserved characters stay unencoded unless they would end the value: `path=/a/b`.
     Reserved,
 }
 
@@ -46,7 +46,7 @@ pub const fn attribute(name: &'static str) -> Argument {
     Argument::Attribute(name)
 }
 
-/// The value of attribute `name`, written in this way.
+/// The value of attribute `name`, serialized in `style`.
 pub const fn styled(name: &'static str, style: Style) -> Argument {
     Argument::Styled(name, style)
 }

@@ -6,32 +6,32 @@ use super::{Clear, Form, Kind, Literal, Validator, Wire};
 /// Who sets an attribute.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Presence {
-    /// Not stated. A declaration must state it.
+    /// Not set yet. Every declaration must choose another variant.
     Unstated,
-    /// The practitioner must.
+    /// The user must set it.
     Required,
-    /// The practitioner may; null otherwise.
+    /// The user may set it; otherwise it is null.
     Optional,
-    /// The API does.
+    /// The API sets it.
     Computed,
-    /// The practitioner may; the API does otherwise.
+    /// The user may set it; otherwise the API does.
     OptionalComputed,
-    /// Nobody: it has one value, which requests have and Terraform does not show.
+    /// A constant that is sent in requests and is not part of the schema.
     Constant,
 }
 
-/// What is known of a value before it is applied.
+/// How an attribute is planned.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Plan {
-    /// Nothing special: the configuration decides.
+    /// The plan follows the configuration.
     AsConfigured,
-    /// The API sets it once; it stays as it is.
+    /// The API sets the value once, and plans keep it.
     KeepsPriorValue,
-    /// The API may change it whenever the object changes.
+    /// The API may change the value on any update.
     ChangesOnUpdate,
 }
 
-/// In which request bodies an attribute travels.
+/// Which request bodies include an attribute.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Sent {
     /// On create and on update.
@@ -40,75 +40,87 @@ pub enum Sent {
     OnCreate,
     /// On update only; a create is followed by an update when it is set.
     OnUpdate,
-    /// Never: it is part of the path, of the query, or of answers only.
+    /// Never: it appears only in the path, the query or responses.
     Never,
 }
 
-/// When two spellings of a value mean the same.
+/// Semantic equality: which differences between two values are not a diff.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Equality {
-    /// When they are alike.
+    /// The values must be identical.
     Exact,
-    /// When they are the same JSON value.
+    /// Strings are compared as JSON values.
     Json,
-    /// As [`Equality::Json`], of an API that may answer a value as its text. Of text that is no JSON
-    /// itself, arrays and objects in it are compared.
+    /// Like [`Equality::Json`], for an API that may return a value as a JSON string. If a string is
+    /// not JSON itself, the arrays and objects embedded in it are compared as JSON.
     JsonText,
-    /// When an answer has what is configured of a JSON value. What it has beyond that is the API's.
+    /// The response must contain the configured JSON. Anything the API adds is ignored.
     Subset,
-    /// When they differ in the case of letters only.
+    /// Letter case is ignored.
     CaseInsensitive,
-    /// When they mean the same in this form.
+    /// Values are compared by their meaning in this format.
     Form(Form),
-    /// When the arrays have the same elements in any order.
+    /// The order of elements is ignored.
     Unordered,
-    /// When the arrays have equal elements in any order, matched by this property.
+    /// The order of elements is ignored, and they are matched by this property.
     KeyedBy(&'static str),
-    /// When the arrays are alike, order included. Only an answer may have another order: its
-    /// elements are matched by this property, and the known order stays.
+    /// Order matters in the configuration but not in responses, whose elements are matched by this
+    /// property and kept in the prior order.
     MatchedBy(&'static str),
 }
 
-/// One attribute of a resource, data source or nested object.
+/// An attribute of a resource, data source or nested object.
+///
+/// # Examples
+///
+/// ```
+/// use tfsdk_rest::declaration::*;
+///
+/// static ATTRIBUTES: &[Attribute] = &[
+///     string("id").computed().keeps_prior_value(),
+///     string("lock_code").optional().sensitive().wire("lockCode"),
+///     integer("shelves").required().validate(&[at_least("1")]),
+///     list("tags", &STRING).optional().equality(Equality::Unordered),
+/// ];
+/// ```
 #[derive(Clone, Copy, Debug)]
 pub struct Attribute {
-    /// Terraform's name.
+    /// The name in Terraform.
     pub name: &'static str,
-    /// Where the API has it.
+    /// The property name or JSON pointer in the API.
     pub wire: Wire,
     /// Its type.
     pub kind: Kind,
     /// Who sets it.
     pub presence: Presence,
-    /// What is known of it before apply.
+    /// How it is planned.
     pub plan: Plan,
-    /// In which bodies it travels.
+    /// Which request bodies include it.
     pub sent: Sent,
     /// Whether a change replaces the object.
     pub replaces: bool,
-    /// Whether answers have it. If not, the configured value is kept.
+    /// Whether responses include it. If not, the configured value is kept.
     pub returned: bool,
     /// Whether Terraform hides it.
     pub sensitive: bool,
     /// Whether it is kept out of plan and state.
     pub write_only: bool,
-    /// Whether its members are those of the object that has it, in the API: it is one of several
-    /// forms of that object, of which exactly one is given, or a map of all other members.
+    /// Whether the API has its properties directly in the parent object. See [`Attribute::inline`].
     pub inline: bool,
-    /// Whether it is, in the API, the whole value that the object with it stands for.
+    /// Whether it represents the parent's entire API value. See [`Attribute::whole`].
     pub whole: bool,
-    /// What is sent when it was removed.
+    /// The value to send when it is removed from the configuration.
     pub clear: Clear,
     compared: Compared,
     /// Whether removing it restores the server's default. `default` is then the server's, and not planned for a create.
     resets: bool,
-    /// Checks.
+    /// Validators for the configured value.
     pub validators: &'static [Validator],
     /// The value when the configuration has none.
     pub default: Option<&'static Literal>,
     /// Markdown for documentation.
     pub doc: &'static str,
-    /// What to use instead; empty when not deprecated.
+    /// The deprecation message; empty if not deprecated.
     pub deprecated: &'static str,
 }
 
@@ -139,37 +151,38 @@ const fn new(name: &'static str, kind: Kind) -> Attribute {
     }
 }
 
-/// Text.
+/// A string attribute.
 pub const fn string(name: &'static str) -> Attribute {
     new(name, Kind::String)
 }
 
-/// A whole number.
+/// An integer attribute.
 pub const fn integer(name: &'static str) -> Attribute {
     new(name, Kind::Integer)
 }
 
-/// A number.
+/// A number attribute.
 pub const fn number(name: &'static str) -> Attribute {
     new(name, Kind::Number)
 }
 
-/// `true` or `false`.
+/// A boolean attribute.
 pub const fn boolean(name: &'static str) -> Attribute {
     new(name, Kind::Boolean)
 }
 
-/// Any JSON value, written as JSON text.
+/// A string attribute that holds any JSON value.
 pub const fn json(name: &'static str) -> Attribute {
     new(name, Kind::Json)
 }
 
-/// A single value of one of several types, `of` one of the constants for such: text in Terraform.
+/// A string attribute for a scalar of several API types. `of` is a constant such as
+/// [`TEXT_OR_NUMBER`](super::TEXT_OR_NUMBER).
 pub const fn scalar(name: &'static str, of: Kind) -> Attribute {
     new(name, of)
 }
 
-/// Any JSON value as one of Terraform's own, of whatever type. Not inside collections.
+/// A dynamically typed attribute for any JSON value. Not allowed inside collections.
 pub const fn dynamic(name: &'static str) -> Attribute {
     new(name, Kind::Dynamic)
 }
@@ -189,25 +202,25 @@ pub const fn map(name: &'static str, element: &'static Kind) -> Attribute {
     new(name, Kind::Map(element))
 }
 
-/// One object.
+/// A single nested object.
 pub const fn object(name: &'static str, attributes: &'static [Attribute]) -> Attribute {
     new(name, Kind::Object(attributes))
 }
 
 impl Attribute {
-    /// The practitioner must set it.
+    /// Makes the attribute required.
     pub const fn required(mut self) -> Self {
         self.presence = Presence::Required;
         self
     }
 
-    /// The practitioner may set it; with `computed` after it, the API does otherwise.
+    /// Makes the attribute optional. Follow with `computed` if the API supplies a default.
     pub const fn optional(mut self) -> Self {
         self.presence = Presence::Optional;
         self
     }
 
-    /// The API sets it; after `optional`, only when the practitioner does not.
+    /// Makes the attribute computed, or optional and computed after `optional`.
     pub const fn computed(mut self) -> Self {
         self.presence = match self.presence {
             Presence::Optional => Presence::OptionalComputed,
@@ -216,20 +229,20 @@ impl Attribute {
         self
     }
 
-    /// A computed value that never changes once it is there.
-    /// Of a computed object, members that say [`changes_on_update`](Self::changes_on_update) still do.
+    /// Keeps the prior value in plans, for a computed value that never changes. Nested attributes
+    /// marked [`changes_on_update`](Self::changes_on_update) can still change.
     pub const fn keeps_prior_value(mut self) -> Self {
         self.plan = Plan::KeepsPriorValue;
         self
     }
 
-    /// A computed value that may change whenever the object changes.
+    /// Marks a computed value that may change on any update.
     pub const fn changes_on_update(mut self) -> Self {
         self.plan = Plan::ChangesOnUpdate;
         self
     }
 
-    /// A change makes a new object and deletes the old one.
+    /// Replaces the resource when the value changes.
     pub const fn forces_replacement(mut self) -> Self {
         self.replaces = true;
         self
@@ -241,10 +254,11 @@ impl Attribute {
         self
     }
 
-    /// Read at the first of these JSON pointers, and sent at the second.
+    /// Reads the value at the first JSON pointer and sends it at the second.
     ///
-    /// The step `*` is each element of an array: `/roles/*/id`. In the second, `{}` or `{type=people}` is an object
-    /// that is only sent with a value, and may have one constant member: `/owner/{}/id`.
+    /// The segment `*` matches each array element: `/roles/*/id`. In the second pointer, `{}` or
+    /// `{type=people}` is an object that is sent only if there is a value, and may have one
+    /// constant property: `/owner/{}/id`.
     pub const fn read_and_sent_at(mut self, places: &'static [&'static str; 2]) -> Self {
         self.wire = Wire::Different(places);
         self
@@ -268,7 +282,7 @@ impl Attribute {
         self
     }
 
-    /// Never part of an answer: what was configured is kept.
+    /// Keeps the configured value, because responses never include it.
     pub const fn not_returned(mut self) -> Self {
         self.returned = false;
         self
@@ -286,57 +300,60 @@ impl Attribute {
         self
     }
 
-    /// What is sent when it was removed from the configuration.
+    /// Sets the value to send when the attribute is removed from the configuration.
     pub const fn clear(mut self, clear: Clear) -> Self {
         self.clear = clear;
         self
     }
 
-    /// When two spellings mean the same. A key that elements do not have leaves them in any order.
+    /// Sets the semantic equality. If the elements lack the key, `KeyedBy` falls back to
+    /// `Unordered` and `MatchedBy` to `Exact`.
     pub const fn equality(mut self, equality: Equality) -> Self {
         self.compared = Compared::by(equality, &self.kind);
         self
     }
 
-    /// When two spellings mean the same, as [`Attribute::equality`] was told.
+    /// The semantic equality set by [`Attribute::equality`].
     pub const fn sameness(&self) -> Equality {
         self.compared.equality(&self.kind)
     }
 
-    /// One of several forms of the object that has it. A constant among its members tells the forms
-    /// apart in answers; without one, the members that are there do. A map has all members of the
-    /// object that have no attribute of their own.
+    /// Places the attribute's properties directly in the parent's API object.
+    ///
+    /// An inline object is a variant (`oneOf`), of which exactly one is set. Responses are matched
+    /// to a variant by its constant attribute, or else by the properties present. An inline map
+    /// holds all properties that have no attribute of their own.
     pub const fn inline(mut self) -> Self {
         self.inline = true;
         self
     }
 
-    /// One of several forms of the value that the object with it stands for: no member of an object
-    /// in the API, but all of the value. `"small"` and `{"height": 3}` are forms of one size.
+    /// Marks a variant that is the parent's entire API value instead of one of its properties. For
+    /// example, `"small"` and `{"height": 3}` are variants of one size.
     pub const fn whole(mut self) -> Self {
         self.inline = true;
         self.whole = true;
         self
     }
 
-    /// Always this value, which requests have and Terraform does not show.
+    /// Sends this constant in requests and omits the attribute from the schema.
     pub const fn constant(mut self, value: &'static Literal) -> Self {
         self.presence = Presence::Constant;
         self.default = Some(value);
         self
     }
 
-    /// Whether it is one of several forms of the object that has it.
+    /// Whether it is a variant of its parent.
     pub const fn is_form(&self) -> bool {
         self.whole || self.inline && matches!(self.kind, Kind::Object(_))
     }
 
-    /// Whether Terraform shows it.
+    /// Whether it is part of the Terraform schema.
     pub const fn is_shown(&self) -> bool {
         !matches!(self.presence, Presence::Constant)
     }
 
-    /// Checks of configured values.
+    /// Sets the validators for the configured value.
     pub const fn validate(mut self, validators: &'static [Validator]) -> Self {
         self.validators = validators;
         self
@@ -388,7 +405,7 @@ impl Attribute {
         self
     }
 
-    /// Deprecated, and what to use instead.
+    /// Sets the deprecation message, which should name the alternative.
     pub const fn deprecated(mut self, instead: &'static str) -> Self {
         self.deprecated = instead;
         self

@@ -2,11 +2,11 @@
 
 use super::Grant;
 
-/// Alternatives, in order of preference; each names the schemes that it needs together, by the
-/// first attribute of each.
+/// Security requirements in order of preference. Each lists the schemes that it needs together,
+/// named by their first attribute.
 pub type Signing = &'static [&'static [&'static str]];
 
-/// Where an API key travels.
+/// Where an API key is sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Placement {
     /// In this request header.
@@ -15,42 +15,42 @@ pub enum Placement {
     Query(&'static str),
     /// In this cookie.
     Cookie(&'static str),
-    /// In the first, a request header, after the second: `Authorization`, `Token `.
+    /// In a header, after a prefix: `Prefixed("Authorization", "Token ")`.
     Prefixed(&'static str, &'static str),
 }
 
-/// One way to authenticate, known by its first attribute.
+/// An authentication scheme, identified by its first attribute.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Authentication {
     /// A key in a header, query parameter or cookie.
     ApiKey {
         /// The provider's attribute.
         attribute: &'static str,
-        /// The environment variable that stands in for it.
+        /// The environment variable used if the attribute is not set.
         environment: &'static str,
-        /// Where it travels.
+        /// Where the key is sent.
         placement: Placement,
     },
     /// `Authorization: Bearer …`
     Bearer {
         /// The provider's attribute.
         attribute: &'static str,
-        /// The environment variable that stands in for it.
+        /// The environment variable used if the attribute is not set.
         environment: &'static str,
     },
     /// `Authorization: Basic …`
     Basic {
         /// The provider's attributes: user name, password.
         attributes: (&'static str, &'static str),
-        /// The environment variables that stand in for them.
+        /// The environment variables used if the attributes are not set.
         environment: (&'static str, &'static str),
     },
-    /// A token that is got before it is sent.
+    /// A token that the provider obtains at run time.
     Granted(&'static Grant),
 }
 
 impl Authentication {
-    /// The first attribute, by which the scheme is known.
+    /// The first attribute, which identifies the scheme.
     pub const fn name(&self) -> &'static str {
         match self {
             Self::ApiKey { attribute, .. } | Self::Bearer { attribute, .. } => attribute,

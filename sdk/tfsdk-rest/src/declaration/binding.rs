@@ -4,75 +4,89 @@ use super::{
     Change, Consistency, Element, Literal, OnConflict, Operation, SoftDelete, Step, Then, Wait,
 };
 
-/// What destroying a resource means.
+/// How a resource is destroyed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum OnDestroy {
     /// The delete operation is called.
     Delete,
-    /// Terraform forgets the object, with a warning; the API is not called.
+    /// Terraform removes the object from the state with a warning, without calling the API.
     Forget,
-    /// The object stays and gets these values, by attribute; one that is null is removed.
+    /// The object remains and its attributes are reset to these values. Null removes a value.
     Reset(&'static [(&'static str, Literal)]),
-    /// It is refused.
+    /// Destroying fails with an error.
     Error,
 }
 
-/// The operations of a resource and what ties them to its attributes.
+/// The API operations of a resource and how they relate to its attributes.
+///
+/// # Examples
+///
+/// ```
+/// use tfsdk_rest::declaration::*;
+///
+/// static BINDING: Binding = Binding::new()
+///     .create(post("/fridges"))
+///     .read(get("/fridges/{fridgeId}"))
+///     .update(put("/fridges/{fridgeId}"))
+///     .delete(delete("/fridges/{fridgeId}"))
+///     .path_parameters(&[("fridgeId", "id")])
+///     .import_id("{id}");
+/// ```
 #[derive(Clone, Copy, Debug)]
 pub struct Binding {
-    /// Makes the object.
+    /// The operation that creates the object.
     pub create: Option<Operation>,
-    /// Reads the object.
+    /// The operation that reads the object.
     pub read: Option<Operation>,
-    /// Changes the object.
+    /// The operation that updates the object.
     pub update: Option<Operation>,
-    /// Deletes the object.
+    /// The operation that deletes the object.
     pub delete: Option<Operation>,
-    /// Lists all objects, as elements like those that reading answers.
+    /// The operation that lists objects, in the same shape as `read` returns them.
     pub list: Option<Operation>,
-    /// Path parameters whose attribute has another name: parameter, attribute.
+    /// Pairs of path parameter and attribute, where their names differ.
     pub path_parameters: &'static [(&'static str, &'static str)],
-    /// Attributes that may be left out where the provider block has a value: attribute, provider's.
+    /// Pairs of attribute and the provider argument that supplies its default.
     pub from_provider: &'static [(&'static str, &'static str)],
-    /// The text by which an object is imported: attributes in braces, `{stand}/{id}`.
+    /// The import ID template, with attributes in braces: `{stand}/{id}`.
     pub import_id: &'static str,
     /// Further formats that an import accepts.
     pub other_import_ids: &'static [&'static str],
     /// The attributes of the identity; empty for those of `import_id`.
     pub identity: &'static [&'static str],
-    /// Calls that follow the making or changing of an object, in this order.
+    /// Additional requests that accompany a create, update or delete, in order.
     pub then: &'static [Then],
-    /// What destroying means.
+    /// How the resource is destroyed.
     pub on_destroy: OnDestroy,
     /// The attribute that must be false before the object may be destroyed; empty for none.
     pub protected_by: &'static str,
-    /// What an object shows that was deleted and can still be read.
+    /// How to recognize a soft-deleted object.
     pub soft_delete: Option<&'static SoftDelete>,
-    /// Write-only attributes with the number that counts their changes; names may lead into objects.
+    /// Pairs of write-only attribute and its version attribute. Names may be dotted paths.
     pub versions: &'static [(&'static str, &'static str)],
-    /// Lists, sets and maps of which only the configured elements are Terraform's.
+    /// Collections in which Terraform manages only the configured elements.
     pub owns_listed: &'static [&'static str],
-    /// Changes that replace the object, by attribute; names may lead into nested attributes.
+    /// Changes that force replacement, by attribute. Names may be dotted paths.
     pub replaced_when: &'static [(&'static str, Change)],
-    /// What is waited for.
+    /// The conditions to wait for after a request.
     pub waits: &'static [Wait],
-    /// How long each step may take in seconds, where practitioners may say otherwise: the attribute
-    /// `timeouts` has these steps.
+    /// The default timeout of each step in seconds, which users can override in `timeouts`.
     pub timeouts: &'static [(Step, u64)],
-    /// What to expect of servers that do not agree at once.
+    /// Settings for an eventually consistent API.
     pub consistency: Option<&'static Consistency>,
-    /// Finds an object by what is configured, where its id is not known.
+    /// The list operation that finds an object by its configuration when its ID is unknown.
     pub find: Option<&'static Operation>,
-    /// What happens when there is such an object already.
+    /// The policy for creating an object that already exists.
     pub on_conflict: OnConflict,
-    /// The object is an element of another one.
+    /// Set if the object is an element of a parent object.
     pub element: Option<&'static Element>,
-    /// What is worked on by one at a time, with names of attributes in braces; empty for nothing.
+    /// Lock key template, such as `stand/{stand}`. Writes with the same key run one at a time.
+    /// Empty disables locking.
     pub lock: &'static str,
 }
 
 impl Binding {
-    /// No operations yet.
+    /// Creates a binding without operations.
     pub const fn new() -> Self {
         Self {
             create: None,
@@ -102,38 +116,38 @@ impl Binding {
         }
     }
 
-    /// Makes the object.
+    /// The operation that creates the object.
     pub const fn create(mut self, operation: Operation) -> Self {
         self.create = Some(operation);
         self
     }
 
-    /// Reads the object.
+    /// The operation that reads the object.
     pub const fn read(mut self, operation: Operation) -> Self {
         self.read = Some(operation);
         self
     }
 
-    /// Changes the object.
+    /// The operation that updates the object.
     pub const fn update(mut self, operation: Operation) -> Self {
         self.update = Some(operation);
         self
     }
 
-    /// Deletes the object.
+    /// The operation that deletes the object.
     pub const fn delete(mut self, operation: Operation) -> Self {
         self.delete = Some(operation);
         self
     }
 
-    /// Lists all objects. Parameters of its path and attributes in its query are what the list is
-    /// asked for.
+    /// The operation that lists objects. Its path parameters and query attributes become the list's
+    /// arguments.
     pub const fn list(mut self, operation: Operation) -> Self {
         self.list = Some(operation);
         self
     }
 
-    /// Path parameters whose attribute has another name.
+    /// Maps path parameters to attributes with different names.
     pub const fn path_parameters(
         mut self,
         parameters: &'static [(&'static str, &'static str)],
@@ -142,7 +156,7 @@ impl Binding {
         self
     }
 
-    /// Attributes that may be left out where the provider block has a value.
+    /// Maps attributes to the provider arguments that supply their defaults.
     pub const fn from_provider(
         mut self,
         attributes: &'static [(&'static str, &'static str)],
@@ -151,13 +165,14 @@ impl Binding {
         self
     }
 
-    /// The text by which an object is imported.
+    /// Sets the import ID template, such as `{stand}/{id}`.
     pub const fn import_id(mut self, template: &'static str) -> Self {
         self.import_id = template;
         self
     }
 
-    /// Further formats that an import accepts. Of those that fit, the one with most fixed text wins.
+    /// Accepts further import ID templates. If several match, the one with the most literal text
+    /// wins.
     pub const fn other_import_ids(mut self, templates: &'static [&'static str]) -> Self {
         self.other_import_ids = templates;
         self
@@ -169,13 +184,13 @@ impl Binding {
         self
     }
 
-    /// What destroying means, when that is not to call the delete operation.
+    /// Sets how the resource is destroyed. The default calls the delete operation.
     pub const fn on_destroy(mut self, policy: OnDestroy) -> Self {
         self.on_destroy = policy;
         self
     }
 
-    /// Calls that follow the making or changing of an object, in this order.
+    /// Additional requests that accompany a create, update or delete, in order.
     pub const fn then(mut self, calls: &'static [Then]) -> Self {
         self.then = calls;
         self
@@ -187,33 +202,32 @@ impl Binding {
         self
     }
 
-    /// What an object shows that was deleted and can still be read.
+    /// How to recognize a soft-deleted object.
     pub const fn soft_delete(mut self, sign: &'static SoftDelete) -> Self {
         self.soft_delete = Some(sign);
         self
     }
 
-    /// Write-only attributes with the number that counts their changes. A number that is not
-    /// configured counts by itself.
+    /// Pairs write-only attributes with their version attributes. A version that is not configured
+    /// is incremented automatically.
     pub const fn versions(mut self, versions: &'static [(&'static str, &'static str)]) -> Self {
         self.versions = versions;
         self
     }
 
-    /// Lists, sets and maps of which only the configured elements are Terraform's: others are left
-    /// as they are.
+    /// Manages only the configured elements of these collections and leaves the others unchanged.
     pub const fn owns_listed(mut self, attributes: &'static [&'static str]) -> Self {
         self.owns_listed = attributes;
         self
     }
 
-    /// Changes that replace the object, of attributes whose other changes are updates.
+    /// Forces replacement for these changes. Other changes to the attributes are updates.
     pub const fn replaced_when(mut self, changes: &'static [(&'static str, Change)]) -> Self {
         self.replaced_when = changes;
         self
     }
 
-    /// What is waited for.
+    /// The conditions to wait for after a request.
     pub const fn waits(mut self, waits: &'static [Wait]) -> Self {
         self.waits = waits;
         self
@@ -225,32 +239,33 @@ impl Binding {
         self
     }
 
-    /// What to expect of servers that do not agree at once.
+    /// Settings for an eventually consistent API.
     pub const fn consistency(mut self, expected: &'static Consistency) -> Self {
         self.consistency = Some(expected);
         self
     }
 
-    /// Finds an object by what is configured, among the elements of a list: after a create whose
-    /// answer does not tell its id, and to adopt it.
+    /// Sets the list operation that finds an object by its configuration, to adopt it or when the
+    /// create response has no ID.
     pub const fn find(mut self, list: &'static Operation) -> Self {
         self.find = Some(list);
         self
     }
 
-    /// The object is an element of another one, which is read and written back.
+    /// Manages the object as an element of a parent, which is read and written back.
     pub const fn element(mut self, element: &'static Element) -> Self {
         self.element = Some(element);
         self
     }
 
-    /// What happens when there is such an object already.
+    /// The policy for creating an object that already exists.
     pub const fn on_conflict(mut self, policy: OnConflict) -> Self {
         self.on_conflict = policy;
         self
     }
 
-    /// What is worked on by one at a time in this process: `stand/{stand}`.
+    /// Sets the lock key template, such as `stand/{stand}`. Writes with the same key run one at a
+    /// time within the provider process.
     pub const fn lock(mut self, key: &'static str) -> Self {
         self.lock = key;
         self

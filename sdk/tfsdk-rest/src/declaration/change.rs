@@ -11,6 +11,7 @@ pub enum Change {
     Set,
     /// From a value to null.
     Unset,
-    /// From one of the first values to one of the second; an empty list stands for any but null.
+    /// From a value in the first list to one in the second. An empty list matches any non-null
+    /// value.
     Between(&'static [&'static str], &'static [&'static str]),
 }

@@ -2,30 +2,30 @@
 
 use super::Source;
 
-/// What a provider block may say of connections, and what is so for all.
+/// TLS, header, retry and rate limit settings of the HTTP client.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Connection {
-    /// Certificates of authorities, or a path to them, beside those of the machine.
+    /// The argument for CA certificates to trust in addition to the system's, as PEM or a path.
     pub authority: Option<Source>,
-    /// A certificate that proves who calls, or a path to it, and its key.
+    /// The arguments for the client certificate and its key, as PEM or paths.
     pub certificate: Option<(Source, Source)>,
-    /// Whether the API's certificate is not checked.
+    /// The argument that disables TLS certificate verification.
     pub insecure: Option<Source>,
-    /// Headers that are added to each request.
+    /// The argument for headers to add to every request.
     pub extra_headers: Option<Source>,
-    /// Answers after which a request is repeated; empty for the usual ones.
+    /// Status codes to retry; empty for 408, 429, 502, 503 and 504.
     pub retry_codes: &'static [u16],
-    /// How often a request is repeated.
+    /// The maximum number of retries per request.
     pub retries: Option<u32>,
-    /// How many seconds an answer may take.
+    /// The request timeout in seconds.
     pub timeout: Option<u32>,
-    /// How many calls may begin in how many seconds.
+    /// The rate limit, as a number of requests and a period in seconds.
     pub rate_limit: Option<(u32, u32)>,
-    /// How many calls are made at the same time.
+    /// The maximum number of concurrent requests.
     pub concurrency: Option<u32>,
 }
 
-/// Connections about which nothing is said.
+/// The default connection settings.
 pub const fn connection() -> Connection {
     Connection {
         authority: None,
@@ -41,55 +41,55 @@ pub const fn connection() -> Connection {
 }
 
 impl Connection {
-    /// Certificates of authorities may be given.
+    /// Adds a provider argument for CA certificates.
     pub const fn authority(mut self, source: Source) -> Self {
         self.authority = Some(source);
         self
     }
 
-    /// A certificate that proves who calls may be given, with its key.
+    /// Adds provider arguments for a client certificate and its key.
     pub const fn certificate(mut self, certificate: Source, key: Source) -> Self {
         self.certificate = Some((certificate, key));
         self
     }
 
-    /// The check of the API's certificate may be turned off.
+    /// Adds a provider argument that disables TLS certificate verification.
     pub const fn insecure(mut self, source: Source) -> Self {
         self.insecure = Some(source);
         self
     }
 
-    /// Headers may be added to each request.
+    /// Adds a provider argument for extra request headers.
     pub const fn extra_headers(mut self, source: Source) -> Self {
         self.extra_headers = Some(source);
         self
     }
 
-    /// Answers after which a request is repeated.
+    /// Sets the status codes to retry.
     pub const fn retry_codes(mut self, codes: &'static [u16]) -> Self {
         self.retry_codes = codes;
         self
     }
 
-    /// How often a request is repeated.
+    /// The maximum number of retries per request.
     pub const fn retries(mut self, most: u32) -> Self {
         self.retries = Some(most);
         self
     }
 
-    /// How many seconds an answer may take.
+    /// The request timeout in seconds.
     pub const fn timeout(mut self, seconds: u32) -> Self {
         self.timeout = Some(seconds);
         self
     }
 
-    /// How many calls may begin in how many seconds, in the whole process.
+    /// Limits the provider process to `calls` requests in any period of `seconds`.
     pub const fn rate_limit(mut self, calls: u32, seconds: u32) -> Self {
         self.rate_limit = Some((calls, seconds));
         self
     }
 
-    /// How many calls are made at the same time, in the whole process.
+    /// Limits the provider process to `most` concurrent requests.
     pub const fn concurrency(mut self, most: u32) -> Self {
         self.concurrency = Some(most);
         self

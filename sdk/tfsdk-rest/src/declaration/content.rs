@@ -1,37 +1,38 @@
 //! Bodies that are no JSON: parts of multipart forms, and bodies that are one value.
 
-/// How a field of a form is written, where its value does not tell.
+/// The encoding of a form field.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Part {
-    /// A file of this media type. Its value is given in base 64.
+    /// A file of this media type. The attribute is base64-encoded.
     File(&'static str),
-    /// A text of this media type.
+    /// A string of this media type.
     Typed(&'static str),
-    /// An array in one field, with this text between its elements.
+    /// An array in one field, joined by this separator.
     Joined(&'static str),
 }
 
-/// An array in one field, as `explode: false` or 2.0's `collectionFormat` say: `joined(",")` sends `tags=a,b`.
+/// An array in one field, for `explode: false` or Swagger 2.0's `collectionFormat`: `joined(",")`
+/// sends `tags=a,b`.
 pub const fn joined(separator: &'static str) -> Part {
     Part::Joined(separator)
 }
 
-/// A file of the media type `media_type`; the value is given in base 64.
+/// A file of type `media_type`. The attribute is base64-encoded.
 pub const fn file(media_type: &'static str) -> Part {
     Part::File(media_type)
 }
 
-/// A text of the media type `media_type`.
+/// A string of type `media_type`.
 pub const fn typed(media_type: &'static str) -> Part {
     Part::Typed(media_type)
 }
 
-/// The attribute that is a whole body.
+/// An attribute that holds an entire request or response body.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Whole {
     /// The attribute has the text of the body.
     Text(&'static str),
-    /// The attribute has the bytes of the body in base 64.
+    /// The attribute holds the body, base64-encoded.
     Bytes(&'static str),
 }
 
@@ -49,7 +50,7 @@ pub const fn text_of(name: &'static str) -> Whole {
     Whole::Text(name)
 }
 
-/// A body that is the bytes which attribute `name` has in base 64.
+/// A binary body, held base64-encoded in attribute `name`.
 pub const fn bytes_of(name: &'static str) -> Whole {
     Whole::Bytes(name)
 }

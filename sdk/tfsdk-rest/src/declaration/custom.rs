@@ -5,16 +5,16 @@ use tfsdk::data_source::DataSourceType;
 use tfsdk::function::Function;
 use tfsdk::resource::ResourceType;
 
-/// Makes a kind of resource that is written by hand.
+/// Constructs a hand-written resource type.
 pub type OwnResource = fn() -> Box<dyn ResourceType<Client>>;
 
-/// Makes a kind of data source that is written by hand.
+/// Constructs a hand-written data source type.
 pub type OwnDataSource = fn() -> Box<dyn DataSourceType<Client>>;
 
-/// Makes a function that is written by hand.
+/// Constructs a hand-written function.
 pub type OwnFunction = fn() -> Box<dyn Function>;
 
-/// All that is written by hand.
+/// The provider's hand-written resources, data sources and functions.
 #[derive(Clone, Copy, Debug)]
 pub struct Custom {
     /// Managed resources.
@@ -25,7 +25,7 @@ pub struct Custom {
     pub functions: &'static [OwnFunction],
 }
 
-/// Nothing yet.
+/// An empty [`Custom`].
 pub const fn custom() -> Custom {
     Custom {
         resources: &[],

@@ -5,16 +5,16 @@ use super::{Attribute, Hooks, Operation, Search};
 /// What a data source yields.
 #[derive(Clone, Copy, Debug)]
 pub enum Lookup {
-    /// One object; `by` names the attributes that find it.
+    /// One object, identified by the arguments.
     One,
     /// All objects of a collection, under this attribute.
     Many(&'static str),
 }
 
-/// A data source as it is declared.
+/// A data source.
 ///
-/// It may share the attributes of its resource: the runtime makes all of them computed except
-/// the arguments, and leaves out those that answers never have.
+/// It can share its resource's attributes: the runtime makes all but the arguments computed and
+/// omits those that the API never returns.
 #[derive(Clone, Copy, Debug)]
 pub struct DataSource {
     /// The full type name, with the provider's prefix.
@@ -23,20 +23,20 @@ pub struct DataSource {
     pub lookup: Lookup,
     /// The attributes of the object, or of each element.
     pub attributes: &'static [Attribute],
-    /// What the practitioner gives: required path parameters and optional query parameters.
-    /// For one object, an argument of the same name as an attribute stands for it.
+    /// The arguments: required path parameters and optional query parameters. For a single object,
+    /// an argument replaces the attribute of the same name.
     pub arguments: &'static [Attribute],
-    /// The call.
+    /// The API operation.
     pub read: Operation,
-    /// Path parameters whose attribute has another name: parameter, attribute.
+    /// Pairs of path parameter and attribute, where their names differ.
     pub path_parameters: &'static [(&'static str, &'static str)],
-    /// Arguments that may be left out where the provider block has a value: argument, provider's.
+    /// Pairs of argument and the provider argument that supplies its default.
     pub from_provider: &'static [(&'static str, &'static str)],
-    /// Finds the object where what addresses it is not given.
+    /// The search used when the object's identifier is not configured.
     pub search: Option<&'static Search>,
-    /// What shows that an object was deleted, so that a lookup of one does not find it.
+    /// How to recognize a soft-deleted object, which a single lookup treats as not found.
     pub soft_delete: Option<&'static super::SoftDelete>,
-    /// Code of the author's own: that of the resource for the same objects.
+    /// The hooks, shared with the resource for the same objects.
     pub hooks: Option<&'static Hooks>,
     /// Markdown for documentation.
     pub doc: &'static str,
@@ -65,8 +65,8 @@ impl DataSource {
         }
     }
 
-    /// A data source that yields all objects of a collection under the attribute `name`. Where the only one
-    /// of `attributes` is `whole`, the list has its values instead of objects.
+    /// A data source that yields all objects of a collection in the attribute `name`. If
+    /// `attributes` is a single `whole` attribute, the list holds its values instead of objects.
     pub const fn many(
         type_name: &'static str,
         name: &'static str,
@@ -89,7 +89,7 @@ impl DataSource {
         }
     }
 
-    /// Path parameters whose attribute has another name.
+    /// Maps path parameters to attributes with different names.
     pub const fn path_parameters(
         mut self,
         parameters: &'static [(&'static str, &'static str)],
@@ -98,7 +98,7 @@ impl DataSource {
         self
     }
 
-    /// Arguments that may be left out where the provider block has a value.
+    /// Maps arguments to the provider arguments that supply their defaults.
     pub const fn from_provider(
         mut self,
         arguments: &'static [(&'static str, &'static str)],
@@ -107,13 +107,13 @@ impl DataSource {
         self
     }
 
-    /// Where what addresses the object is not given, it is looked for.
+    /// Searches for the object when its identifier is not configured.
     pub const fn found_by(mut self, search: &'static Search) -> Self {
         self.search = Some(search);
         self
     }
 
-    /// What shows that an object was deleted, so that a lookup of one does not find it.
+    /// How to recognize a soft-deleted object, which a single lookup treats as not found.
     pub const fn soft_delete(mut self, sign: &'static super::SoftDelete) -> Self {
         self.soft_delete = Some(sign);
         self
@@ -127,7 +127,7 @@ impl DataSource {
         }
     }
 
-    /// Code of the author's own.
+    /// The hooks.
     pub const fn hooks(mut self, hooks: &'static Hooks) -> Self {
         self.hooks = Some(hooks);
         self

@@ -1,24 +1,25 @@
 //! Objects that are elements of another one.
 
-/// The object is an element of a list or map in another one, its parent. There is no call for it alone: the
-/// parent is read, and written back with the element made, changed or taken out. The binding's `read`
-/// reads the parent and has in `among` what tells the element; its `create`, `update` and `delete`
-/// write the parent.
+/// An object that is an element of a list or map in a parent and has no operations of its own.
+///
+/// The provider reads the parent and writes it back with the element added, updated or removed. The
+/// binding's `read` reads the parent and identifies the element with `among`. Its `create`,
+/// `update` and `delete` write the parent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Element {
-    /// JSON pointer to the parent in the answer of `read`; empty for the whole.
+    /// JSON pointer to the parent in the `read` response; empty for the whole body.
     pub parent: &'static str,
     /// JSON pointer to the list or map in the parent.
     pub at: &'static str,
 }
 
-/// An element of the list `at` of its parent, which is the whole answer.
+/// An element of the list at `at` in a parent that is the whole response body.
 pub const fn element(at: &'static str) -> Element {
     Element { parent: "", at }
 }
 
 impl Element {
-    /// The parent is at this JSON pointer in the answer that reads it.
+    /// Sets the JSON pointer to the parent in the `read` response.
     pub const fn parent(mut self, pointer: &'static str) -> Self {
         self.parent = pointer;
         self

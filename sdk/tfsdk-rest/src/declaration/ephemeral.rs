@@ -2,47 +2,47 @@
 
 use super::{Attribute, Operation};
 
-/// What an answer tells of the end.
+/// The attribute that holds the expiry of an ephemeral resource.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Expires {
-    /// The attribute has the moment: text, or seconds since 1970.
+    /// The attribute holds a timestamp or Unix time in seconds.
     At(&'static str),
-    /// The attribute has the number of seconds that are left.
+    /// The attribute holds the remaining seconds.
     In(&'static str),
 }
 
-/// The attribute has the moment when it ends, as RFC 3339 or HTTP write it, or in seconds since 1970.
+/// The attribute holds the expiry time as RFC 3339, an HTTP date or Unix time in seconds.
 pub const fn expires_at(attribute: &'static str) -> Expires {
     Expires::At(attribute)
 }
 
-/// The attribute has the number of seconds until it ends.
+/// The attribute holds the number of seconds until expiry.
 pub const fn expires_in(attribute: &'static str) -> Expires {
     Expires::In(attribute)
 }
 
-/// An ephemeral resource as it is declared.
+/// An ephemeral resource, such as a session or token that lasts for one run.
 #[derive(Clone, Copy, Debug)]
 pub struct Ephemeral {
     /// The full type name, with the provider's prefix.
     pub type_name: &'static str,
-    /// What the practitioner gives, and what the answer to `open` has.
+    /// The arguments and the attributes that `open` returns.
     pub attributes: &'static [Attribute],
-    /// Obtains it.
+    /// The operation that opens it.
     pub open: Operation,
-    /// Keeps it.
+    /// The operation that renews it.
     pub renew: Option<Operation>,
-    /// Gives it back.
+    /// The operation that closes it.
     pub close: Option<Operation>,
-    /// Path parameters whose attribute has another name: parameter, attribute.
+    /// Pairs of path parameter and attribute, where their names differ.
     pub path_parameters: &'static [(&'static str, &'static str)],
-    /// Attributes that may be left out where the provider block has a value: attribute, provider's.
+    /// Pairs of attribute and the provider argument that supplies its default.
     pub from_provider: &'static [(&'static str, &'static str)],
-    /// What tells when it ends.
+    /// The attribute that holds its expiry.
     pub expires: Option<Expires>,
     /// Markdown for documentation.
     pub doc: &'static str,
-    /// Why it should not be used any more.
+    /// The deprecation message.
     pub deprecated: &'static str,
 }
 
@@ -67,19 +67,19 @@ impl Ephemeral {
         }
     }
 
-    /// Keeps it for longer.
+    /// Sets the operation that renews it.
     pub const fn renew(mut self, operation: Operation) -> Self {
         self.renew = Some(operation);
         self
     }
 
-    /// Gives it back.
+    /// Sets the operation that closes it.
     pub const fn close(mut self, operation: Operation) -> Self {
         self.close = Some(operation);
         self
     }
 
-    /// Path parameters whose attribute has another name.
+    /// Maps path parameters to attributes with different names.
     pub const fn path_parameters(
         mut self,
         parameters: &'static [(&'static str, &'static str)],
@@ -88,7 +88,7 @@ impl Ephemeral {
         self
     }
 
-    /// Attributes that may be left out where the provider block has a value.
+    /// Maps attributes to the provider arguments that supply their defaults.
     pub const fn from_provider(
         mut self,
         attributes: &'static [(&'static str, &'static str)],
@@ -97,7 +97,7 @@ impl Ephemeral {
         self
     }
 
-    /// What tells when it ends.
+    /// The attribute that holds its expiry.
     pub const fn expires(mut self, expires: Expires) -> Self {
         self.expires = Some(expires);
         self
@@ -109,7 +109,7 @@ impl Ephemeral {
         self
     }
 
-    /// Why it should not be used any more.
+    /// The deprecation message.
     pub const fn deprecated(mut self, why: &'static str) -> Self {
         self.deprecated = why;
         self

@@ -1,49 +1,49 @@
 //! Forms of text and number that an API's document names.
 
-/// A form with spellings of its own: which values have it, and which of them mean the same.
+/// A string or number format. It defines which values are valid and which are equal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Form {
-    /// A point in time as RFC 3339 writes it, whatever its zone.
+    /// An RFC 3339 timestamp, in any time zone.
     Timestamp,
-    /// A day; midnight of that day means the same.
+    /// A date, which equals the timestamp of its midnight.
     Date,
-    /// A length of time as ISO 8601 (`PT1H30M`) or Go (`1h30m`) writes it.
+    /// A duration in ISO 8601 (`PT1H30M`) or Go (`1h30m`) syntax.
     Duration,
     /// A UUID, whatever its case, with or without hyphens.
     Uuid,
-    /// An address of IP version 4 or 6.
+    /// An IPv4 or IPv6 address.
     Ip,
-    /// An address of IP version 4.
+    /// An IPv4 address.
     Ipv4,
-    /// An address of IP version 6.
+    /// An IPv6 address.
     Ipv6,
-    /// A range of addresses of IP version 4 or 6; a single address is a range too.
+    /// An IPv4 or IPv6 CIDR block, or a single address.
     Cidr,
-    /// A range of addresses of IP version 4.
+    /// An IPv4 CIDR block.
     Ipv4Cidr,
-    /// A range of addresses of IP version 6.
+    /// An IPv6 CIDR block.
     Ipv6Cidr,
-    /// A hardware address.
+    /// A MAC address.
     MacAddress,
-    /// Bytes in base 64, in either alphabet, with or without padding.
+    /// Base64, standard or URL-safe, with or without padding.
     Base64,
-    /// A decimal number written as text.
+    /// A decimal number in a string.
     Decimal,
-    /// A URL; the case of its scheme and host, and a standard port, have no meaning.
+    /// A URL. A default port and the case of the scheme and host are ignored.
     Url,
-    /// A number that is kept with single precision.
+    /// A single-precision floating-point number.
     Float32,
-    /// A number that is kept with double precision.
+    /// A double-precision floating-point number.
     Float64,
-    /// A whole number of 32 bits.
+    /// A signed 32-bit integer.
     Int32,
-    /// A whole number of 64 bits.
+    /// A signed 64-bit integer.
     Int64,
-    /// A whole number of 32 bits that is not negative.
+    /// An unsigned 32-bit integer.
     Uint32,
-    /// A whole number of 64 bits that is not negative.
+    /// An unsigned 64-bit integer.
     Uint64,
-    /// A DNS name; its letter case and a final dot have no meaning.
+    /// A DNS name. Letter case and a trailing dot are ignored.
     DnsName,
     /// A number with a decimal or binary suffix, such as `500m` or `1Gi`.
     Quantity,

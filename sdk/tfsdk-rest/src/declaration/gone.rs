@@ -1,34 +1,34 @@
 //! How an API says that an object is not there any more.
 
-/// An answer that means so.
+/// A response that means the object does not exist.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Gone {
     /// The status.
     pub status: u16,
-    /// What its body must have as well, as JSON text; empty when anything will do.
+    /// JSON that the body must contain; empty to match any body.
     pub body: &'static str,
 }
 
-/// An answer of this status.
+/// Matches a response with this status.
 pub const fn gone(status: u16) -> Gone {
     Gone { status, body: "" }
 }
 
-/// An answer of this status whose body has what the JSON text `body` has.
+/// Matches a response with this status whose body contains the JSON `body`.
 pub const fn gone_with(status: u16, body: &'static str) -> Gone {
     Gone { status, body }
 }
 
-/// What an object shows that was deleted and can still be read.
+/// How to recognize a soft-deleted object.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct SoftDelete {
     /// JSON pointer into the object.
     pub field: &'static str,
-    /// The values that mean so; none when any value does.
+    /// The values that mean deleted; empty for any value.
     pub values: &'static [&'static str],
 }
 
-/// It is deleted as soon as there is something at `field`: a time, or true.
+/// The object is deleted once `field` is set, for example to a timestamp or `true`.
 pub const fn deleted_once_set(field: &'static str) -> SoftDelete {
     SoftDelete { field, values: &[] }
 }

@@ -2,19 +2,19 @@
 
 use super::{Authentication, Placement};
 
-/// An attribute of the provider block, and the environment variable that stands in for it.
+/// A provider argument and the environment variable used if it is not set.
 pub type Source = (&'static str, &'static str);
 
-/// How a token is got.
+/// How a token is obtained.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Flow {
-    /// OAuth 2: an account of a program, `client_credentials`.
+    /// The OAuth 2 `client_credentials` grant.
     ClientCredentials,
-    /// OAuth 2: a user's name and password, `password`.
+    /// The OAuth 2 `password` grant.
     Password,
-    /// OAuth 2: a token that lasts longer, `refresh_token`.
+    /// The OAuth 2 `refresh_token` grant.
     RefreshToken,
-    /// A call of the API takes a user's name and password.
+    /// A login operation that takes a username and password.
     Login,
     /// A program prints it.
     Command,
@@ -22,35 +22,35 @@ pub enum Flow {
     File,
 }
 
-/// A token that is got before it is sent.
+/// A token that the provider obtains at run time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Grant {
-    /// How.
+    /// How the token is obtained.
     pub flow: Flow,
-    /// What is given first: the client's id, the user's name, the refresh token, a command, a path.
+    /// The client ID, username, refresh token, command or path, depending on the flow.
     pub first: Source,
     /// The client's secret or the user's password.
     pub second: Option<Source>,
-    /// The id and secret of the client, where they may be given beside a user or a refresh token.
+    /// The optional client ID and secret that accompany a username or refresh token.
     pub client: Option<(Source, Source)>,
-    /// The attribute that says where tokens are asked for.
+    /// The argument for the token URL.
     pub address: Option<Source>,
-    /// Where that is when nobody says it: an address, or a path on the host of `endpoint`. For a
-    /// login, the path below `endpoint`.
+    /// The default token URL, or a path on the host of `endpoint`. For a login, a path relative to
+    /// `endpoint`.
     pub default_address: &'static str,
-    /// The scopes that are asked for.
+    /// The scopes to request.
     pub scopes: &'static [&'static str],
-    /// Further members of the request.
+    /// Additional fields of the token request.
     pub fields: &'static [(&'static str, &'static str)],
-    /// Whether the client's id and secret are members of the request and no header.
+    /// Whether the client ID and secret are sent in the body instead of a header.
     pub client_in_body: bool,
-    /// What a login calls the user's name and the password.
+    /// The names of the username and password fields in a login request.
     pub names: (&'static str, &'static str),
-    /// Whether a login takes a form and not JSON.
+    /// Whether a login request is form-encoded instead of JSON.
     pub form: bool,
-    /// JSON pointer to the token in the answer, or `header:NAME`.
+    /// JSON pointer to the token in the response, or `header:NAME`.
     pub token: &'static str,
-    /// Where the token travels.
+    /// Where the token is sent.
     pub placement: Placement,
 }
 
@@ -72,70 +72,70 @@ const fn new(flow: Flow, first: Source, second: Option<Source>) -> Grant {
     }
 }
 
-/// OAuth 2 with the id and secret of a client.
+/// The OAuth 2 `client_credentials` grant.
 pub const fn client_credentials(id: Source, secret: Source) -> Grant {
     new(Flow::ClientCredentials, id, Some(secret))
 }
 
-/// OAuth 2 with a user's name and password.
+/// The OAuth 2 `password` grant.
 pub const fn user_password(user: Source, password: Source) -> Grant {
     new(Flow::Password, user, Some(password))
 }
 
-/// OAuth 2 with a token that lasts longer.
+/// The OAuth 2 `refresh_token` grant.
 pub const fn refresh_token(token: Source) -> Grant {
     new(Flow::RefreshToken, token, None)
 }
 
-/// `POST path`, below `endpoint`, with a user's name and password.
+/// Logs in with a username and password by `POST path`, relative to `endpoint`.
 pub const fn login(user: Source, password: Source, path: &'static str) -> Grant {
     let mut grant = new(Flow::Login, user, Some(password));
     grant.default_address = path;
     grant
 }
 
-/// What a program prints, which is started without a shell.
+/// Reads the token from the output of a command, which runs without a shell.
 pub const fn token_command(command: Source) -> Grant {
     new(Flow::Command, command, None)
 }
 
-/// What a file holds.
+/// Reads the token from a file.
 pub const fn token_file(path: Source) -> Grant {
     new(Flow::File, path, None)
 }
 
-/// A token that is got before it is sent.
+/// A token that the provider obtains at run time.
 pub const fn granted(grant: &'static Grant) -> Authentication {
     Authentication::Granted(grant)
 }
 
 impl Grant {
-    /// The id and secret of the client may be given as well.
+    /// Adds optional arguments for a client ID and secret.
     pub const fn client(mut self, id: Source, secret: Source) -> Self {
         self.client = Some((id, secret));
         self
     }
 
-    /// Where tokens are asked for: the attribute that says so, and where that is otherwise.
+    /// Sets the argument for the token URL, and its default.
     pub const fn asked_at(mut self, source: Source, default: &'static str) -> Self {
         self.address = Some(source);
         self.default_address = default;
         self
     }
 
-    /// The scopes that are asked for.
+    /// The scopes to request.
     pub const fn scopes(mut self, scopes: &'static [&'static str]) -> Self {
         self.scopes = scopes;
         self
     }
 
-    /// Further members of the request.
+    /// Additional fields of the token request.
     pub const fn fields(mut self, fields: &'static [(&'static str, &'static str)]) -> Self {
         self.fields = fields;
         self
     }
 
-    /// The client's id and secret are members of the request.
+    /// Sends the client ID and secret in the request body.
     pub const fn client_in_body(mut self) -> Self {
         self.client_in_body = true;
         self
@@ -147,19 +147,19 @@ impl Grant {
         self
     }
 
-    /// The login takes a form.
+    /// Sends the login request form-encoded.
     pub const fn as_form(mut self) -> Self {
         self.form = true;
         self
     }
 
-    /// Where the token is in the answer: a JSON pointer, or `header:NAME`.
+    /// Sets the token's location in the response: a JSON pointer or `header:NAME`.
     pub const fn token(mut self, pointer: &'static str) -> Self {
         self.token = pointer;
         self
     }
 
-    /// Where the token travels, when that is not `Authorization: Bearer …`.
+    /// Sets where the token is sent. The default is `Authorization: Bearer …`.
     pub const fn placed(mut self, placement: Placement) -> Self {
         self.placement = placement;
         self

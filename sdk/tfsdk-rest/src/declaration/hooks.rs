@@ -2,34 +2,52 @@
 
 use crate::hooks::{AfterDelete, AfterRead, BeforeCall, Convert, Plan};
 
-/// The places at which a resource has code of its own. A place that is not set costs nothing.
+/// The hook functions of a resource. Unset hooks have no overhead.
+///
+/// # Examples
+///
+/// ```
+/// use tfsdk_rest::declaration::{Hooks, hooks};
+/// use tfsdk_rest::hooks::{Key, Known, Maybe, Outcome, Outgoing, key};
+///
+/// const SERIAL: Key<String> = key("serial");
+///
+/// fn before_create(request: &mut Outgoing, known: Known<'_>) -> Outcome {
+///     if let Maybe::Known(serial) = known.plan.get(SERIAL) {
+///         request.header("X-Serial", &serial);
+///     }
+///     Ok(())
+/// }
+///
+/// static HOOKS: Hooks = hooks().before_create(before_create);
+/// ```
 #[derive(Clone, Copy, Debug)]
 pub struct Hooks {
-    /// A plan, after all rules of the declaration.
+    /// Runs on each plan, after the declared rules.
     pub plan: Option<Plan>,
-    /// The request that makes an object.
+    /// Runs before the create request.
     pub before_create: Option<BeforeCall>,
-    /// The request that changes one.
+    /// Runs before the update request.
     pub before_update: Option<BeforeCall>,
-    /// The request that deletes one.
+    /// Runs before the delete request.
     pub before_delete: Option<BeforeCall>,
-    /// The request that reads one.
+    /// Runs before the read request.
     pub before_read: Option<BeforeCall>,
-    /// The request for a list, not for its further pages.
+    /// Runs before the request for the first page of a list.
     pub before_list: Option<BeforeCall>,
-    /// The request of a call that follows another one.
+    /// Runs before each [`Then`](super::Then) request.
     pub before_then: Option<BeforeCall>,
-    /// An object in an answer.
+    /// Runs on each object in a response, before it is decoded.
     pub after_read: Option<AfterRead>,
-    /// After an object was deleted.
+    /// Runs after an object is deleted.
     pub after_delete: Option<AfterDelete>,
-    /// Values of attributes in requests.
+    /// Converts attribute values in requests.
     pub encode: &'static [(&'static str, Convert)],
-    /// Values of attributes in answers.
+    /// Converts attribute values in responses.
     pub decode: &'static [(&'static str, Convert)],
 }
 
-/// No place yet.
+/// An empty [`Hooks`].
 pub const fn hooks() -> Hooks {
     Hooks {
         plan: None,
@@ -47,67 +65,67 @@ pub const fn hooks() -> Hooks {
 }
 
 impl Hooks {
-    /// Looks at each plan, after all rules of the declaration.
+    /// Runs on each plan, after the declared rules.
     pub const fn plan(mut self, hook: Plan) -> Self {
         self.plan = Some(hook);
         self
     }
 
-    /// Steps in before an object is made.
+    /// Runs before the create request.
     pub const fn before_create(mut self, hook: BeforeCall) -> Self {
         self.before_create = Some(hook);
         self
     }
 
-    /// Steps in before an object is changed.
+    /// Runs before the update request.
     pub const fn before_update(mut self, hook: BeforeCall) -> Self {
         self.before_update = Some(hook);
         self
     }
 
-    /// Steps in before an object is deleted.
+    /// Runs before the delete request.
     pub const fn before_delete(mut self, hook: BeforeCall) -> Self {
         self.before_delete = Some(hook);
         self
     }
 
-    /// Steps in before an object is read.
+    /// Runs before the read request.
     pub const fn before_read(mut self, hook: BeforeCall) -> Self {
         self.before_read = Some(hook);
         self
     }
 
-    /// Steps in before objects are listed.
+    /// Runs before the request for the first page of a list.
     pub const fn before_list(mut self, hook: BeforeCall) -> Self {
         self.before_list = Some(hook);
         self
     }
 
-    /// Steps in before a call that follows another one.
+    /// Runs before each [`Then`](super::Then) request.
     pub const fn before_then(mut self, hook: BeforeCall) -> Self {
         self.before_then = Some(hook);
         self
     }
 
-    /// Looks at each object in an answer, before it becomes attributes.
+    /// Runs on each object in a response, before it is decoded.
     pub const fn after_read(mut self, hook: AfterRead) -> Self {
         self.after_read = Some(hook);
         self
     }
 
-    /// Steps in after an object was deleted.
+    /// Runs after an object is deleted.
     pub const fn after_delete(mut self, hook: AfterDelete) -> Self {
         self.after_delete = Some(hook);
         self
     }
 
-    /// Converts values of attributes in requests.
+    /// Converts attribute values in requests.
     pub const fn encode(mut self, attributes: &'static [(&'static str, Convert)]) -> Self {
         self.encode = attributes;
         self
     }
 
-    /// Converts values of attributes in answers.
+    /// Converts attribute values in responses.
     pub const fn decode(mut self, attributes: &'static [(&'static str, Convert)]) -> Self {
         self.decode = attributes;
         self

@@ -1,31 +1,32 @@
 //! How it is told which object is meant.
 
-/// Where the answer to a create tells the id of what was made.
+/// Where the create response returns the new object's ID.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Told {
-    /// In this header: the id alone, or an address that ends with it.
+    /// In this header, as the ID or a URL that ends with it.
     Header(&'static str),
-    /// At this JSON pointer in the whole answer; empty where the answer is the id.
+    /// At this JSON pointer in the body; empty if the body is the ID.
     Answer(&'static str),
 }
 
-/// The header `name` tells the id.
+/// Reads the ID from the header `name`.
 pub const fn told_by_header(name: &'static str) -> Told {
     Told::Header(name)
 }
 
-/// The answer tells the id at the JSON pointer `pointer`.
+/// Reads the ID from the response body at the JSON pointer `pointer`.
 pub const fn told_by_answer(pointer: &'static str) -> Told {
     Told::Answer(pointer)
 }
 
-/// What happens when there is an object already where one is to be made.
+/// The policy for creating an object that already exists.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum OnConflict {
-    /// What the API makes of it.
+    /// Sends the create request and lets the API decide.
     AsAnswered,
-    /// The object becomes what was to be made: it is taken into the state and changed to the plan.
+    /// Adopts the existing object into the state and updates it to match the plan.
     Adopt,
-    /// It is left alone, with an error: before a create that would overwrite it, it is looked for.
+    /// Fails and leaves the object unchanged. The provider checks for it before a create that would
+    /// overwrite it.
     Refuse,
 }

@@ -2,22 +2,22 @@
 
 use super::Attribute;
 
-/// A type, in Terraform's words plus what the API needs to know.
+/// A Terraform type and its representation in the API.
 #[derive(Clone, Copy, Debug)]
 pub enum Kind {
-    /// Text.
+    /// A string.
     String,
-    /// A number without fraction, of any size.
+    /// An integer of any size.
     Integer,
     /// A decimal number.
     Number,
-    /// `true` or `false`.
+    /// A boolean attribute.
     Boolean,
-    /// Any JSON value of the API, written as JSON text in Terraform.
+    /// Any JSON value in the API; a JSON string in Terraform.
     Json,
-    /// Text in Terraform that travels as a number or as `true` or `false` where it reads as one.
+    /// A string in Terraform that is sent as a number or boolean if it parses as one.
     Scalar(Scalar),
-    /// Any JSON value of the API as a value of Terraform's own, of whatever type.
+    /// Any JSON value in the API; a dynamically typed value in Terraform.
     Dynamic,
     /// An ordered collection.
     List(&'static Kind),
@@ -29,30 +29,30 @@ pub enum Kind {
     Object(&'static [Attribute]),
 }
 
-/// What single values an API takes in one place.
+/// The scalar types that an API property accepts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Scalar {
-    /// Numbers, and all other text.
+    /// A number or a string.
     TextOrNumber,
-    /// `true` and `false`, and all other text.
+    /// A boolean or a string.
     TextOrBoolean,
-    /// Numbers, `true` and `false`; no other text.
+    /// A number or a boolean.
     NumberOrBoolean,
-    /// All of these.
+    /// A number, a boolean or a string.
     Any,
 }
 
-/// A value that is a number where its text reads as one.
+/// A string that is sent as a number if it parses as one.
 pub const TEXT_OR_NUMBER: Kind = Kind::Scalar(Scalar::TextOrNumber);
-/// A value that is `true` or `false` where its text reads so.
+/// A string that is sent as a boolean if it is `true` or `false`.
 pub const TEXT_OR_BOOLEAN: Kind = Kind::Scalar(Scalar::TextOrBoolean);
 /// A value that is a number, `true` or `false`.
 pub const NUMBER_OR_BOOLEAN: Kind = Kind::Scalar(Scalar::NumberOrBoolean);
-/// A value that is a number, `true` or `false` where its text reads as one.
+/// A string that is sent as a number or boolean if it parses as one.
 pub const ANY_SCALAR: Kind = Kind::Scalar(Scalar::Any);
-/// Elements that are text.
+/// String elements.
 pub const STRING: Kind = Kind::String;
-/// Elements that are whole numbers.
+/// Integer elements.
 pub const INTEGER: Kind = Kind::Integer;
 /// Elements that are numbers.
 pub const NUMBER: Kind = Kind::Number;

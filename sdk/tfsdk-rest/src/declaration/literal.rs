@@ -3,27 +3,27 @@
 /// A value in a declaration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Literal {
-    /// Text.
+    /// A string.
     Text(&'static str),
-    /// A decimal number in digits, so that it stays exact.
+    /// A decimal number, written as a string to stay exact.
     Number(&'static str),
-    /// `true` or `false`.
+    /// A boolean attribute.
     Boolean(bool),
     /// A list, set, map or object as JSON text.
     Json(&'static str),
 }
 
-/// Text.
+/// A string attribute.
 pub const fn text(text: &'static str) -> Literal {
     Literal::Text(text)
 }
 
-/// A decimal number in digits.
+/// A decimal number, written as a string to stay exact.
 pub const fn number_value(digits: &'static str) -> Literal {
     Literal::Number(digits)
 }
 
-/// `true` or `false`.
+/// A boolean attribute.
 pub const fn boolean_value(value: bool) -> Literal {
     Literal::Boolean(value)
 }

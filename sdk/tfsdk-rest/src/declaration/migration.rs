@@ -1,9 +1,9 @@
 //! The steps that bring a stored state from one schema version to the next.
 
-/// One change to a stored state.
+/// A state upgrade step.
 ///
-/// A path is attribute names joined by dots. It passes through lists and sets by itself; `*` stands
-/// for every value of a map. A path that a state does not have is skipped.
+/// Paths are dotted attribute names. They traverse lists and sets implicitly, and `*` matches every
+/// value of a map. A path that is not in the state is skipped.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Migration {
     /// Renames or moves an attribute: old path, new path.
@@ -16,7 +16,7 @@ pub enum Migration {
     Unwrap(&'static str),
     /// Converts a value, or each value of a collection, to a string.
     ToString(&'static str),
-    /// Converts to a whole number.
+    /// Converts to an integer.
     ToInteger(&'static str),
     /// Converts to a number.
     ToNumber(&'static str),

@@ -1,4 +1,7 @@
-//! The vocabulary in which a provider is declared. `static` data only: no control flow, no IO.
+//! The types and `const` builders that declare a provider as `static` data.
+//!
+//! A [`Provider`] lists [`Resource`]s. Each has [`Attribute`]s and a [`Binding`] to API
+//! [`Operation`]s.
 
 mod action;
 mod argument;

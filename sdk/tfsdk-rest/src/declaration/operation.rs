@@ -17,7 +17,7 @@ pub enum Method {
     Delete,
 }
 
-/// What a request body holds.
+/// The content of a request body.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Body {
     /// By method: all attributes for `POST` and `PUT`, the changed ones for `PATCH`, none otherwise.
@@ -26,24 +26,37 @@ pub enum Body {
     Full,
     /// Only the attributes that change; one that was removed is sent as null.
     Changed,
-    /// JSON Patch: the commands for what changes. `wraps` is the property that has them.
+    /// A JSON Patch of the changes. `wraps` names the property that contains it.
     JsonPatch,
-    /// The object as the API has it, with what changes.
+    /// The object as last read from the API, with the changes applied.
     Echo,
-    /// These attributes, in whatever bodies they travel otherwise.
+    /// Only these attributes, regardless of their [`Sent`](super::Sent) setting.
     Only(&'static [&'static str]),
-    /// This JSON text, in which `"{name}"` stands for the value of an attribute.
+    /// This JSON template, in which `"{name}"` is replaced by an attribute's value.
     Fixed(&'static str),
     /// No body.
     None,
 }
 
-/// One call: method, path, and what goes in and comes out.
+/// An API operation: its method, path, and request and response encoding.
+///
+/// # Examples
+///
+/// ```
+/// use tfsdk_rest::declaration::*;
+///
+/// // Sends `{"fridge": {…}}` and reads the object from `{"data": {…}}`.
+/// static CREATE: Operation = post("/fridges")
+///     .query(&[("api-version", constant("2"))])
+///     .wraps("fridge")
+///     .unwraps("/data");
+/// ```
 #[derive(Clone, Copy, Debug)]
 pub struct Operation {
     /// The method.
     pub method: Method,
-    /// The path below the endpoint, with `{parameters}` as the API's document names them.
+    /// The path template, relative to the endpoint, with `{parameters}` named as in the OpenAPI
+    /// document.
     pub path: &'static str,
     /// Query parameters.
     pub query: &'static [(&'static str, Argument)],
@@ -53,43 +66,43 @@ pub struct Operation {
     pub cookies: &'static [(&'static str, Argument)],
     /// The request body.
     pub body: Body,
-    /// The property around the object in the request body; empty for none.
+    /// The property that wraps the object in the request body; empty for none.
     pub wraps: &'static str,
-    /// JSON pointer to the object (or the array, for lists) in the answer; empty for the whole.
+    /// JSON pointer to the object or list in the response; empty for the whole body.
     pub unwraps: &'static str,
     /// The media type of the request body; empty for `application/json`.
     pub media_type: &'static str,
-    /// Whether names in a form have brackets for what is nested.
+    /// Whether nested form fields use bracket notation.
     pub brackets: bool,
-    /// Parts of a multipart form that are files or state their media type, by property.
+    /// The encoding of form fields, by property.
     pub parts: &'static [(&'static str, Part)],
-    /// The attribute that is the whole request body, when that is no object.
+    /// The attribute that holds the entire request body, if that is not an object.
     pub content: Option<Whole>,
-    /// The attribute that is the whole answer, when that is no JSON.
+    /// The attribute that holds the entire response body, if that is not JSON.
     pub answers: Option<Whole>,
-    /// What tells which element of the answered list is the object: property, attribute.
+    /// Pairs of property and attribute that identify the object in a list response.
     pub among: &'static [(&'static str, &'static str)],
-    /// The answer is a map instead: see [`Operation::entries`].
+    /// Set if the response is a map. See [`Operation::entries`].
     pub entries: Option<&'static str>,
-    /// Where the answer tells the id, when that is no attribute's place.
+    /// Where the response returns the ID, if not in an attribute's property.
     pub told: Option<&'static Told>,
-    /// The provider's attribute that says where this call goes; empty for `endpoint`.
+    /// The provider argument with the server's URL; empty for `endpoint`.
     pub server: &'static str,
     /// Whether no credentials are sent.
     pub anonymous: bool,
-    /// How a list goes on after its first page, where the API's document tells.
+    /// The pagination of a list, if known.
     pub pages: Option<&'static Paging>,
-    /// Other ways to authenticate than for most calls; empty for those.
+    /// The operation's own security requirements; empty for the provider's.
     pub signing: Signing,
-    /// Answers that say that the object does not exist; 404 and 410 when none is named.
+    /// Responses that mean the object does not exist; empty for 404 and 410.
     pub gone: &'static [Gone],
-    /// Where it says which properties change.
+    /// Where the update mask is sent.
     pub mask: Option<Mask>,
-    /// Whether it names the version of the object that it is meant for.
+    /// How the object's version is sent, for optimistic locking.
     pub if_match: Option<IfMatch>,
-    /// The header with a key by which the API recognises a repetition; empty for none.
+    /// The name of the idempotency key header; empty for none.
     pub idempotency_key: &'static str,
-    /// Attributes that a partial body has although they do not change.
+    /// Attributes that a partial body includes even if unchanged.
     pub always: &'static [&'static str],
 }
 
@@ -167,20 +180,20 @@ impl Operation {
         self
     }
 
-    /// What the request body holds, when that is not what the method says.
+    /// Overrides the method's default body.
     pub const fn body(mut self, body: Body) -> Self {
         self.body = body;
         self
     }
 
-    /// The property around the object in the request body, or a JSON pointer, in which `0` is the only
-    /// element of a list.
+    /// Wraps the object in this property of the request body. In a JSON pointer, the segment `0` is
+    /// a list with one element.
     pub const fn wraps(mut self, property: &'static str) -> Self {
         self.wraps = property;
         self
     }
 
-    /// JSON pointer to the object in the answer.
+    /// Reads the object from this JSON pointer in the response.
     pub const fn unwraps(mut self, pointer: &'static str) -> Self {
         self.unwraps = pointer;
         self
@@ -192,53 +205,52 @@ impl Operation {
         self
     }
 
-    /// In a form, members of objects and elements of arrays are named with brackets:
-    /// `address[city]`, `tags[0]`.
+    /// Uses bracket notation for nested form fields: `address[city]`, `tags[0]`.
     pub const fn brackets(mut self) -> Self {
         self.brackets = true;
         self
     }
 
-    /// Parts of a multipart form that are files or state their media type.
+    /// The encoding of form fields, by property.
     pub const fn parts(mut self, parts: &'static [(&'static str, Part)]) -> Self {
         self.parts = parts;
         self
     }
 
-    /// The request body is one attribute and nothing else.
+    /// Sends one attribute as the entire request body.
     pub const fn content(mut self, whole: Whole) -> Self {
         self.content = Some(whole);
         self
     }
 
-    /// The answer is one attribute and nothing else.
+    /// Reads the entire response body into one attribute.
     pub const fn answers(mut self, whole: Whole) -> Self {
         self.answers = Some(whole);
         self
     }
 
-    /// The answer is a list, and the object is its one element that has at each of these properties
-    /// the value of the attribute beside it.
+    /// Selects the object from a list response: the one element whose properties equal the paired
+    /// attributes.
     pub const fn among(mut self, same: &'static [(&'static str, &'static str)]) -> Self {
         self.among = same;
         self
     }
 
-    /// The answer is a map instead of a list. Each entry is read as an element that has its key in the
-    /// property of `among`, and its value in the property `value`; where that is empty, the value is the
-    /// element itself.
+    /// Reads a map response as a list. Each entry becomes an element with its key in the property
+    /// of `among` and its value in the property `value`. If `value` is empty, the entry's value is
+    /// the element.
     pub const fn entries(mut self, value: &'static str) -> Self {
         self.entries = Some(value);
         self
     }
 
-    /// Where the answer to a create tells the id.
+    /// Sets where the create response returns the ID.
     pub const fn told(mut self, told: &'static Told) -> Self {
         self.told = Some(told);
         self
     }
 
-    /// The call goes where the provider's attribute `attribute` says.
+    /// Sends the request to the URL in the provider argument `attribute`.
     pub const fn server(mut self, attribute: &'static str) -> Self {
         self.server = attribute;
         self
@@ -250,37 +262,37 @@ impl Operation {
         self
     }
 
-    /// The list goes on after its first page in this way.
+    /// Sets the pagination of a list.
     pub const fn pages(mut self, paging: &'static Paging) -> Self {
         self.pages = Some(paging);
         self
     }
 
-    /// Other ways to authenticate than for most calls.
+    /// Overrides the provider's security requirements.
     pub const fn signing(mut self, signing: Signing) -> Self {
         self.signing = signing;
         self
     }
 
-    /// These answers, and no others, say that the object does not exist.
+    /// Treats only these responses as "not found".
     pub const fn gone(mut self, answers: &'static [Gone]) -> Self {
         self.gone = answers;
         self
     }
 
-    /// It says which properties change.
+    /// Sends an update mask that lists the changed properties.
     pub const fn mask(mut self, mask: Mask) -> Self {
         self.mask = Some(mask);
         self
     }
 
-    /// It names the version of the object that it is meant for.
+    /// Sends the object's version, for optimistic locking.
     pub const fn if_match(mut self, version: IfMatch) -> Self {
         self.if_match = Some(version);
         self
     }
 
-    /// It has a key in this header, by which the API recognises a repetition.
+    /// Sends an idempotency key in this header, so that the API can recognize a retry.
     pub const fn idempotency_key(mut self, header: &'static str) -> Self {
         self.idempotency_key = header;
         self

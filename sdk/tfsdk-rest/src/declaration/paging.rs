@@ -1,18 +1,17 @@
 //! How a list goes on after its first page.
 
-/// Where the next page of a list is. A parameter called `body:/page/cursor` is no query parameter, but what
-/// the JSON body has at that pointer.
+/// How to request the next page. A parameter such as `body:/page/cursor` is sent at that JSON
+/// pointer in the request body instead of in the query.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Pages {
-    /// The answer has a cursor at the pointer `next`, or in a header (`header:X-Next`), which the query
-    /// parameter takes.
+    /// The query parameter takes a cursor from the previous response.
     Cursor {
         /// The query parameter.
         parameter: &'static str,
-        /// JSON pointer to the cursor in the answer.
+        /// JSON pointer to the cursor, or a header such as `header:X-Next`.
         next: &'static str,
     },
-    /// The query parameter takes what the last element of a page has at the pointer `property`.
+    /// The query parameter takes a property of the previous page's last element.
     Last {
         /// The query parameter.
         parameter: &'static str,
@@ -30,29 +29,39 @@ pub enum Pages {
     Offset {
         /// The query parameter.
         parameter: &'static str,
-        /// The number of the first element of all.
+        /// The offset of the first element.
         first: u64,
     },
-    /// A `Link` header with the relation `next` has its address.
+    /// The next URL is in a `Link` header with `rel="next"`.
     Link,
-    /// The answer has its address at this pointer.
+    /// The next URL is at this JSON pointer in the response.
     Url(&'static str),
-    /// There is none: one answer has all elements, whatever else it says.
+    /// The first response has all elements. Any sign of further pages is ignored.
     Whole,
 }
 
-/// How a list is read to its end.
+/// The pagination of a list operation.
+///
+/// # Examples
+///
+/// ```
+/// use tfsdk_rest::declaration::*;
+///
+/// static LIST: Operation = get("/fridges")
+///     .unwraps("/fridges")
+///     .pages(&cursor("after", "/next_cursor").size("limit", 100));
+/// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Paging {
-    /// Where the next page is.
+    /// How to request the next page.
     pub pages: Pages,
-    /// The query parameter that says how long pages are to be, and the length.
+    /// The page size parameter and its value.
     pub size: Option<(&'static str, u64)>,
-    /// JSON pointer to what is true while there is more; empty for none.
+    /// JSON pointer to a flag that is true while more pages remain; empty for none.
     pub more: &'static str,
     /// JSON pointer to the number of elements on all pages; empty for none.
     pub total: &'static str,
-    /// How many elements are read at most; 0 for all.
+    /// The maximum number of elements to read; 0 for no limit.
     pub most: u64,
 }
 
@@ -66,13 +75,14 @@ const fn new(pages: Pages) -> Paging {
     }
 }
 
-/// The answer has a cursor at the pointer `next`, or in a header (`header:X-Next`), which the query parameter
-/// `parameter` takes.
+/// Cursor pagination. `next` is a JSON pointer to the cursor or a header such as `header:X-Next`,
+/// and `parameter` sends it back.
 pub const fn cursor(parameter: &'static str, next: &'static str) -> Paging {
     new(Pages::Cursor { parameter, next })
 }
 
-/// The query parameter `parameter` takes what the last element has at the pointer `property`.
+/// Keyset pagination. `parameter` takes the value at the JSON pointer `property` of the last
+/// element.
 pub const fn after_last(parameter: &'static str, property: &'static str) -> Paging {
     new(Pages::Last {
         parameter,
@@ -80,50 +90,50 @@ pub const fn after_last(parameter: &'static str, property: &'static str) -> Pagi
     })
 }
 
-/// The query parameter `parameter` takes the number of the page; the first one is `first`.
+/// Page number pagination, starting at `first`.
 pub const fn page_number(parameter: &'static str, first: u64) -> Paging {
     new(Pages::Number { parameter, first })
 }
 
-/// The query parameter `parameter` takes how many elements come before the page.
+/// Offset pagination, starting at 0.
 pub const fn offset(parameter: &'static str) -> Paging {
     offset_from(parameter, 0)
 }
 
-/// The same where the first element has the number `first`.
+/// Offset pagination, starting at `first`.
 pub const fn offset_from(parameter: &'static str, first: u64) -> Paging {
     new(Pages::Offset { parameter, first })
 }
 
-/// A `Link` header has the address of the next page.
+/// Follows the `Link` header to the next page.
 pub const fn link_header() -> Paging {
     new(Pages::Link)
 }
 
-/// The answer has the address of the next page at `pointer`.
+/// Follows the URL at `pointer` in the response to the next page.
 pub const fn next_url(pointer: &'static str) -> Paging {
     new(Pages::Url(pointer))
 }
 
-/// One answer has all elements.
+/// No pagination: one response has all elements.
 pub const fn one_page() -> Paging {
     new(Pages::Whole)
 }
 
 impl Paging {
-    /// Asks for `length` elements a page, by this query parameter.
+    /// Requests `length` elements per page with this query parameter.
     pub const fn size(mut self, parameter: &'static str, length: u64) -> Self {
         self.size = Some((parameter, length));
         self
     }
 
-    /// What the answer has at `pointer` is true while there is more.
+    /// Continues while the response is true at `pointer`.
     pub const fn more(mut self, pointer: &'static str) -> Self {
         self.more = pointer;
         self
     }
 
-    /// The answer has the number of all elements at `pointer`.
+    /// Reads the total number of elements at `pointer`.
     pub const fn total(mut self, pointer: &'static str) -> Self {
         self.total = pointer;
         self

@@ -1,17 +1,17 @@
 //! Parts of paths that the provider block may give for all resources.
 
-/// A part of paths that is given once in the provider block.
+/// A provider argument that supplies a path parameter's default for all resources.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Parameter {
     /// The provider's attribute.
     pub attribute: &'static str,
-    /// The environment variable that stands in for it.
+    /// The environment variable used if the attribute is not set.
     pub environment: &'static str,
     /// Markdown for documentation.
     pub doc: &'static str,
 }
 
-/// A part of paths that is given once in the provider block.
+/// A provider argument that supplies a path parameter's default for all resources.
 pub const fn parameter(attribute: &'static str, environment: &'static str) -> Parameter {
     Parameter {
         attribute,

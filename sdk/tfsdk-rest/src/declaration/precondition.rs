@@ -1,19 +1,18 @@
 //! What a call says of the object that it changes.
 
-/// How a call names the version of the object that it is meant for.
+/// How a request specifies the object version that it applies to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum IfMatch {
-    /// In the header `If-Match`, where a version is known: the `ETag` of the last answer that had the
-    /// object.
+    /// Sends the object's last `ETag` in `If-Match`, if one is known.
     Known,
-    /// The same always; the object is read first if none is known.
+    /// Always sends `If-Match`, reading the object first if no `ETag` is known.
     Needed,
-    /// In the body, as the value that this attribute had when it was read last.
+    /// Sends the last read value of this attribute in the body.
     Field(&'static str),
 }
 
 impl IfMatch {
-    /// Whether it is the `ETag` that names the version.
+    /// Whether the version is an `ETag`.
     pub const fn is_tag(&self) -> bool {
         matches!(self, Self::Known | Self::Needed)
     }

@@ -3,44 +3,59 @@
 use super::{Action, Authentication, Connection, Custom, DataSource, Ephemeral, Resource};
 use super::{Parameter, Server, Signing, Variable};
 
-/// Where the API is. Becomes the attribute `endpoint` of the provider block.
+/// The API's base URL, which becomes the provider argument `endpoint`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Endpoint {
-    /// Used when nothing else is given, with variables in braces; empty when the document names no
-    /// server, and only a path when it does not name the host.
+    /// The default URL, with server variables in braces. It is empty if the document has no server,
+    /// and a path if the document has no host.
     pub default: &'static str,
-    /// The environment variable that stands in for the attribute.
+    /// The environment variable used if the attribute is not set.
     pub environment: &'static str,
 }
 
-/// A provider as it is declared.
+/// A provider: its endpoint, authentication, resources and data sources.
+///
+/// # Examples
+///
+/// ```
+/// use tfsdk_rest::declaration::*;
+///
+/// const ENDPOINT: Endpoint = Endpoint {
+///     default: "https://{region}.kiosk.example/v1",
+///     environment: "KIOSK_ENDPOINT",
+/// };
+/// static PROVIDER: Provider = Provider::new("kiosk", "1.0.0", ENDPOINT)
+///     .address("acme/kiosk")
+///     .variables(&[variable("region", "KIOSK_REGION").otherwise("eu")])
+///     .authentication(&[bearer("token", "KIOSK_TOKEN")]);
+/// ```
 #[derive(Clone, Copy, Debug)]
 pub struct Provider {
     /// The prefix of all type names.
     pub name: &'static str,
     /// The provider's own version.
     pub version: &'static str,
-    /// The source address as configurations write it, for debug mode: `namespace/name`, or with a
-    /// host before it. Terraform and OpenTofu complete a short one with registries of their own.
+    /// The source address for debug mode: `namespace/name` or `host/namespace/name`. Terraform and
+    /// OpenTofu each default to their own registry.
     pub address: &'static str,
     /// Markdown for documentation.
     pub doc: &'static str,
-    /// Where the API is.
+    /// The API's base URL.
     pub endpoint: Endpoint,
-    /// Parts of addresses that are chosen in the provider block.
+    /// Server variables, set in the provider block.
     pub variables: &'static [Variable],
-    /// Parts of paths that the provider block may give for all.
+    /// Path parameters whose defaults can be set in the provider block.
     pub parameters: &'static [Parameter],
-    /// Where some calls go instead.
+    /// Additional servers that some operations use.
     pub servers: &'static [Server],
-    /// Ways to authenticate, in order of preference.
+    /// Authentication schemes, in order of preference.
     pub authentication: &'static [Authentication],
-    /// Which of them go together; empty when each is enough.
+    /// The combinations of schemes to use; empty if any one scheme is enough.
     pub signing: Signing,
-    /// What is said of connections.
+    /// The HTTP client settings.
     pub connection: Option<&'static Connection>,
-    /// Headers of every request. `{version}` stands for the provider's, `{terraform_version}` for
-    /// Terraform's version.
+    /// Headers sent with every request. `{version}` expands to the provider's version and
+    /// `{terraform_version}` to Terraform's.
     pub headers: &'static [(&'static str, &'static str)],
     /// All managed resources.
     pub resources: &'static [&'static Resource],
@@ -50,12 +65,12 @@ pub struct Provider {
     pub actions: &'static [&'static Action],
     /// All ephemeral resources.
     pub ephemeral_resources: &'static [&'static Ephemeral],
-    /// What is written by hand.
+    /// Hand-written resources, data sources and functions.
     pub custom: Option<&'static Custom>,
 }
 
 impl Provider {
-    /// A provider that offers nothing yet.
+    /// Declares a provider without resources.
     pub const fn new(name: &'static str, version: &'static str, endpoint: Endpoint) -> Self {
         Self {
             name,
@@ -90,37 +105,37 @@ impl Provider {
         self
     }
 
-    /// Parts of addresses that are chosen in the provider block.
+    /// Server variables, set in the provider block.
     pub const fn variables(mut self, variables: &'static [Variable]) -> Self {
         self.variables = variables;
         self
     }
 
-    /// Parts of paths that the provider block may give for all.
+    /// Path parameters whose defaults can be set in the provider block.
     pub const fn parameters(mut self, parameters: &'static [Parameter]) -> Self {
         self.parameters = parameters;
         self
     }
 
-    /// Where some calls go instead.
+    /// Additional servers that some operations use.
     pub const fn servers(mut self, servers: &'static [Server]) -> Self {
         self.servers = servers;
         self
     }
 
-    /// Ways to authenticate, in order of preference.
+    /// Authentication schemes, in order of preference.
     pub const fn authentication(mut self, schemes: &'static [Authentication]) -> Self {
         self.authentication = schemes;
         self
     }
 
-    /// Which ways to authenticate go together, in order of preference.
+    /// The combinations of schemes to use, in order of preference.
     pub const fn signing(mut self, signing: Signing) -> Self {
         self.signing = signing;
         self
     }
 
-    /// What is said of connections.
+    /// The HTTP client settings.
     pub const fn connection(mut self, connection: &'static Connection) -> Self {
         self.connection = Some(connection);
         self
@@ -156,7 +171,7 @@ impl Provider {
         self
     }
 
-    /// What is written by hand.
+    /// Hand-written resources, data sources and functions.
     pub const fn custom(mut self, custom: &'static Custom) -> Self {
         self.custom = Some(custom);
         self

@@ -2,31 +2,47 @@
 
 use super::{Attribute, Binding, Hooks, Migration};
 
-/// A managed resource as it is declared.
+/// A managed resource type.
+///
+/// # Examples
+///
+/// ```
+/// use tfsdk_rest::declaration::*;
+///
+/// static ATTRIBUTES: &[Attribute] = &[string("name").required().forces_replacement()];
+/// static BINDING: Binding = Binding::new()
+///     .create(post("/fridges"))
+///     .read(get("/fridges/{name}"))
+///     .delete(delete("/fridges/{name}"));
+/// static FRIDGE: Resource = Resource::new("kiosk_fridge", ATTRIBUTES, &BINDING)
+///     .schema_version(1)
+///     .upgrades(&[(1, &[Migration::Move("title", "name")])]);
+/// ```
 #[derive(Clone, Copy, Debug)]
 pub struct Resource {
     /// The full type name, with the provider's prefix.
     pub type_name: &'static str,
-    /// What a practitioner writes.
+    /// The schema's attributes.
     pub attributes: &'static [Attribute],
     /// How it maps onto the API.
     pub binding: &'static Binding,
     /// The version of the stored state.
     pub schema_version: i64,
-    /// The steps that lead to each version, in ascending order. Other versions need no steps.
+    /// State upgrade steps by target version, in ascending order. Versions without steps are
+    /// omitted.
     pub upgrades: &'static [(i64, &'static [Migration])],
     /// Former type names, from which a `moved` block may come.
     pub moved_from: &'static [&'static str],
     /// Markdown for documentation.
     pub doc: &'static str,
-    /// What to use instead; empty when not deprecated.
+    /// The deprecation message; empty if not deprecated.
     pub deprecated: &'static str,
-    /// Code of the author's own.
+    /// The hooks.
     pub hooks: Option<&'static Hooks>,
 }
 
 impl Resource {
-    /// A resource of version 0.
+    /// Declares a resource with schema version 0.
     pub const fn new(
         type_name: &'static str,
         attributes: &'static [Attribute],
@@ -51,13 +67,13 @@ impl Resource {
         self
     }
 
-    /// Deprecated, and what to use instead.
+    /// Sets the deprecation message, which should name the alternative.
     pub const fn deprecated(mut self, instead: &'static str) -> Self {
         self.deprecated = instead;
         self
     }
 
-    /// Code of the author's own.
+    /// The hooks.
     pub const fn hooks(mut self, hooks: &'static Hooks) -> Self {
         self.hooks = Some(hooks);
         self
@@ -69,7 +85,7 @@ impl Resource {
         self
     }
 
-    /// The steps that lead to each version, in ascending order.
+    /// State upgrade steps by target version, in ascending order.
     pub const fn upgrades(mut self, upgrades: &'static [(i64, &'static [Migration])]) -> Self {
         self.upgrades = upgrades;
         self

@@ -2,17 +2,16 @@
 
 use super::Operation;
 
-/// The object is looked for in a list.
+/// A lookup that finds a data source's object in a list.
 #[derive(Clone, Copy, Debug)]
 pub struct Search {
     /// Lists the objects.
     pub list: Operation,
-    /// The arguments of which one is given, besides those that address the object.
+    /// The arguments to search by, of which one is set instead of the object's identifier.
     pub by: &'static [&'static str],
 }
 
-/// The object is the only element of `list` with the same value as the argument of `by` that is
-/// given.
+/// Finds the only element of `list` that matches the configured argument from `by`.
 pub const fn search(list: Operation, by: &'static [&'static str]) -> Search {
     Search { list, by }
 }

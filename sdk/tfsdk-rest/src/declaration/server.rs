@@ -1,21 +1,21 @@
 //! Where calls go: variables of addresses, and further addresses beside the provider's `endpoint`.
 
-/// A part of addresses that is chosen in the provider block: `{region}`.
+/// A server URL variable, such as `{region}`, that is set in the provider block.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Variable {
     /// The provider's attribute, which is also the name in braces.
     pub attribute: &'static str,
-    /// The environment variable that stands in for it.
+    /// The environment variable used if the attribute is not set.
     pub environment: &'static str,
-    /// The value when nothing is given; `None` for one that must be given.
+    /// The default value; `None` if the variable is required.
     pub default: Option<&'static str>,
-    /// The values that are possible; empty for any.
+    /// The allowed values; empty for any.
     pub values: &'static [&'static str],
     /// Markdown for documentation.
     pub doc: &'static str,
 }
 
-/// A part of addresses that must be given.
+/// Declares a required server variable.
 pub const fn variable(attribute: &'static str, environment: &'static str) -> Variable {
     Variable {
         attribute,
@@ -27,13 +27,13 @@ pub const fn variable(attribute: &'static str, environment: &'static str) -> Var
 }
 
 impl Variable {
-    /// The value when nothing is given.
+    /// Sets the default value.
     pub const fn otherwise(mut self, default: &'static str) -> Self {
         self.default = Some(default);
         self
     }
 
-    /// The values that are possible.
+    /// Sets the allowed values.
     pub const fn among(mut self, values: &'static [&'static str]) -> Self {
         self.values = values;
         self
@@ -46,18 +46,18 @@ impl Variable {
     }
 }
 
-/// An address that only some calls go to.
+/// An additional server that some operations use.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Server {
     /// The provider's attribute that overrides it.
     pub attribute: &'static str,
-    /// The environment variable that stands in for the attribute.
+    /// The environment variable used if the attribute is not set.
     pub environment: &'static str,
-    /// The address, or a path on the host of `endpoint`.
+    /// The default URL, or a path on the host of `endpoint`.
     pub default: &'static str,
 }
 
-/// An address, or a path on the host of `endpoint`, that only some calls go to.
+/// Declares an additional server. `default` is a URL or a path on the host of `endpoint`.
 pub const fn server(
     attribute: &'static str,
     environment: &'static str,

@@ -2,29 +2,30 @@
 
 use super::Operation;
 
-/// With which calls another one goes.
+/// When an additional request is sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum When {
-    /// After the object was made.
+    /// After a create.
     Create,
-    /// After the object was changed.
+    /// After an update.
     Update,
-    /// After both.
+    /// After a create or an update.
     Either,
     /// Before the object is deleted.
     BeforeDelete,
-    /// After it was deleted.
+    /// After the object is deleted.
     Delete,
 }
 
-/// A call that sets what the main ones do not take. It is made when one of the attributes in its body
-/// is configured (after a create) or changes (after an update); always, when its body has none, and with
-/// each deletion.
+/// An additional request for settings that the main operations do not accept.
+///
+/// It is sent if an attribute in its body is configured (create) or changed (update). It is always
+/// sent if its body has no attributes, and on every delete.
 #[derive(Clone, Copy, Debug)]
 pub struct Then {
-    /// When.
+    /// When the request is sent.
     pub when: When,
-    /// The call.
+    /// The API operation.
     pub operation: Operation,
 }
 
@@ -52,7 +53,7 @@ pub const fn after_either(operation: Operation) -> Then {
     }
 }
 
-/// Goes before a deletion.
+/// Precedes a deletion.
 pub const fn before_delete(operation: Operation) -> Then {
     Then {
         when: When::BeforeDelete,

@@ -1,9 +1,9 @@
 //! How changes are told to the API.
 
-/// What is sent for an attribute that was removed from the configuration.
+/// The value to send for an attribute that was removed from the configuration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Clear {
-    /// In a partial body an empty list, or else null; nothing in a full one.
+    /// In a partial body, an empty list for lists and otherwise null. Omitted from a full body.
     ByBody,
     /// Null.
     Null,
@@ -15,13 +15,13 @@ pub enum Clear {
     Omit,
 }
 
-/// Where an update says which properties it changes.
+/// Where an update sends its mask, the list of changed properties.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Mask {
-    /// In this parameter of the query, with commas between them.
+    /// In this query parameter, comma-separated.
     Joined(&'static str),
-    /// In this parameter of the query, once for each.
+    /// In this query parameter, repeated for each property.
     Repeated(&'static str),
-    /// In this property of the body, beside what is around the object, with commas between them.
+    /// In this top-level body property, comma-separated.
     Body(&'static str),
 }

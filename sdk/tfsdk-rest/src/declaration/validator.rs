@@ -2,16 +2,17 @@
 
 use super::Form;
 
-/// One check. Bounds are inclusive; numbers are digits, so that they stay exact.
+/// A constraint on a configured value. Bounds are inclusive unless noted, and numbers are written
+/// as strings to stay exact.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Validator {
-    /// At least so many characters.
+    /// The minimum length in characters.
     LengthAtLeast(u64),
-    /// At most so many characters.
+    /// The maximum length in characters.
     LengthAtMost(u64),
-    /// Matches an ECMA-262 pattern somewhere, as JSON Schema says.
+    /// Matches an unanchored ECMA-262 pattern, as in JSON Schema.
     Pattern(&'static str),
-    /// One of these texts (or numbers, in digits).
+    /// One of these strings or numbers.
     OneOf(&'static [&'static str]),
     /// Not smaller than this.
     AtLeast(&'static str),
@@ -19,31 +20,31 @@ pub enum Validator {
     AtMost(&'static str),
     /// A multiple of this.
     MultipleOf(&'static str),
-    /// At least so many elements.
+    /// The minimum number of elements.
     SizeAtLeast(u64),
-    /// At most so many elements.
+    /// The maximum number of elements.
     SizeAtMost(u64),
-    /// No two elements alike.
+    /// No duplicate elements.
     Unique,
-    /// Given only where the neighbour of this name has one of these values.
+    /// Allowed only if the named sibling attribute has one of these values.
     OnlyWith(&'static str, &'static [&'static str]),
-    /// Given wherever the neighbour of this name has one of these values.
+    /// Required if the named sibling attribute has one of these values.
     NeededWith(&'static str, &'static [&'static str]),
     /// Greater than this, and not equal to it.
     GreaterThan(&'static str),
     /// Smaller than this, and not equal to it.
     LessThan(&'static str),
-    /// Of this form.
+    /// Valid in this format.
     Form(Form),
     /// The keys of a map pass this check.
     Keys(&'static Validator),
-    /// Only together with all of these attributes beside it.
+    /// Requires all of these sibling attributes.
     Requires(&'static [&'static str]),
-    /// Not together with any of these attributes beside it.
+    /// Conflicts with each of these sibling attributes.
     ConflictsWith(&'static [&'static str]),
-    /// It, or at least one of these attributes beside it, is given.
+    /// At least one of this attribute and these siblings must be set.
     AtLeastOneOf(&'static [&'static str]),
-    /// It, or one of these attributes beside it, is given, and no two of them.
+    /// Exactly one of this attribute and these siblings must be set.
     ExactlyOneOf(&'static [&'static str]),
 }
 
@@ -92,17 +93,17 @@ pub const fn size_at_most(elements: u64) -> Validator {
     Validator::SizeAtMost(elements)
 }
 
-/// No two elements alike.
+/// No duplicate elements.
 pub const fn unique() -> Validator {
     Validator::Unique
 }
 
-/// Given only where the neighbour `name` has one of `values`.
+/// Allowed only if the sibling attribute `name` has one of `values`.
 pub const fn only_with(name: &'static str, values: &'static [&'static str]) -> Validator {
     Validator::OnlyWith(name, values)
 }
 
-/// Given wherever the neighbour `name` has one of `values`.
+/// Required if the sibling attribute `name` has one of `values`.
 pub const fn needed_with(name: &'static str, values: &'static [&'static str]) -> Validator {
     Validator::NeededWith(name, values)
 }
@@ -117,7 +118,7 @@ pub const fn less_than(bound: &'static str) -> Validator {
     Validator::LessThan(bound)
 }
 
-/// Of the form `form`.
+/// Valid in the format `form`.
 pub const fn form(form: Form) -> Validator {
     Validator::Form(form)
 }

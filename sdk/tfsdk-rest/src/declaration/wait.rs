@@ -2,56 +2,74 @@
 
 use std::time::Duration;
 
-/// A part of an object's life that may take its time.
+/// A lifecycle operation that can have a wait or timeout.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Step {
-    /// It is made.
+    /// Creating the object.
     Create,
-    /// It is read.
+    /// Reading the object.
     Read,
-    /// It is changed.
+    /// Updating the object.
     Update,
-    /// It is deleted.
+    /// Deleting the object.
     Delete,
 }
 
-/// What tells whether it is done.
+/// The source that a wait polls.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Sign {
     /// An attribute of the object itself. A deleted object is done when it is gone.
     Attribute(&'static str),
     /// The object is not found any more.
     Gone,
-    /// The operation whose address is in this header of the answer.
+    /// The asynchronous operation whose URL is in this response header.
     Header(&'static str),
-    /// The operation whose address is at this place of the answer: `operation`, `links.actions.*.href`.
+    /// The asynchronous operation whose URL is at this response path, such as
+    /// `links.actions.*.href`.
     Answer(&'static str),
-    /// The operation at this path, whose `{parameters}` are places of the answer or attributes.
+    /// The asynchronous operation at this path, whose `{parameters}` are response properties or
+    /// attributes.
     Path(&'static str),
 }
 
-/// What is waited for. Places in answers are names with dots between them; `*` is every element.
+/// A condition to poll for after a request. Response paths are dotted names, and `*` matches every
+/// element.
+///
+/// # Examples
+///
+/// ```
+/// use tfsdk_rest::declaration::*;
+///
+/// static WAITS: &[Wait] = &[
+///     status("state").done(&["ready"]).fail(&["failed"]),
+///     until_gone(),
+/// ];
+/// static BINDING: Binding = Binding::new()
+///     .waits(WAITS)
+///     .timeouts(&[(Step::Create, 600)]);
+/// ```
 #[derive(Clone, Copy, Debug)]
 pub struct Wait {
-    /// Where to look.
+    /// The source to poll.
     pub sign: Sign,
-    /// After what.
+    /// The steps after which to wait.
     pub after: &'static [Step],
-    /// Where an operation has its state; empty if its status code says it: 202 is not done.
+    /// The path of the operation's status. If empty, the wait continues while the HTTP status is
+    /// 202.
     pub field: &'static str,
-    /// States in which it is done.
+    /// Status values that mean success.
     pub done: &'static [&'static str],
-    /// States in which it has failed.
+    /// Status values that mean failure.
     pub fail: &'static [&'static str],
-    /// Where the reason of a failure is: an attribute, or a place in the operation.
+    /// The attribute, or path in the operation, that holds the failure message.
     pub message: &'static str,
-    /// The place of an operation that has a value only when it has failed.
+    /// The path in the operation that is set only on failure.
     pub error: &'static str,
-    /// The place of an operation that is done where the object is, or its address.
+    /// The path of the object, or of its URL, in the completed operation.
     pub result: &'static str,
-    /// The pause between two questions; growing pauses where there is none.
+    /// The polling interval; `None` for increasing intervals.
     pub every: Option<Duration>,
-    /// The pause before the first question.
+    /// The delay before the first poll.
     pub delay: Duration,
 }
 
@@ -70,27 +88,28 @@ const fn new(sign: Sign, after: &'static [Step]) -> Wait {
     }
 }
 
-/// Until the object's `attribute` has one of some values, after a create and an update.
+/// Polls the object's `attribute` after a create or update, until it has a [`done`](Wait::done)
+/// value.
 pub const fn status(attribute: &'static str) -> Wait {
     new(Sign::Attribute(attribute), &[Step::Create, Step::Update])
 }
 
-/// Until a deleted object is gone.
+/// Polls a deleted object until it is not found.
 pub const fn until_gone() -> Wait {
     new(Sign::Gone, &[Step::Delete])
 }
 
-/// Until the operation is done whose address is in a header of the answer.
+/// Polls the asynchronous operation whose URL is in the response header `name`.
 pub const fn operation_in_header(name: &'static str) -> Wait {
     new(Sign::Header(name), TRACKED)
 }
 
-/// Until the operation is done whose address is at a place of the answer.
+/// Polls the asynchronous operation whose URL is at the response path `place`.
 pub const fn operation_in_answer(place: &'static str) -> Wait {
     new(Sign::Answer(place), TRACKED)
 }
 
-/// Until the operation at `path` is done.
+/// Polls the asynchronous operation at `path`.
 pub const fn operation_at(path: &'static str) -> Wait {
     new(Sign::Path(path), TRACKED)
 }
@@ -98,55 +117,55 @@ pub const fn operation_at(path: &'static str) -> Wait {
 const TRACKED: &[Step] = &[Step::Create, Step::Update, Step::Delete];
 
 impl Wait {
-    /// After what it is waited for.
+    /// The steps after which to wait.
     pub const fn after(mut self, steps: &'static [Step]) -> Self {
         self.after = steps;
         self
     }
 
-    /// Where an operation has its state.
+    /// The path of the operation's status.
     pub const fn field(mut self, place: &'static str) -> Self {
         self.field = place;
         self
     }
 
-    /// States in which it is done.
+    /// Status values that mean success.
     pub const fn done(mut self, states: &'static [&'static str]) -> Self {
         self.done = states;
         self
     }
 
-    /// States in which it has failed.
+    /// Status values that mean failure.
     pub const fn fail(mut self, states: &'static [&'static str]) -> Self {
         self.fail = states;
         self
     }
 
-    /// Where the reason of a failure is.
+    /// The attribute, or path in the operation, that holds the failure message.
     pub const fn message(mut self, place: &'static str) -> Self {
         self.message = place;
         self
     }
 
-    /// The place of an operation that has a value only when it has failed.
+    /// The path in the operation that is set only on failure.
     pub const fn error(mut self, place: &'static str) -> Self {
         self.error = place;
         self
     }
 
-    /// The place of an operation that is done where the object is, or its address.
+    /// The path of the object, or of its URL, in the completed operation.
     pub const fn result(mut self, place: &'static str) -> Self {
         self.result = place;
         self
     }
 
-    /// The pause between two questions, in milliseconds.
+    /// The polling interval in milliseconds.
     pub const fn every(mut self, milliseconds: u64) -> Self {
         self.every = Some(Duration::from_millis(milliseconds));
         self
     }
 
-    /// The pause before the first question, in milliseconds.
+    /// The delay before the first poll, in milliseconds.
     pub const fn delay(mut self, milliseconds: u64) -> Self {
         self.delay = Duration::from_millis(milliseconds);
         self
@@ -163,17 +182,17 @@ impl Wait {
     }
 }
 
-/// An API whose servers do not agree at once.
+/// Settings for an eventually consistent API.
 #[derive(Clone, Copy, Debug)]
 pub struct Consistency {
-    /// How long a new object may not be found.
+    /// How long to retry reading a new object that is not found.
     pub read_retry: Duration,
-    /// How many reads in a row have to be alike after a change.
+    /// The number of consecutive identical reads required after a write.
     pub alike: u32,
 }
 
 impl Consistency {
-    /// A new object may not be found for so many milliseconds.
+    /// Retries reading a new object that is not found, for up to `milliseconds`.
     pub const fn read_retry(milliseconds: u64) -> Self {
         Self {
             read_retry: Duration::from_millis(milliseconds),
@@ -181,7 +200,7 @@ impl Consistency {
         }
     }
 
-    /// So many reads in a row have to be alike after a change.
+    /// Requires `count` consecutive identical reads after a write.
     pub const fn alike(mut self, count: u32) -> Self {
         self.alike = count;
         self

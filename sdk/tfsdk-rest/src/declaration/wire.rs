@@ -3,14 +3,14 @@
 /// The API's name of a property, or a JSON pointer (starting with `/`) to it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Wire {
-    /// Of requests and responses alike; empty when it is the attribute's name.
+    /// The same property in requests and responses; empty for the attribute's name.
     Same(&'static str),
-    /// Of responses, and of requests. Behind a reference, so that attributes stay small.
+    /// The response property and the request property, behind a reference to keep attributes small.
     Different(&'static [&'static str; 2]),
 }
 
 impl Wire {
-    /// Where responses have it.
+    /// The property in responses.
     pub const fn in_response(&self) -> &'static str {
         match self {
             Self::Same(place) => place,

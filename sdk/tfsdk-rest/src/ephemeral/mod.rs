@@ -26,14 +26,14 @@ use tfsdk::schema::{AttributeKind, Schema};
 use tfsdk::value::json::Json;
 use tfsdk::{Context, Diagnostics, Value};
 
-/// One kind of ephemeral resource, as declared.
+/// An ephemeral resource type backed by a declaration.
 #[derive(Clone, Copy, Debug)]
 pub struct RestEphemeralType {
     declaration: &'static declaration::Ephemeral,
 }
 
 impl RestEphemeralType {
-    /// The kind that `declaration` describes.
+    /// Creates the type that `declaration` describes.
     pub fn new(declaration: &'static declaration::Ephemeral) -> Self {
         Self { declaration }
     }
@@ -68,7 +68,7 @@ fn unplanned(attribute: &mut tfsdk::schema::Attribute) {
     }
 }
 
-/// Opens, renews and closes what one kind of ephemeral resource stands for.
+/// Opens, renews and closes a declared ephemeral resource.
 #[derive(Clone, Debug)]
 pub struct RestEphemeral {
     declaration: &'static declaration::Ephemeral,
@@ -98,7 +98,8 @@ impl EphemeralResource for RestEphemeral {
     }
 }
 
-const LEFT: &str = "It may still be open at the API: close it there if it does not end by itself.";
+const LEFT: &str = "The ephemeral resource may still be open. Close it through the API unless it \
+                    expires automatically.";
 
 impl RestEphemeral {
     fn report(&self, what: &str, failure: Failure, diagnostics: &mut Diagnostics) {
@@ -113,7 +114,10 @@ impl RestEphemeral {
     ) -> Result<Exchange<'a>, Failure> {
         let declaration = self.declaration;
         let client = self.client.as_deref().ok_or_else(|| {
-            Failure::new("The provider has not been configured, so its API cannot be called.")
+            Failure::new(
+                "The provider is not configured, so it cannot call the API. Check the provider \
+                 block.",
+            )
         })?;
         Ok(Exchange::new(
             client,
@@ -160,10 +164,10 @@ impl RestEphemeral {
         {
             let call = &accepted.call;
             response.diagnostics.warning(
-                format!("{} has ended already", declaration.type_name),
+                format!("{} has already expired", declaration.type_name),
                 format!(
-                    "The answer to {call} tells an end that is in the past. Check the clock of this \
-                     machine, and how long the API lets it last."
+                    "{call} returned an expiry time in the past. Check this machine's clock and \
+                     the lifetime that the API grants."
                 ),
             );
         }
@@ -178,9 +182,9 @@ impl RestEphemeral {
             return fault;
         }
         match self.give_back(context, known).await {
-            Ok(()) => fault.and("What had been opened was closed again."),
+            Ok(()) => fault.and("The provider closed the ephemeral resource again."),
             Err(_) => fault
-                .and("It was opened and could not be closed again.")
+                .and("The provider opened the ephemeral resource but could not close it.")
                 .and(LEFT),
         }
     }
@@ -198,7 +202,7 @@ impl RestEphemeral {
         let exchange = self.exchange(request.context, &known)?;
         let accepted = match call(&exchange, renew, &known).await? {
             Reply::Gone(failure) => {
-                return Err(failure.and("It has ended at the API: run Terraform again."));
+                return Err(failure.and("The ephemeral resource has expired. Run Terraform again."));
             }
             reply => reply.accepted()?,
         };
@@ -266,7 +270,8 @@ fn object(
             }
             Some(other) => {
                 return Err(Failure::new(format!(
-                    "The answer to {} should hold an object, but has {} there.",
+                    "The response to {} should contain an object, but has {}. Report this to the \
+                     provider's maintainer.",
                     accepted.call,
                     other.noun()
                 )));
@@ -278,7 +283,7 @@ fn object(
 
 fn empty(accepted: &Accepted) -> Failure {
     Failure::new(format!(
-        "{} was answered without any object.",
+        "{} returned no object. Report this to the provider's maintainer.",
         accepted.call
     ))
 }

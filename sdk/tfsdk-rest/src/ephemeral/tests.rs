@@ -112,13 +112,19 @@ async fn what_cannot_be_used_is_closed_again() {
     let opened = open(session(&mock).await.as_ref()).await;
     let said = text(&opened.diagnostics);
     assert!(said.starts_with("Cannot open kiosk_session"), "{said}");
-    assert!(said.contains("was closed again"), "{said}");
+    assert!(
+        said.contains("closed the ephemeral resource again"),
+        "{said}"
+    );
     assert_eq!(mock.lines()[1], "DELETE /sessions/7");
 
     let mock = Mock::start(|_| answer(200, "")).await;
     let opened = open(session(&mock).await.as_ref()).await;
     let said = text(&opened.diagnostics);
-    assert!(said.contains("It may still be open at the API"), "{said}");
+    assert!(
+        said.contains("The ephemeral resource may still be open"),
+        "{said}"
+    );
 }
 
 #[tokio::test]

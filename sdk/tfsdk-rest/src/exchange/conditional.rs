@@ -66,9 +66,9 @@ pub(super) fn not_the_version(failure: Failure, request: &Request, answer: &Answ
         (false, _) => failure,
         (true, false) => failure.and(tag::CHANGED),
         (true, true) => failure.and(
-            "The object has changed since Terraform read it last. That may have been this very call, \
-             whose first attempt was not answered, or somebody else. Plan again to see what it is \
-             like now, then apply.",
+            "The object has changed since Terraform last read it, either by an earlier attempt \
+             of this request or outside Terraform. Plan again to see its current state, then \
+             apply.",
         ),
     }
 }

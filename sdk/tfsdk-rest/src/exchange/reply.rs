@@ -51,7 +51,7 @@ impl Reply {
     pub(crate) fn done(self) -> Result<Accepted, Failure> {
         match self {
             Self::Refused(failure, Refusal::Fault) => {
-                Err(failure.and("The API may have carried it out all the same."))
+                Err(failure.and("The API may still have applied the request."))
             }
             reply => reply.accepted(),
         }
@@ -64,7 +64,8 @@ impl Reply {
     pub(crate) fn carried_out(self) -> Result<Accepted, Failure> {
         match self {
             Self::Refused(failure, Refusal::Fault) => Err(failure.and(
-                "The API may have carried it out all the same; the next plan shows what it has.",
+                "The API may still have applied the request. The next plan shows the object's \
+                 current state.",
             )),
             reply => reply.accepted(),
         }

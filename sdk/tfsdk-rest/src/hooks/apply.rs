@@ -101,8 +101,8 @@ pub(crate) fn request(
     let mut body = body.and_then(|bytes| Json::parse_bytes(bytes).ok());
     if body.is_none() && request.body.is_some() && !encode.is_empty() {
         return Err(Failure::new(
-            "The provider's hooks encode values of bodies in JSON, and this call has another one. \
-             This is a mistake in the provider.",
+            "The provider's `encode` hooks require a JSON body, but this request's body is not \
+             JSON. Report this to the provider's maintainer.",
         ));
     }
     if let Some(body) = &mut body {
@@ -153,8 +153,8 @@ pub(crate) fn deleted(resource: &Resource, known: Known<'_>, diagnostics: &mut D
     let hook = resource.hooks.and_then(|hooks| hooks.after_delete);
     if let Some(Err(why)) = hook.map(|hook| hook(known)) {
         diagnostics.warning(
-            "The object is deleted, but not all that follows was done",
-            format!("The provider's hook `after_delete` says: {why}"),
+            "Object deleted, but cleanup failed",
+            format!("The provider's hook `after_delete` failed: {why}"),
         );
     }
 }
@@ -202,6 +202,6 @@ fn told(place: &str, attribute: Option<&str>, outcome: Outcome) -> Result<(), Fa
             Some(name) => format!("{place}.{name}"),
             None => place.to_owned(),
         };
-        Failure::new(format!("The provider's hook `{place}` stopped this: {why}"))
+        Failure::new(format!("The provider's hook `{place}` failed: {why}"))
     })
 }

@@ -5,8 +5,8 @@ use tfsdk::Value;
 use tfsdk::model::{FromValue, IntoValue, Maybe};
 use tfsdk::value::ValueError;
 
-/// Names an attribute and says what it holds. `gen provider` writes one for each attribute of a resource
-/// that has hooks.
+/// A typed attribute path. `gen provider` generates one for each attribute of a resource that has
+/// hooks.
 #[derive(Debug)]
 pub struct Key<T> {
     /// Names with dots between them, from the object that has the first.
@@ -45,12 +45,12 @@ impl<'a> Object<'a> {
         Self(value)
     }
 
-    /// Whether there is no such object: no prior state of what is being made, for one.
+    /// Whether the object is null, as the prior state is during a create.
     pub fn is_null(self) -> bool {
         self.0.is_null()
     }
 
-    /// The value of an attribute. Unknown is also what is not wholly known.
+    /// The value of an attribute. A partly unknown value is returned as unknown.
     pub fn get<T: FromValue>(self, key: Key<T>) -> Maybe<T> {
         let mut value = self.0;
         for name in key.names() {
@@ -100,15 +100,15 @@ impl IntoValue for Nested {
     }
 }
 
-/// What is known of an object while a call is made for it. Objects are null where there are none.
+/// The configuration, plan and prior state for a request. Each is null if it does not apply.
 #[derive(Clone, Copy, Debug)]
 pub struct Known<'a> {
-    /// The configuration, the only place where write-only values are. Of a data source or a list: its
+    /// The configuration, which alone contains write-only values. For a data source or list, its
     /// arguments.
     pub config: Object<'a>,
-    /// What the object is to be.
+    /// The planned state.
     pub plan: Object<'a>,
-    /// What it was.
+    /// The prior state.
     pub prior: Object<'a>,
 }
 

@@ -42,28 +42,27 @@ impl Outgoing {
         }
     }
 
-    /// The call as the API's document writes it: `POST /pets/{petId}/start`.
+    /// The method and path template, such as `POST /pets/{petId}/start`.
     pub fn call(&self) -> &str {
         &self.call
     }
 
-    /// The body with all that is around the object in it; `None` where there is none, or another one than
-    /// JSON.
+    /// The whole body, including any envelope. `None` if there is no body or it is not JSON.
     pub fn body(&mut self) -> Option<&mut Json> {
         self.body.as_mut()
     }
 
-    /// Sends this body instead.
+    /// Replaces the body.
     pub fn set_body(&mut self, body: Json) {
         self.body = Some(body);
     }
 
-    /// Has `value` in the query, in the place of what has that name there.
+    /// Sets a query parameter, replacing an existing value.
     pub fn query(&mut self, name: &str, value: &str) {
         self.query.push((name.to_owned(), value.to_owned()));
     }
 
-    /// Has `value` in a header, in the place of what is there.
+    /// Sets a header, replacing an existing value.
     pub fn header(&mut self, name: &str, value: &str) {
         self.headers.push((name.to_owned(), value.to_owned()));
     }
@@ -82,8 +81,8 @@ impl Outgoing {
             let Some((header, value)) = header.zip(HeaderValue::try_from(value.as_str()).ok())
             else {
                 return Err(Failure::new(format!(
-                    "A hook of the provider has set the header {name:?}, whose name or value is not \
-                     possible. This is a mistake in the provider."
+                    "A provider hook set the header {name:?}, whose name or value is not \
+                     allowed. Report this to the provider's maintainer."
                 )));
             };
             request.headers.retain(|(known, _)| *known != header);

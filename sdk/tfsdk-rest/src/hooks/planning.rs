@@ -5,19 +5,19 @@ use tfsdk::model::IntoValue;
 use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
 use tfsdk::{AttributePath, Value};
 
-/// What is planned.
+/// The planned action.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Change {
-    /// The object is made.
+    /// The object is created.
     Create,
-    /// It is changed, or stays as it is.
+    /// The object is updated or unchanged.
     Update,
-    /// It is destroyed; its plan is null and stays so.
+    /// The object is destroyed. The plan is null and cannot be changed.
     Destroy,
 }
 
-/// A plan that may still be changed. Terraform holds the provider to it: what is configured stays, and
-/// the same plan must come out again before it is applied.
+/// A plan that a hook can modify. Terraform requires configured values to stay unchanged, and the
+/// same result when it plans again during apply.
 #[derive(Debug)]
 pub struct Planning<'a> {
     config: &'a Value,
@@ -37,7 +37,7 @@ impl<'a> Planning<'a> {
         }
     }
 
-    /// What is planned.
+    /// The planned action.
     pub fn change(&self) -> Change {
         match (self.prior.is_null(), self.response.plan.is_null()) {
             (_, true) => Change::Destroy,
@@ -51,32 +51,32 @@ impl<'a> Planning<'a> {
         Object::new(self.config)
     }
 
-    /// The state before; null when the object is to be made.
+    /// The prior state; null when the object is to be created.
     pub fn prior(&self) -> Object<'a> {
         Object::new(self.prior)
     }
 
-    /// The plan as it stands; null when the object is to be destroyed.
+    /// The current plan; null when the object is to be destroyed.
     pub fn plan(&self) -> Object<'_> {
         Object::new(&self.response.plan)
     }
 
-    /// Plans `value` for an attribute that the configuration leaves open.
+    /// Plans `value` for an attribute that is not configured.
     pub fn set<T: IntoValue>(&mut self, key: Key<T>, value: impl Into<T>) {
         self.put(key, value.into().into_value());
     }
 
-    /// Plans no value for an attribute that the configuration leaves open.
+    /// Plans null for an attribute that is not configured.
     pub fn clear<T>(&mut self, key: Key<T>) {
         self.put(key, Value::Null);
     }
 
-    /// Leaves an attribute to the API: it is "known after apply".
+    /// Marks an attribute as unknown ("known after apply").
     pub fn leave_open<T>(&mut self, key: Key<T>) {
         self.put(key, Value::unknown());
     }
 
-    /// Has the object replaced for the change of an attribute.
+    /// Marks a change to the attribute as requiring replacement.
     pub fn replace<T>(&mut self, key: Key<T>) {
         let path = key
             .names()
@@ -84,7 +84,7 @@ impl<'a> Planning<'a> {
         self.response.requires_replace.push(path);
     }
 
-    /// Tells the practitioner something that stops nothing. It must hold no secret.
+    /// Adds a warning. It must not contain secrets.
     pub fn warn(&mut self, summary: &str, detail: &str) {
         self.response.diagnostics.warning(summary, detail);
     }

@@ -183,7 +183,7 @@ async fn hooks_step_in_at_every_call() {
     let deleted = front.delete(&state).await;
     assert!(!deleted.has_errors());
     assert!(
-        text(&deleted).ends_with("hook `after_delete` says: the cup is dirty"),
+        text(&deleted).ends_with("hook `after_delete` failed: the cup is dirty"),
         "{deleted:?}"
     );
     let lines = mock.lines();
@@ -252,7 +252,7 @@ async fn a_hook_that_says_no_stops_the_call() {
     let made = front.create(&[("name", "Mud".into())]).await;
     let said = text(&made.diagnostics);
     assert!(
-        said.contains("hook `before_create` stopped this: mud is no drink"),
+        said.contains("hook `before_create` failed: mud is no drink"),
         "{said}"
     );
     assert!(mock.lines().is_empty());
@@ -268,7 +268,7 @@ async fn a_hook_that_says_no_stops_the_call() {
     let read = front.read(&state).await;
     let said = text(&read.diagnostics);
     assert!(
-        said.contains("hook `after_read` stopped this: it has no title"),
+        said.contains("hook `after_read` failed: it has no title"),
         "{said}"
     );
     assert_eq!(read.state.as_ref(), Some(&state), "nothing is lost");

@@ -137,7 +137,7 @@ async fn mistakes_are_said_at_once() {
         config: &wrong,
     };
     let diagnostics = RestProvider::new(&PROVIDER).validate(request).await;
-    assert!(text(&diagnostics).contains("not an absolute address"));
+    assert!(text(&diagnostics).contains("not an absolute URL"));
 }
 
 #[tokio::test]

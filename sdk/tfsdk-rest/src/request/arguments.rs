@@ -61,15 +61,16 @@ pub(super) fn path_value(parameter: &str, source: Source<'_>) -> Result<String, 
     let name = parameter_attribute(parameter, source.attributes, source.path_parameters)
         .ok_or_else(|| {
             Failure::new(format!(
-                "No attribute stands for `{{{parameter}}}` in the API's path. This is a mistake in \
-                 the provider: its mapping must name the attribute."
+                "No attribute is mapped to the path parameter `{{{parameter}}}`. Report this to \
+                 the provider's maintainer."
             ))
         })?;
     look_up(source.arguments, name)
         .and_then(argument)
         .ok_or_else(|| {
             Failure::new(format!(
-                "The value of `{name}`, which is part of the API's path, is missing."
+                "The value of `{name}`, which is part of the request path, is missing. Set it, \
+                 or import the object again if the state lacks it."
             ))
         })
 }
@@ -98,7 +99,7 @@ pub(super) fn headers(
         };
         let name = header.parse().map_err(|_| {
             Failure::new(format!(
-                "{header:?} is not a possible name of a header. This is a mistake in the provider."
+                "{header:?} is not a valid header name. Report this to the provider's maintainer."
             ))
         })?;
         let value = HeaderValue::from_bytes(text.as_bytes()).map_err(|_| {
@@ -150,7 +151,8 @@ fn value(given: &Argument, source: Source<'_>) -> Result<Option<(Json, Option<St
         // A member of an object.
         None => argument(value).map(Json::from).ok_or_else(|| {
             Failure::new(format!(
-                "`{name}` cannot be sent in a query or header: only text, numbers and booleans can."
+                "`{name}` cannot be sent in a query or header: only strings, numbers and \
+                 booleans can."
             ))
         }),
     };

@@ -132,12 +132,12 @@ pub(super) fn json(kind: &Kind, value: &Value, phase: Phase) -> Result<Json, Str
             members.collect::<Result<Json, String>>()
         }
         (Kind::Object(attributes), value @ Value::Object(_)) => {
-            object(attributes, value, phase).map_err(|failure| format!("is wrong: {failure}"))
+            object(attributes, value, phase).map_err(|failure| format!("is invalid: {failure}"))
         }
         (_, Value::String(text)) => Ok(Json::String(text.clone())),
         (_, Value::Number(number)) => Ok(Json::Number(number.clone())),
         (_, Value::Bool(value)) => Ok(Json::Bool(*value)),
-        (_, value) => Err(format!("does not fit its type: {}", value_kind(value))),
+        (_, value) => Err(format!("has the wrong type: {}", value_kind(value))),
     }
 }
 
@@ -147,6 +147,6 @@ fn value_kind(value: &Value) -> &'static str {
         Value::Set(_) => "it is a set",
         Value::Map(_) => "it is a map",
         Value::Object(_) => "it is an object",
-        _ => "it is a single value",
+        _ => "it is a scalar",
     }
 }

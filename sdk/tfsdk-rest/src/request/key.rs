@@ -12,7 +12,8 @@ pub(super) fn header(operation: &Operation) -> Result<Option<(HeaderName, Header
     }
     let mistake = || {
         Failure::new(format!(
-            "{:?} is not a possible header. This is a mistake in the provider.",
+            "{:?} is not a valid idempotency key header. Report this to the provider's \
+             maintainer.",
             operation.idempotency_key
         ))
     };
@@ -26,7 +27,10 @@ fn uuid() -> Result<String, Failure> {
     let mut bytes = [0; 16];
     let random = crate::crypto_provider().secure_random;
     random.fill(&mut bytes).map_err(|_| {
-        Failure::new("This system gives no random numbers, which the key of a call needs.")
+        Failure::new(
+            "The provider could not generate an idempotency key. Check this system's random \
+             number source.",
+        )
     })?;
     bytes[6] = bytes[6] & 0x0f | 0x40;
     bytes[8] = bytes[8] & 0x3f | 0x80;

@@ -113,7 +113,7 @@ impl Request {
         };
         let media_type = HeaderValue::try_from(media_type).map_err(|_| {
             Failure::new(format!(
-                "{:?} is not a possible media type. This is a mistake in the provider.",
+                "{:?} is not a valid media type. Report this to the provider's maintainer.",
                 operation.media_type
             ))
         })?;

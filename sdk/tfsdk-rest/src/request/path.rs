@@ -98,7 +98,8 @@ fn expand_segment(
         let text = value(name)?;
         if text.is_empty() {
             return Err(Failure::new(format!(
-                "The value of `{name}` in the API's path is empty; it must name an object."
+                "The value of `{name}` in the request path is empty. Set it to a value that \
+                 identifies an object."
             )));
         }
         expanded.push_str(&match name == parameter {
@@ -110,8 +111,8 @@ fn expand_segment(
     expanded.push_str(rest);
     if expanded == "." || expanded == ".." {
         return Err(Failure::new(format!(
-            "`{expanded}` cannot be used in the API's path: it means another place in the path \
-             instead of naming an object. Use another value for `{segment}`."
+            "`{expanded}` cannot be used in the request path because it would address a \
+             different URL. Use another value for `{segment}`."
         )));
     }
     Ok(expanded)
@@ -130,8 +131,8 @@ fn several(name: &str, text: &str) -> Result<String, Failure> {
         .any(|segment| matches!(*segment, "" | "." | ".."))
     {
         return Err(Failure::new(format!(
-            "The value of `{name}` cannot be used in the API's path: between its slashes are empty \
-             steps or dots, which lead to another place."
+            "The value of `{name}` cannot be used in the request path. Remove its empty, `.` and \
+             `..` segments, which would address a different URL."
         )));
     }
     let encoded: Vec<String> = segments.into_iter().map(encode).collect();

@@ -74,7 +74,10 @@ pub(super) fn filled(
     method: Method,
 ) -> Result<Json, Failure> {
     let json = Json::parse(text).map_err(|_| {
-        Failure::new("The fixed body of a call is no JSON. This is a mistake in the provider.")
+        Failure::new(
+            "The operation's body template is not valid JSON. Report this to the provider's \
+             maintainer.",
+        )
     })?;
     Ok(fill(json, attributes, step, method)?.unwrap_or(Json::Null))
 }

@@ -302,7 +302,7 @@ fn arguments_cannot_break_out() {
             .to_string()
     };
     assert!(failure(&[("id", "7".into()), ("team", "a\r\nX-Admin: 1".into())]).contains("`team`"));
-    assert!(failure(&[("id", "..".into())]).contains("another place"));
+    assert!(failure(&[("id", "..".into())]).contains("a different URL"));
     assert!(failure(&[("id", "".into())]).contains("empty"));
     assert!(failure(&[]).contains("`id`"));
 }
@@ -387,7 +387,7 @@ fn forms_say_the_same_in_their_own_way() {
     assert_eq!(media_type, "multipart/form-data; boundary=form-boundary-0");
     assert!(body.contains("name=\"tags\"\r\n\r\nhot\r\n"), "{body}");
     let failure = sent(&IMPOSSIBLE).unwrap_err();
-    assert!(failure.to_string().contains("not a possible media type"));
+    assert!(failure.to_string().contains("not a valid media type"));
 }
 
 #[test]

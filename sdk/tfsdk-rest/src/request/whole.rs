@@ -29,8 +29,8 @@ pub(super) fn decoded(name: &str, text: &str) -> Result<Vec<u8>, Failure> {
     let text: String = text.split_ascii_whitespace().collect();
     LENIENT.decode(text).map_err(|_| {
         Failure::new(format!(
-            "The value of `{name}` is not base 64. Give the bytes of a file with \
-             filebase64(\"path\"), and a text with base64encode(\"text\")."
+            "The value of `{name}` is not valid base64. Encode a file with filebase64(\"path\"), \
+             or a string with base64encode(\"text\")."
         ))
     })
 }

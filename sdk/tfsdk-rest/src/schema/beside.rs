@@ -37,8 +37,8 @@ impl schema::Validator for Beside {
             let _ = write!(values, "{before}\"{value}\"");
         }
         match self.rule {
-            Rule::Only => format!("given only where `{}` is {values}", self.name),
-            Rule::Needed => format!("given where `{}` is {values}", self.name),
+            Rule::Only => format!("set only when `{}` is {values}", self.name),
+            Rule::Needed => format!("set when `{}` is {values}", self.name),
         }
     }
 
@@ -62,7 +62,7 @@ impl schema::Validator for Beside {
         match self.rule {
             Rule::Only if given && !listed => {
                 let detail = format!("`{path}` can be {wanted}. Remove it.");
-                diagnostics.attribute_error(path, "Attribute of another form", detail);
+                diagnostics.attribute_error(path, "Attribute belongs to another variant", detail);
             }
             Rule::Needed if !given && listed => {
                 let detail = format!("`{path}` must be {wanted}.");

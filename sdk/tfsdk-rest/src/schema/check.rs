@@ -89,7 +89,7 @@ struct IsWhole;
 
 impl schema::Validator for IsWhole {
     fn describe(&self) -> String {
-        "a whole number".to_owned()
+        "an integer".to_owned()
     }
 
     fn validate(&self, path: &AttributePath, value: &Value, diagnostics: &mut Diagnostics) {
@@ -98,7 +98,7 @@ impl schema::Validator for IsWhole {
                 diagnostics.attribute_error(
                     path.clone(),
                     "Value is not allowed",
-                    format!("`{path}` must be a whole number, without a fraction."),
+                    format!("`{path}` must be an integer."),
                 );
             }
         });
@@ -113,7 +113,7 @@ impl schema::Validator for IsScalar {
     fn describe(&self) -> String {
         match self.0 {
             Scalar::NumberOrBoolean => "a number, true or false".to_owned(),
-            _ => "a single value".to_owned(),
+            _ => "a string, number or boolean".to_owned(),
         }
     }
 
@@ -133,7 +133,7 @@ struct IsJson;
 
 impl schema::Validator for IsJson {
     fn describe(&self) -> String {
-        "JSON text".to_owned()
+        "a JSON string".to_owned()
     }
 
     fn validate(&self, path: &AttributePath, value: &Value, diagnostics: &mut Diagnostics) {
@@ -143,8 +143,10 @@ impl schema::Validator for IsJson {
             };
             diagnostics.attribute_error(
                 path.clone(),
-                "Text is not JSON",
-                format!("`{path}` must be JSON text, such as jsonencode makes, but is {error}."),
+                "Invalid JSON string",
+                format!(
+                    "`{path}` must be a JSON string, such as jsonencode returns, but is {error}."
+                ),
             );
         });
     }
@@ -167,7 +169,7 @@ impl schema::Validator for Check {
         match self.validator {
             Validator::LengthAtLeast(length) => format!("at least {}", characters(*length)),
             Validator::LengthAtMost(length) => format!("at most {}", characters(*length)),
-            Validator::Pattern(pattern) => format!("text that matches {pattern}"),
+            Validator::Pattern(pattern) => format!("a string that matches {pattern}"),
             Validator::OneOf(values) => {
                 let values: Vec<_> = values.iter().map(|value| format!("\"{value}\"")).collect();
                 format!("one of {}", values.join(", "))
@@ -177,7 +179,7 @@ impl schema::Validator for Check {
             Validator::MultipleOf(divisor) => format!("a multiple of {divisor}"),
             Validator::SizeAtLeast(size) => format!("at least {}", elements(*size)),
             Validator::SizeAtMost(size) => format!("at most {}", elements(*size)),
-            Validator::Unique => "elements of which no two are alike".to_owned(),
+            Validator::Unique => "a list without duplicates".to_owned(),
             Validator::GreaterThan(bound) => format!("greater than {bound}"),
             Validator::LessThan(bound) => format!("less than {bound}"),
             Validator::Form(form) => form::wanted(*form).to_owned(),

@@ -159,7 +159,7 @@ fn forms_exclusive_bounds_and_keys_are_checked() {
     );
     assert_eq!(
         complaints("notes", Value::map([("B", Value::string("b"))])),
-        ["The key of `notes[\"B\"]` must be text that matches ^[a-z]$; \"B\" is not."]
+        ["The key of `notes[\"B\"]` must be a string that matches ^[a-z]$; \"B\" is not."]
     );
     let wrong = complaints("uuids", Value::set([Value::string("north")]));
     assert_eq!(wrong.len(), 1);
@@ -187,7 +187,7 @@ fn values_are_checked() {
         complaints("name", "xxxxxx".into()),
         [
             "`name` must be at most 5 characters; \"xxxxxx\" is not.",
-            "`name` must be text that matches ^(?!x); \"xxxxxx\" is not.",
+            "`name` must be a string that matches ^(?!x); \"xxxxxx\" is not.",
         ]
     );
     assert_eq!(
@@ -204,7 +204,7 @@ fn values_are_checked() {
     assert_eq!(
         complaints("tags", Value::list(["a".into(), "c".into(), "a".into()])),
         [
-            "`tags` must be elements of which no two are alike; its value is not.",
+            "`tags` must be a list without duplicates; its value is not.",
             "`tags[1]` must be one of \"a\", \"b\"; \"c\" is not.",
         ]
     );
@@ -213,7 +213,7 @@ fn values_are_checked() {
         complaints("tags", Value::list(["a".into(), Value::unknown()])).len(),
         0
     );
-    assert!(complaints("extra", "{".into())[0].contains("`extra` must be JSON"));
+    assert!(complaints("extra", "{".into())[0].contains("`extra` must be a JSON string"));
     assert_eq!(complaints("extra", "null".into()), Vec::<String>::new());
 }
 

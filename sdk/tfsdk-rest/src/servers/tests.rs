@@ -100,9 +100,9 @@ fn a_variable_leads_nowhere_else() {
     for (provider, name, text, words) in [
         (&PROVIDER, "region", "asia", "must be one of \"eu\", \"us\""),
         (&FREE, "host", "evil.example/", "must not contain a slash"),
-        (&FREE, "host", "evil.example#", "cannot have there"),
-        (&FREE, "host", "me@evil.example", "cannot have there"),
-        (&FREE, "host", "evil\n", "cannot have there"),
+        (&FREE, "host", "evil.example#", "not allowed there"),
+        (&FREE, "host", "me@evil.example", "not allowed there"),
+        (&FREE, "host", "evil\n", "not allowed there"),
         (&FREE, "host", "", "Set `host` in the provider block"),
     ] {
         let failure = asked(provider, &[(name, text.into())], &[], "").unwrap_err();

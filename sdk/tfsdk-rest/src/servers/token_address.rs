@@ -28,8 +28,8 @@ impl Servers<'_> {
             return Err(Failure::of_attribute(
                 attribute,
                 format!(
-                    "It is not known where tokens are to be asked for. Set `{attribute}` in the \
-                     provider block, or the environment variable {variable}."
+                    "The token URL is not configured. Set `{attribute}` in the provider block, \
+                     or the environment variable {variable}."
                 ),
             ));
         }
@@ -42,13 +42,13 @@ impl Servers<'_> {
             return Err(Failure::of_attribute(
                 attribute,
                 format!(
-                    "Tokens are not asked for at the provider's `endpoint`, which is set. Say where \
-                     with `{attribute}` in the provider block, or the environment variable \
-                     {variable}; without both, it is {text}."
+                    "The provider's `endpoint` is set, so the token URL must be set too. Set \
+                     `{attribute}` in the provider block, or the environment variable {variable}. \
+                     Its default, {text}, applies only when `endpoint` is not set."
                 ),
             ));
         }
-        parse(attribute, &text, "The provider's own default")
+        parse(attribute, &text, "The provider's default token URL")
     }
 
     /// A path, perhaps with a query, on the host of `endpoint`.
@@ -58,7 +58,8 @@ impl Servers<'_> {
         let path = format!("/{}", path.trim_start_matches(['/', '\\']));
         host.join(&path).map_err(|_| {
             Failure::new(format!(
-                "{path:?} is no path at which tokens can be asked for."
+                "The token URL path {path:?} is invalid. Configure a valid path or an absolute \
+                 URL."
             ))
         })
     }
@@ -68,16 +69,15 @@ fn parse(attribute: &'static str, text: &str, origin: &str) -> Result<Url, Failu
     let wrong = |what: &str| {
         Failure::of_attribute(
             attribute,
-            format!(
-                "{origin} {what}. Give an address such as \"https://login.example.com/token\"."
-            ),
+            format!("{origin} {what}. Use a URL such as \"https://login.example.com/token\"."),
         )
     };
-    let url = Url::parse(text.trim()).map_err(|_| wrong("is not an absolute address"))?;
+    let url = Url::parse(text.trim()).map_err(|_| wrong("is not an absolute URL"))?;
     match url.scheme() {
-        "http" | "https" if !url.has_host() => Err(wrong("names no host")),
+        "http" | "https" if !url.has_host() => Err(wrong("has no host")),
         "http" | "https" if !url.username().is_empty() || url.password().is_some() => Err(wrong(
-            "must not hold a user name or password; the provider has attributes for them",
+            "must not contain a username or password; set credentials in their own provider \
+             arguments",
         )),
         "http" | "https" => Ok(url),
         _ => Err(wrong("must start with http:// or https://")),

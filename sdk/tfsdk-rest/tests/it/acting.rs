@@ -51,7 +51,7 @@ async fn an_action_tells_how_far_it_is() {
         [
             "Calling POST /drinks/a%2F7/stir",
             "GET /jobs/1 says `STIRRING`",
-            "POST /drinks/a%2F7/stir was answered with 202 Accepted: message = with a spoon",
+            "POST /drinks/a%2F7/stir returned 202 Accepted: message = with a spoon",
         ]
     );
     assert_eq!(server.count("GET /jobs/1"), 3);
@@ -65,10 +65,10 @@ async fn what_fails_later_is_an_error_with_the_reason() {
     let config = json!({"drink_id": "a/7"});
     let failure = core.invoke("kiosk_drink_stir", config).await.unwrap_err();
     let text = errors(failure);
-    assert!(text.starts_with("kiosk_drink_stir was not done"), "{text}");
+    assert!(text.starts_with("Action kiosk_drink_stir failed"), "{text}");
     assert!(text.contains("`SPILLED`: too fast"), "{text}");
     assert!(
-        text.contains("before the action is invoked again"),
+        text.contains("before you invoke the action again"),
         "{text}"
     );
 }
@@ -109,7 +109,7 @@ async fn refusals_say_what_the_server_said() {
     );
     let lost = json!({"drink_id": "9"});
     let text = errors(core.invoke("kiosk_drink_stir", lost).await.unwrap_err());
-    assert!(text.contains("check the action's arguments"), "{text}");
+    assert!(text.contains("Check the action's arguments"), "{text}");
 }
 
 fn sessions(call: &Call) -> Reply {

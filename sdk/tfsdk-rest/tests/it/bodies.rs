@@ -279,7 +279,7 @@ async fn half_of_a_compressed_answer_loses_nothing() {
     core.apply("kiosk_sum.tea", sum.clone()).await.unwrap();
     server.cut_off();
     let failure = core.refresh("kiosk_sum.tea").await.unwrap_err().to_string();
-    assert!(failure.contains("broke off"), "{failure}");
+    assert!(failure.contains("was truncated"), "{failure}");
     assert!(!core.state("kiosk_sum.tea").unwrap().tainted);
     server.heal();
     core.plan("kiosk_sum.tea", sum)

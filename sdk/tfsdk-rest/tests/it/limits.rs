@@ -130,7 +130,7 @@ async fn waiting_for_a_turn_takes_no_longer_than_the_operation_may() {
     assert!(after < Duration::from_millis(3_500), "{after:?}");
     assert!(
         failure.contains("was not sent because the operation took too long")
-            && failure.contains("the provider makes at most 1 call at a time"),
+            && failure.contains("the provider sends at most 1 request at a time"),
         "{failure}"
     );
     assert!(b.state(TEA).is_none());
@@ -143,7 +143,7 @@ async fn waiting_for_a_turn_takes_no_longer_than_the_operation_may() {
 async fn a_server_that_wants_more_time_than_there_is_is_not_waited_for() {
     for (declaration, said) in [
         (&PATIENT, "The provider waits 300 s at most"),
-        (&HASTY, "are left of the time that the operation may take"),
+        (&HASTY, "remain until the operation times out"),
     ] {
         let server = Server::start();
         let [mut core] = blocks(declaration, &server).await;

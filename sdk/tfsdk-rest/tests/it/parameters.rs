@@ -146,14 +146,14 @@ async fn where_nobody_names_the_stand_an_error_says_who_may() {
         .await
         .unwrap_err();
     let text = failure.to_string();
-    assert!(text.contains("`stand` is not known"), "{text}");
+    assert!(text.contains("`stand` is not set"), "{text}");
     assert!(text.contains("KIOSK_STAND_OF_NOBODY"), "{text}");
     let failure = core.read_data_source("kiosk_drinks", json!({})).await;
     assert!(
         failure
             .unwrap_err()
             .to_string()
-            .contains("`stand` is not known")
+            .contains("`stand` is not set")
     );
     // An object whose stand is known stays in it.
     let config = json!({"name": "Tea", "stand": "north"});

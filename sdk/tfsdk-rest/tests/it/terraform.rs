@@ -200,7 +200,7 @@ fn refusals_reach_the_practitioner_without_secrets() {
         .validate()
         .failure("must be at most 20 characters");
     workspace.write("main.tf", &stand("name = \"x\"\n extra = \"{\""));
-    workspace.validate().failure("must be JSON text");
+    workspace.validate().failure("must be a JSON string");
     let mut homeless = Workspace::with_override("kiosk", &program());
     homeless.env("KIOSK_ENDPOINT", "");
     homeless.write("main.tf", &stand("name = \"x\""));

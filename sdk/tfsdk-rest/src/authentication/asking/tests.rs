@@ -31,10 +31,10 @@ fn answers_hold_tokens() {
         ),
         (
             r#"{"access_token":7}"#,
-            Err("has no text at `/access_token`".to_owned()),
+            Err("has no token string at `/access_token`".to_owned()),
         ),
         ("{}", Err("has no token at `/access_token`".to_owned())),
-        ("", Err("is no JSON".to_owned())),
+        ("", Err("is not JSON".to_owned())),
     ] {
         assert_eq!(token(text), expected, "{text}");
     }

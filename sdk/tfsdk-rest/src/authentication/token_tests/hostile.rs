@@ -55,5 +55,5 @@ fn a_pipe_is_not_waited_for() {
     );
     let read = crate::authentication::file::read(path.to_str().unwrap());
     std::fs::remove_file(path).unwrap();
-    assert!(read.unwrap_err().contains("is no file"));
+    assert!(read.unwrap_err().contains("is not a regular file"));
 }
