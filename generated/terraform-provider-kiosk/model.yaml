@@ -6,7 +6,7 @@ version: 0.1.0
 title: Kiosk
 description: |-
   An invented API with one of everything: it exists to show, and to test, what the generator
-  makes of a document.
+  produces from a document.
 endpoint:
   default: https://{region}.kiosk.example/v2
   environment: KIOSK_ENDPOINT
@@ -17,7 +17,7 @@ variables:
     values:
     - eu
     - us
-    description: Where the tills stand.
+    description: The production server.
 parameters:
   stand_code:
     environment: KIOSK_STAND
@@ -197,11 +197,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{cardId}` of the path is filled from it'
+          because: it fills the path parameter `{cardId}`
       name:
         wire: name
         kind: string
@@ -210,10 +210,10 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: Tells it from the others.
+        description: Name of the entry.
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       points:
         wire: points
         kind: integer
@@ -225,7 +225,7 @@ resources:
         description: Collected so far.
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
     operations:
       create:
         method: POST
@@ -310,22 +310,22 @@ resources:
     - rule: name.noun
       because: '`card` is the last noun of its path'
     - rule: read.list
-      because: no call reads one, and `GET /cards` lists all of them
+      because: no operation reads a single object, and `GET /cards` lists all of them
     - rule: identity.find
-      because: the answer to a create need not tell the id, and `GET /cards` lists objects with their `name`
+      because: the create response may lack the id, and `GET /cards` lists objects with their `name`
     - rule: unwrap.none
       because: requests and responses have no envelope
     - rule: identity.path_parameter
       because: '`id` fills `{cardId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.offset
-      because: '`startIndex` is the number of the page''s first object, and counting begins at 1'
+      because: '`startIndex` is the 1-based index of the page''s first object'
     - rule: list.resource
-      because: the elements of `GET /cards` tell which objects they are
+      because: the elements of `GET /cards` contain the ids of their objects
   kiosk_coupon:
     at: /coupons
-    description: A price off.
+    description: A discount coupon.
     deprecated: The API's document marks it as deprecated.
     attributes:
       code:
@@ -336,12 +336,12 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: What the guest shows.
+        description: Code that the guest presents.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.volatile
-          because: a change of the object may change it too
+          because: an update of the object may change it
       holder:
         wire: holder
         kind: string
@@ -353,7 +353,7 @@ resources:
         description: Who may use it.
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       id:
         wire: id
         kind: string
@@ -364,11 +364,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{couponId}` of the path is filled from it'
+          because: it fills the path parameter `{couponId}`
       percent:
         wire: percent
         kind: integer
@@ -382,7 +382,7 @@ resources:
         - at_most: '100'
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
     operations:
       create:
         method: POST
@@ -447,14 +447,14 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{couponId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.cursor
-      because: '`page_token` takes what the answer has at `/next_page_token`'
+      because: '`page_token` is set from `/next_page_token` in the response'
     - rule: list.resource
-      because: the elements of `GET /coupons` tell which objects they are
+      because: the elements of `GET /coupons` contain the ids of their objects
   kiosk_customer:
     at: /customers
-    description: Somebody who comes often.
+    description: A regular customer.
     attributes:
       address:
         wire: address
@@ -470,7 +470,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.optional_in_answer
-                because: requests may have it, and answers show what the server chose otherwise
+                because: it is optional in requests, and responses return the server's value if it is omitted
             lines:
               wire: lines
               kind:
@@ -482,7 +482,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.optional_in_answer
-                because: requests may have it, and answers show what the server chose otherwise
+                because: it is optional in requests, and responses return the server's value if it is omitted
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -491,7 +491,7 @@ resources:
         description: For deliveries to the door.
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       allergies:
         wire: allergies
         kind:
@@ -501,10 +501,10 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: What must not be in a drink.
+        description: Ingredients to avoid.
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       id:
         wire: id
         kind: string
@@ -515,11 +515,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{customerId}` of the path is filled from it'
+          because: it fills the path parameter `{customerId}`
       name:
         wire: name
         kind: string
@@ -528,10 +528,10 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: As it is called out.
+        description: Name of the customer.
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       phone:
         wire: phone
         kind: string
@@ -543,7 +543,7 @@ resources:
         description: For table calls.
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
     operations:
       create:
         method: POST
@@ -594,7 +594,7 @@ resources:
     - rule: group.item
       because: '`/customers/{customerId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /customers` scores 14: POST on the collection (10), returns what the read returns (+2), named as a create (+2); runner-up `POST /customers/{customerId}` scores 9: POST on the item (7), returns what the read returns (+2)'
+      because: '`POST /customers` scores 14: POST on the collection (10), has the same response as the read (+2), named as a create (+2); runner-up `POST /customers/{customerId}` scores 9: POST on the item (7), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /customers/{customerId}` scores 10: GET on the item (10); runner-up `GET /customers` scores 6: a search of the list (6)'
     - rule: update.covers_create
@@ -610,11 +610,11 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{customerId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.offset
-      because: '`offset` is the number of objects to leave out'
+      because: '`offset` is the number of objects to skip'
     - rule: list.resource
-      because: the elements of `GET /customers` tell which objects they are
+      because: the elements of `GET /customers` contain the ids of their objects
   kiosk_drink:
     at: /stands/{standCode}/drinks
     description: Something to drink.
@@ -632,9 +632,9 @@ resources:
         deprecated: The API's document marks it as deprecated.
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: replace.create_only
-          because: the request that makes the object takes it, and the one that changes it does not
+          because: the create request accepts it, and the update request does not
       garnish:
         wire: garnish
         kind:
@@ -647,10 +647,10 @@ resources:
         validators:
         - size_at_least: 1
         - size_at_most: 4
-        description: What goes on top.
+        description: Toppings for the drink.
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: mapping.attribute
           because: the mapping says so
       hot:
@@ -666,7 +666,7 @@ resources:
         description: Whether it is served hot. The API's default is `true`.
         reasons:
         - rule: presence.server_default
-          because: the document names a default, which the server fills in
+          because: the document specifies a default, which the server fills in
         - rule: mapping.attribute
           because: the mapping says so
       id:
@@ -677,14 +677,14 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: Given by the till.
+        description: Assigned by the till.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{drinkId}` of the path is filled from it'
+          because: it fills the path parameter `{drinkId}`
       kind:
         wire: kind
         kind: string
@@ -700,12 +700,12 @@ resources:
           - coffee
           - off
           - other
-        description: What it is made of.
+        description: The type of drink.
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: replace.create_only
-          because: the request that makes the object takes it, and the one that changes it does not
+          because: the create request accepts it, and the update request does not
       metadata:
         wire: metadata
         kind:
@@ -720,9 +720,9 @@ resources:
               equality: exact
               reasons:
               - rule: presence.answer_only
-                because: no request takes it
+                because: no request accepts it
               - rule: plan.stable_name
-                because: a server sets what is called so once
+                because: servers set properties of this name only once
             updated_at:
               wire: updatedAt
               kind: string
@@ -733,20 +733,20 @@ resources:
               equality: exact
               reasons:
               - rule: presence.answer_only
-                because: no request takes it
+                because: no request accepts it
               - rule: plan.volatile
-                because: a change of the object may change it too
+                because: an update of the object may change it
         presence: computed
         plan: keeps_prior_value
         sent: always
         returned: always
         equality: exact
-        description: What the till knows about it.
+        description: Details recorded by the till.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
       name:
         wire: name
         kind: string
@@ -757,10 +757,10 @@ resources:
         equality: exact
         validators:
         - length_at_most: 40
-        description: What the menu says.
+        description: Name shown on the menu.
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       note:
         wire: note
         kind: string
@@ -774,7 +774,7 @@ resources:
         description: For the staff.
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
         - rule: mapping.attribute
           because: the mapping says so
       notify:
@@ -786,10 +786,10 @@ resources:
         sent: never
         returned: never
         equality: exact
-        description: Who hears of the new drink.
+        description: Recipients to notify of the new drink.
         reasons:
         - rule: parameter.mapping
-          because: the mapping wants this parameter
+          because: the mapping selects this parameter
       pin:
         wire: pin
         kind: string
@@ -803,9 +803,9 @@ resources:
         description: Unlocks the tap.
         reasons:
         - rule: presence.request_only
-          because: requests may have it and answers never do
+          because: it is optional in requests and never returned
         - rule: replace.create_only
-          because: the request that makes the object takes it, and the one that changes it does not
+          because: the create request accepts it, and the update request does not
         - rule: sensitive.write_only
           because: the document marks it as write-only
         - rule: mapping.attribute
@@ -822,7 +822,7 @@ resources:
         description: The version of `pin`, which Terraform does not store. It increases automatically when that value changes. If you set it, change it to send a new value.
         reasons:
         - rule: mapping.version
-          because: the mapping says so
+          because: the mapping sets it
       price:
         wire: price
         kind: number
@@ -839,7 +839,7 @@ resources:
         description: In the stand's currency.
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: mapping.attribute
           because: the mapping says so
       recipe:
@@ -858,9 +858,9 @@ resources:
               description: The house's own ingredient.
               reasons:
               - rule: presence.optional_in_answer
-                because: requests may have it, and answers show what the server chose otherwise
+                because: it is optional in requests, and responses return the server's value if it is omitted
               - rule: sensitive.format
-                because: the document calls it a password
+                because: the document marks it as a password
             steps:
               wire: steps
               kind:
@@ -874,10 +874,10 @@ resources:
                       sent: always
                       returned: always
                       equality: exact
-                      description: What to do.
+                      description: Action to perform.
                       reasons:
                       - rule: presence.required
-                        because: the request that makes the object requires it
+                        because: the create request requires it
                     seconds:
                       wire: seconds
                       kind: integer
@@ -888,10 +888,10 @@ resources:
                       equality: exact
                       validators:
                       - at_least: '1'
-                      description: For how long.
+                      description: Duration of the step.
                       reasons:
                       - rule: presence.optional_in_answer
-                        because: requests may have it, and answers show what the server chose otherwise
+                        because: it is optional in requests, and responses return the server's value if it is omitted
               presence: required
               plan: as_configured
               sent: always
@@ -903,7 +903,7 @@ resources:
               description: In order.
               reasons:
               - rule: presence.required
-                because: the request that makes the object requires it
+                because: the create request requires it
               - rule: mapping.attribute
                 because: the mapping says so
         presence: required
@@ -911,10 +911,10 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: How it is made.
+        description: Preparation instructions.
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       size:
         wire: size
         kind: integer
@@ -932,9 +932,9 @@ resources:
         description: In decilitres.
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: replace.create_only
-          because: the request that makes the object takes it, and the one that changes it does not
+          because: the create request accepts it, and the update request does not
       sold_out:
         wire: soldOut
         kind: boolean
@@ -946,9 +946,9 @@ resources:
         description: Whether it is off the menu for today.
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: sent.on_update
-          because: only the request that changes the object takes it, so that follows a create
+          because: only the update request accepts it, so an update follows the create
       sources:
         wire: sources
         kind:
@@ -965,7 +965,7 @@ resources:
                 description: Part of the whole, from 0 to 1.
                 reasons:
                 - rule: presence.optional_in_answer
-                  because: requests may have it, and answers show what the server chose otherwise
+                  because: it is optional in requests, and responses return the server's value if it is omitted
               supplier:
                 wire: supplier
                 kind: string
@@ -977,7 +977,7 @@ resources:
                 description: The supplier's id.
                 reasons:
                 - rule: presence.required
-                  because: the request that makes the object requires it
+                  because: the create request requires it
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -985,12 +985,12 @@ resources:
         equality: unordered
         validators:
         - unique
-        description: Who delivers what.
+        description: Suppliers of the ingredients.
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: collection.computed_members
-          because: it has no duplicates, but the API completes its elements, which a set does not allow
+          because: it has no duplicates, but its elements have computed values, which a set does not allow
       stand_code:
         wire: standCode
         kind: string
@@ -1003,11 +1003,11 @@ resources:
         description: The stand's short name. Defaults to the provider's `stand_code`.
         reasons:
         - rule: attribute.path_parameter
-          because: it is part of the path and of no body
+          because: it is a path parameter and appears in no body
         - rule: parent.path_parameter
-          because: '`{standCode}` of the path is filled from it'
+          because: it fills the path parameter `{standCode}`
         - rule: provider.parameter
-          because: '`stand_code` of the provider block stands in for it'
+          because: it defaults to the provider's `stand_code`
     operations:
       create:
         method: POST
@@ -1074,7 +1074,7 @@ resources:
     - rule: group.item
       because: '`/stands/{standCode}/drinks/{drinkId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /stands/{standCode}/drinks` scores 14: POST on the collection (10), returns what the read returns (+2), named as a create (+2)'
+      because: '`POST /stands/{standCode}/drinks` scores 14: POST on the collection (10), has the same response as the read (+2), named as a create (+2)'
     - rule: read.get_item
       because: '`GET /stands/{standCode}/drinks/{drinkId}` scores 10: GET on the item (10); runner-up `GET /stands/{standCode}/drinks` scores 6: a search of the list (6)'
     - rule: update.covers_create
@@ -1086,9 +1086,9 @@ resources:
     - rule: name.noun
       because: '`drink` is the last noun of its path'
     - rule: update.version_field
-      because: the mapping says so
+      because: the mapping sets it
     - rule: mapping.lock
-      because: the mapping says so
+      because: the mapping sets it
     - rule: create.wrap
       because: the request is an envelope around `drink`
     - rule: create.unwrap
@@ -1104,14 +1104,14 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{drinkId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.mapping
-      because: the mapping says how the list goes on
+      because: the mapping specifies the pagination
     - rule: list.resource
-      because: the elements of `GET /stands/{standCode}/drinks` tell which objects they are
+      because: the elements of `GET /stands/{standCode}/drinks` contain the ids of their objects
   kiosk_fridge:
     at: /fridges
-    description: Keeps cold, and says so on the network. It has a value of every format.
+    description: A networked fridge. It has a property of every format.
     attributes:
       address:
         wire: address
@@ -1124,12 +1124,12 @@ resources:
           form: ip
         validators:
         - form: ip
-        description: In the stand's network.
+        description: IP address in the stand's network.
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
         - rule: format.ip
-          because: an address has a fixed grammar
+          because: an IP address has a fixed syntax
       alarm_from:
         wire: alarmFrom
         kind: string
@@ -1141,12 +1141,12 @@ resources:
         validators:
         - requires:
           - alarm_to
-        description: When the alarm goes on.
+        description: Start of the alarm period.
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
         - rule: together.requires
-          because: the document requires others with it
+          because: the document requires other properties with it
       alarm_to:
         wire: alarmTo
         kind: string
@@ -1155,10 +1155,10 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: When it goes off.
+        description: End of the alarm period.
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
       allowed:
         wire: allowed
         kind:
@@ -1171,12 +1171,12 @@ resources:
           form: cidr
         validators:
         - form: cidr
-        description: Who may ask it.
+        description: Networks that may connect.
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
         - rule: format.cidr
-          because: a range has a fixed grammar; a single address passes too
+          because: a CIDR range has a fixed syntax; a single address is also accepted
       bought_at:
         wire: boughtAt
         kind: string
@@ -1186,12 +1186,12 @@ resources:
         returned: always
         equality:
           form: timestamp
-        description: When it was paid.
+        description: Time of purchase.
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
         - rule: format.date-time
-          because: many servers also take times without a zone or with a space, so only instants are compared
+          because: many servers also accept times without a zone or with a space, so values are only compared as instants
       compartments:
         wire: compartments
         kind:
@@ -1205,10 +1205,10 @@ resources:
                 sent: always
                 returned: always
                 equality: exact
-                description: Other than the rest.
+                description: Temperature of this compartment.
                 reasons:
                 - rule: presence.nullable
-                  because: requests may have it, and null stands for nothing
+                  because: it is optional in requests, and null means unset
               litres:
                 wire: litres
                 kind: integer
@@ -1217,12 +1217,12 @@ resources:
                 sent: always
                 returned: always
                 equality: exact
-                description: Measured there.
+                description: Measured volume.
                 reasons:
                 - rule: presence.answer_only
-                  because: no request takes it
+                  because: no request accepts it
                 - rule: plan.volatile
-                  because: a change of the object may change it too
+                  because: an update of the object may change it
               name:
                 wire: name
                 kind: string
@@ -1233,10 +1233,10 @@ resources:
                 equality: exact
                 example:
                   string: vegetables
-                description: Tells it from the others.
+                description: Name of the entry.
                 reasons:
                 - rule: presence.required
-                  because: the request that makes the object requires it
+                  because: the create request requires it
         presence: optional
         plan: as_configured
         sent: always
@@ -1246,9 +1246,9 @@ resources:
         description: From top to bottom.
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
         - rule: collection.matched
-          because: its elements have a key, by which they are found in answers of another order
+          because: its elements have a key, which matches them when a response reorders them
       defrost_every:
         wire: defrostEvery
         kind: string
@@ -1258,12 +1258,12 @@ resources:
         returned: always
         equality:
           form: duration
-        description: How often.
+        description: Number of repetitions.
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
         - rule: format.duration
-          because: documents mean ISO 8601 or Go's spelling by it, so only lengths are compared
+          because: the format may mean ISO 8601 or Go syntax, so values are only compared as durations
       deposit:
         wire: deposit
         kind: string
@@ -1273,12 +1273,12 @@ resources:
         returned: always
         equality:
           form: decimal
-        description: Paid when it came.
+        description: Deposit paid on delivery.
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
         - rule: format.decimal
-          because: documents put it on amounts with a unit too, so only numbers are compared
+          because: the format is also used for amounts with a unit, so values are only compared as numbers
       gateway:
         wire: gateway
         kind: string
@@ -1292,14 +1292,14 @@ resources:
         - form: ipv4
         - at_least_one_of:
           - gateway6
-        description: Where its calls go.
+        description: IPv4 gateway.
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
         - rule: format.ipv4
-          because: an address has a fixed grammar
+          because: an IP address has a fixed syntax
         - rule: together.at_least_one
-          because: each form of the object requires another one of them
+          because: each variant of the object requires a different one of them
       gateway6:
         wire: gateway6
         kind: string
@@ -1311,12 +1311,12 @@ resources:
           form: ipv6
         validators:
         - form: ipv6
-        description: The same for version 6.
+        description: The IPv6 equivalent.
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
         - rule: format.ipv6
-          because: an address has a fixed grammar
+          because: an IP address has a fixed syntax
       hostname:
         wire: hostname
         kind: string
@@ -1325,12 +1325,12 @@ resources:
         sent: always
         returned: always
         equality: case_insensitive
-        description: Its name there.
+        description: Host name on the network.
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
         - rule: format.hostname
-          because: servers write it in small letters, and that means the same
+          because: servers convert it to lower case, so case is ignored
       id:
         wire: id
         kind: string
@@ -1341,11 +1341,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{fridgeId}` of the path is filled from it'
+          because: it fills the path parameter `{fridgeId}`
       labels:
         wire: labels
         kind:
@@ -1359,10 +1359,10 @@ resources:
         - size_at_most: 3
         - keys:
             pattern: ^[a-z]+$
-        description: What stands on the shelves.
+        description: Contents of the shelves.
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
         - rule: mapping.attribute
           because: the mapping says so
       local:
@@ -1379,9 +1379,9 @@ resources:
         description: Its own network.
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
         - rule: format.ipv4-cidr
-          because: a range has a fixed grammar; a single address passes too
+          because: a CIDR range has a fixed syntax; a single address is also accepted
       local6:
         wire: local6
         kind: string
@@ -1393,12 +1393,12 @@ resources:
           form: ipv6_cidr
         validators:
         - form: ipv6_cidr
-        description: The same for version 6.
+        description: The IPv6 equivalent.
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
         - rule: format.ipv6-cidr
-          because: a range has a fixed grammar; a single address passes too
+          because: a CIDR range has a fixed syntax; a single address is also accepted
       lock_code:
         wire: lockCode
         kind: string
@@ -1414,9 +1414,9 @@ resources:
         description: Opens the door.
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
         - rule: together.exactly_one
-          because: each form of the object requires another one of them, and it has one form
+          because: each variant of the object requires a different one of them, and exactly one variant applies
       lockless:
         wire: lockless
         kind: boolean
@@ -1428,7 +1428,7 @@ resources:
         description: Whether anybody can open it.
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
       mac:
         wire: mac
         kind: string
@@ -1440,12 +1440,12 @@ resources:
           form: mac_address
         validators:
         - form: mac_address
-        description: On the front.
+        description: MAC address on the front.
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
         - rule: format.mac-address
-          because: a hardware address has a fixed grammar
+          because: a MAC address has a fixed syntax
       manual:
         wire: manual
         kind: string
@@ -1458,14 +1458,14 @@ resources:
         validators:
         - conflicts_with:
           - manual_text
-        description: Where to read about it.
+        description: URL of the manual.
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
         - rule: format.uri
-          because: relative references and names of templates go by it too, so only whole URLs are compared
+          because: the format is also used for relative references and template names, so only absolute URLs are normalized
         - rule: together.conflicts
-          because: the document forbids others with it
+          because: the document forbids other properties with it
       manual_text:
         wire: manualText
         kind: string
@@ -1474,10 +1474,10 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: What to read about it.
+        description: Text of the manual.
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
       mode:
         wire: mode
         kind: string
@@ -1490,10 +1490,10 @@ resources:
           string: cold
         validators:
         - length_at_least: 1
-        description: What it does.
+        description: Operating mode.
         reasons:
         - rule: presence.required_default
-          because: requests must have it, and the document says which value it has otherwise
+          because: requests require it, and the document specifies a default
       opened:
         wire: opened
         kind: integer
@@ -1504,10 +1504,10 @@ resources:
         equality: exact
         validators:
         - form: int64
-        description: How often so far.
+        description: Number of times the door was opened.
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
       picture:
         wire: picture
         kind: string
@@ -1517,12 +1517,12 @@ resources:
         returned: always
         equality:
           form: base64
-        description: What the door shows.
+        description: Image shown on the door.
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
         - rule: format.byte
-          because: tools put it on plain text too, so only bytes are compared
+          because: the format is also used for plain text, so values are only compared as bytes
       pulses:
         wire: pulses
         kind: integer
@@ -1533,10 +1533,10 @@ resources:
         equality: exact
         validators:
         - form: uint64
-        description: Of its meter.
+        description: Pulse count of the meter.
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
       serial:
         wire: serial
         kind: string
@@ -1548,12 +1548,12 @@ resources:
           form: uuid
         validators:
         - form: uuid
-        description: On the back.
+        description: Serial number on the back.
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: format.uuid
-          because: 32 digits in one of a few spellings, which all servers read alike
+          because: a UUID has 32 hex digits in a few equivalent notations
       shelves:
         wire: shelves
         kind: integer
@@ -1564,10 +1564,10 @@ resources:
         equality: exact
         validators:
         - form: int32
-        description: How many it has.
+        description: Number of shelves.
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       temperature:
         wire: temperature
         kind: number
@@ -1580,10 +1580,10 @@ resources:
         validators:
         - greater_than: '-30'
         - less_than: '12.5'
-        description: What it keeps, in degrees.
+        description: Target temperature, in degrees.
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
       volume:
         wire: volume
         kind: number
@@ -1596,7 +1596,7 @@ resources:
         description: In litres.
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
       warranty_until:
         wire: warrantyUntil
         kind: string
@@ -1606,12 +1606,12 @@ resources:
         returned: always
         equality:
           form: date
-        description: The last day.
+        description: Last day of the warranty.
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
         - rule: format.date
-          because: many servers also take a time of that day, so only days are compared
+          because: many servers also accept a time of day, so values are only compared as dates
       watts:
         wire: watts
         kind: integer
@@ -1622,10 +1622,10 @@ resources:
         equality: exact
         validators:
         - form: uint32
-        description: What it draws.
+        description: Power consumption.
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
     operations:
       create:
         method: POST
@@ -1670,7 +1670,7 @@ resources:
     - rule: group.item
       because: '`/fridges/{fridgeId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /fridges` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /fridges/{fridgeId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /fridges` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /fridges/{fridgeId}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /fridges/{fridgeId}` scores 10: GET on the item (10); runner-up `GET /fridges` scores 6: a search of the list (6)'
     - rule: update.covers_create
@@ -1686,14 +1686,14 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{fridgeId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.next_url
-      because: the answer has the next page's address at `/links/next`
+      because: the response has the next page's URL at `/links/next`
     - rule: list.resource
-      because: the elements of `GET /fridges` tell which objects they are
+      because: the elements of `GET /fridges` contain the ids of their objects
   kiosk_keg:
     at: /kegs
-    description: A keg. It is filled and emptied in its own time.
+    description: A keg. Filling and emptying take some time.
     attributes:
       drink:
         wire: drink
@@ -1703,10 +1703,10 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: What is in it.
+        description: Drink in the keg.
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       fault:
         wire: fault
         kind: string
@@ -1715,12 +1715,12 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: Why it has burst.
+        description: Reason the keg burst.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.volatile
-          because: a change of the object may change it too
+          because: an update of the object may change it
       id:
         wire: id
         kind: string
@@ -1731,11 +1731,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{kegId}` of the path is filled from it'
+          because: it fills the path parameter `{kegId}`
       litres:
         wire: litres
         kind: integer
@@ -1747,7 +1747,7 @@ resources:
         description: The API's default is `20`.
         reasons:
         - rule: presence.server_default
-          because: the document names a default, which the server fills in
+          because: the document specifies a default, which the server fills in
       state:
         wire: state
         kind: string
@@ -1758,9 +1758,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.volatile
-          because: a change of the object may change it too
+          because: an update of the object may change it
     operations:
       create:
         method: POST
@@ -1845,7 +1845,7 @@ resources:
     - rule: group.item
       because: '`/kegs/{kegId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /kegs` scores 12: POST on the collection (10), returns what the read returns (+2)'
+      because: '`POST /kegs` scores 12: POST on the collection (10), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /kegs/{kegId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -1859,7 +1859,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{kegId}`'
     - rule: wait.mapping
-      because: the mapping says what to wait for
+      because: the mapping specifies what to wait for
   kiosk_kettle:
     at: /kettles
     attributes:
@@ -1876,7 +1876,7 @@ resources:
         description: Prevents Terraform from destroying or replacing the resource. It is not sent to the API.
         reasons:
         - rule: mapping.protect
-          because: the mapping says so
+          because: the mapping sets it
       id:
         wire: id
         kind: string
@@ -1887,11 +1887,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{kettleId}` of the path is filled from it'
+          because: it fills the path parameter `{kettleId}`
       litres:
         wire: litres
         kind: number
@@ -1902,10 +1902,10 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: How much it holds.
+        description: Capacity of the kettle.
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
         - rule: mapping.attribute
           because: the mapping says so
       maker_id:
@@ -1917,10 +1917,10 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: Who has made it.
+        description: The manufacturer.
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
         - rule: mapping.from
           because: the mapping names `maker.id`
         - rule: mapping.to
@@ -1935,10 +1935,10 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: What is written on it.
+        description: Display text.
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       plug:
         wire: plug
         kind: string
@@ -1959,7 +1959,7 @@ resources:
         description: The type of its plug.
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
         - rule: mapping.attribute
           because: the mapping says so
       scrapped_at:
@@ -1970,12 +1970,12 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: When it was thrown away.
+        description: When it was scrapped.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.volatile
-          because: a change of the object may change it too
+          because: an update of the object may change it
       watts:
         wire: watts
         kind: integer
@@ -1986,10 +1986,10 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: What its cord is made for.
+        description: Power rating of the cord.
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
         - rule: mapping.attribute
           because: the mapping says so
     operations:
@@ -2041,7 +2041,7 @@ resources:
     - rule: group.item
       because: '`/kettles/{kettleId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /kettles` scores 12: POST on the collection (10), returns what the read returns (+2)'
+      because: '`POST /kettles` scores 12: POST on the collection (10), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /kettles/{kettleId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -2055,10 +2055,10 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{kettleId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
   kiosk_menu:
     at: /stands/{standCode}/menu
-    description: What hangs on the wall.
+    description: The menu on the wall.
     attributes:
       columns:
         wire: columns
@@ -2074,7 +2074,7 @@ resources:
         description: The API's default is `2`.
         reasons:
         - rule: presence.server_default
-          because: the document names a default, which the server fills in
+          because: the document specifies a default, which the server fills in
       footer:
         wire: footer
         kind: string
@@ -2085,7 +2085,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
       stand_code:
         wire: standCode
         kind: string
@@ -2098,11 +2098,11 @@ resources:
         description: The stand's short name. Defaults to the provider's `stand_code`.
         reasons:
         - rule: attribute.path_parameter
-          because: it is part of the path and of no body
+          because: it is a path parameter and appears in no body
         - rule: parent.path_parameter
-          because: '`{standCode}` of the path is filled from it'
+          because: it fills the path parameter `{standCode}`
         - rule: provider.parameter
-          because: '`stand_code` of the provider block stands in for it'
+          because: it defaults to the provider's `stand_code`
       title:
         wire: title
         kind: string
@@ -2114,7 +2114,7 @@ resources:
         description: The first line.
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
     operations:
       create:
         method: PUT
@@ -2164,7 +2164,7 @@ resources:
     - rule: parent.path_parameter
       because: '`stand_code` fills `{standCode}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
   kiosk_mill:
     at: /mills
     attributes:
@@ -2176,10 +2176,10 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: What it grinds.
+        description: Type of beans.
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       grade:
         wire: grade
         kind: integer
@@ -2191,7 +2191,7 @@ resources:
         description: From 1 to 9.
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
       id:
         wire: id
         kind: string
@@ -2202,11 +2202,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{millId}` of the path is filled from it'
+          because: it fills the path parameter `{millId}`
       spares:
         wire: spares
         kind:
@@ -2216,10 +2216,10 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: What lies beside it.
+        description: Spare parts.
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
     operations:
       create:
         method: POST
@@ -2287,7 +2287,7 @@ resources:
     - rule: group.item
       because: '`/mills/{millId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /mills` scores 12: POST on the collection (10), returns what the read returns (+2)'
+      because: '`POST /mills` scores 12: POST on the collection (10), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /mills/{millId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -2305,7 +2305,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{millId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
   kiosk_notice:
     at: /notices
     description: Anybody may read it.
@@ -2318,10 +2318,10 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: What the notice says.
+        description: Text of the notice.
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       notice_id:
         wire: noticeId
         kind: string
@@ -2333,9 +2333,9 @@ resources:
         equality: exact
         reasons:
         - rule: attribute.path_parameter
-          because: it is part of the path and of no body
+          because: it is a path parameter and appears in no body
         - rule: identity.path_parameter
-          because: '`{noticeId}` of the path is filled from it'
+          because: it fills the path parameter `{noticeId}`
     operations:
       create:
         method: PUT
@@ -2404,9 +2404,9 @@ resources:
     - rule: identity.path_parameter
       because: '`notice_id` fills `{noticeId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
   kiosk_offer:
-    description: Something that is cheap today.
+    description: A special offer.
     attributes:
       board_id:
         wire: boardId
@@ -2417,12 +2417,12 @@ resources:
         sent: never
         returned: never
         equality: exact
-        description: Where it hangs.
+        description: Location of the object.
         reasons:
         - rule: attribute.path_parameter
-          because: it is part of the path and of no body
+          because: it is a path parameter and appears in no body
         - rule: parent.path_parameter
-          because: '`{boardId}` of the path is filled from it'
+          because: it fills the path parameter `{boardId}`
       percent:
         wire: percent
         kind: integer
@@ -2431,10 +2431,10 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: How much less it costs.
+        description: Size of the discount.
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
       what:
         wire: what
         kind: string
@@ -2444,12 +2444,12 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: Tells it from the others.
+        description: Name of the entry.
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: element.key
-          because: the mapping says that it tells the elements apart
+          because: the mapping makes it the key of the elements
     operations:
       create:
         method: PUT
@@ -2491,7 +2491,7 @@ resources:
     schema_version: 0
     reasons:
     - rule: element.mapping
-      because: the mapping says that it is part of what `GET /boards/{boardId}` reads and `PUT /boards/{boardId}` writes
+      because: the mapping makes it an element of the object that `GET /boards/{boardId}` reads and `PUT /boards/{boardId}` writes
     - rule: create.wrap
       because: the request is an envelope around `board`
     - rule: read.unwrap
@@ -2501,7 +2501,7 @@ resources:
     - rule: parent.path_parameter
       because: '`board_id` fills `{boardId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
   kiosk_oven:
     at: /ovens
     attributes:
@@ -2513,10 +2513,10 @@ resources:
         sent: never
         returned: never
         equality: exact
-        description: So hot it is kept.
+        description: Target temperature.
         reasons:
         - rule: presence.request_only
-          because: requests may have it and answers never do
+          because: it is optional in requests and never returned
         - rule: mapping.then
           because: '`PUT /ovens/{ovenId}/heat` sets it'
       door:
@@ -2531,10 +2531,10 @@ resources:
               sent: always
               returned: always
               equality: exact
-              description: Of its frame.
+              description: Colour of the frame.
               reasons:
               - rule: presence.nullable
-                because: requests may have it, and null stands for nothing
+                because: it is optional in requests, and null means unset
             glass:
               wire: glass
               kind: boolean
@@ -2543,19 +2543,19 @@ resources:
               sent: always
               returned: always
               equality: exact
-              description: Whether one sees through it.
+              description: Whether the door is made of glass.
               reasons:
               - rule: presence.nullable
-                because: requests may have it, and null stands for nothing
+                because: it is optional in requests, and null means unset
         presence: optional
         plan: as_configured
         sent: always
         returned: always
         equality: exact
-        description: In front of it.
+        description: The oven's door.
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
       id:
         wire: id
         kind: string
@@ -2566,11 +2566,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{ovenId}` of the path is filled from it'
+          because: it fills the path parameter `{ovenId}`
       kind:
         wire: kind
         kind: string
@@ -2584,7 +2584,7 @@ resources:
         description: Always `oven`.
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: mapping.attribute
           because: the mapping says so
       label:
@@ -2596,10 +2596,10 @@ resources:
         returned: always
         clear: empty
         equality: exact
-        description: What is written on it.
+        description: Display text.
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: mapping.attribute
           because: the mapping says so
       model:
@@ -2610,10 +2610,10 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: As its maker calls it.
+        description: The manufacturer's model name.
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       note:
         wire: note
         kind: string
@@ -2626,7 +2626,7 @@ resources:
         description: For the staff.
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: mapping.attribute
           because: the mapping says so
       serial:
@@ -2637,10 +2637,10 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: As stamped on it.
+        description: Serial number.
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       timer:
         wire: timer
         kind: integer
@@ -2653,7 +2653,7 @@ resources:
         description: In minutes.
         reasons:
         - rule: presence.request_only
-          because: requests may have it and answers never do
+          because: it is optional in requests and never returned
         - rule: mapping.attribute
           because: the mapping says so
     operations:
@@ -2699,7 +2699,7 @@ resources:
     - rule: group.item
       because: '`/ovens/{ovenId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /ovens` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /ovens/{ovenId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /ovens` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /ovens/{ovenId}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /ovens/{ovenId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -2713,7 +2713,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{ovenId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
   kiosk_picture:
     at: /pictures
     description: A picture on the wall.
@@ -2726,10 +2726,10 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: What hangs below it.
+        description: Caption of the picture.
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       credit:
         wire: credit
         kind:
@@ -2744,14 +2744,14 @@ resources:
               returned: never
               clear: always_null
               equality: exact
-              description: Null where nobody knows.
+              description: Name of the painter, or null if unknown.
               reasons:
               - rule: presence.request_only
-                because: requests may have it and answers never do
+                because: it is optional in requests and never returned
               - rule: replace.create_only
-                because: the request that makes the object takes it, and the one that changes it does not
+                because: the create request accepts it, and the update request does not
               - rule: clear.required_nullable
-                because: requests must have it and it may be null, which a required attribute cannot be
+                because: it is required but nullable, and a required Terraform attribute cannot be null
         presence: optional
         plan: as_configured
         replaces: true
@@ -2760,9 +2760,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.request_only
-          because: requests may have it and answers never do
+          because: it is optional in requests and never returned
         - rule: replace.create_only
-          because: the request that makes the object takes it, and the one that changes it does not
+          because: the create request accepts it, and the update request does not
       frame:
         wire: frame
         kind:
@@ -2778,9 +2778,9 @@ resources:
               equality: exact
               reasons:
               - rule: presence.optional_in_answer
-                because: requests may have it, and answers show what the server chose otherwise
+                because: it is optional in requests, and responses return the server's value if it is omitted
               - rule: replace.create_only
-                because: the request that makes the object takes it, and the one that changes it does not
+                because: the create request accepts it, and the update request does not
             wide:
               wire: wide
               kind: boolean
@@ -2792,21 +2792,21 @@ resources:
               equality: exact
               reasons:
               - rule: presence.optional_in_answer
-                because: requests may have it, and answers show what the server chose otherwise
+                because: it is optional in requests, and responses return the server's value if it is omitted
               - rule: replace.create_only
-                because: the request that makes the object takes it, and the one that changes it does not
+                because: the create request accepts it, and the update request does not
         presence: optional_computed
         plan: keeps_prior_value
         replaces: true
         sent: on_create
         returned: always
         equality: exact
-        description: What hangs around it.
+        description: Frame of the picture.
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: replace.create_only
-          because: the request that makes the object takes it, and the one that changes it does not
+          because: the create request accepts it, and the update request does not
       id:
         wire: id
         kind: string
@@ -2817,11 +2817,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{pictureId}` of the path is filled from it'
+          because: it fills the path parameter `{pictureId}`
       image:
         wire: image
         kind: string
@@ -2834,9 +2834,9 @@ resources:
         description: The picture itself. In base 64, as `filebase64("path")` gives it.
         reasons:
         - rule: presence.request_only
-          because: requests may have it and answers never do
+          because: it is optional in requests and never returned
         - rule: replace.create_only
-          because: the request that makes the object takes it, and the one that changes it does not
+          because: the create request accepts it, and the update request does not
       motifs:
         wire: motifs
         kind:
@@ -2847,12 +2847,12 @@ resources:
         sent: on_create
         returned: never
         equality: exact
-        description: What it shows.
+        description: Subjects of the picture.
         reasons:
         - rule: presence.request_only
-          because: requests may have it and answers never do
+          because: it is optional in requests and never returned
         - rule: replace.create_only
-          because: the request that makes the object takes it, and the one that changes it does not
+          because: the create request accepts it, and the update request does not
     operations:
       create:
         method: POST
@@ -2917,11 +2917,11 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{pictureId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.link_header
-      because: the document names a header `Link` of the answer
+      because: the document declares a `Link` response header
     - rule: list.resource
-      because: the elements of `GET /pictures` tell which objects they are
+      because: the elements of `GET /pictures` contain the ids of their objects
   kiosk_safe:
     at: /safes
     attributes:
@@ -2935,11 +2935,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{safeId}` of the path is filled from it'
+          because: it fills the path parameter `{safeId}`
       label:
         wire: label
         kind: string
@@ -2948,10 +2948,10 @@ resources:
         sent: on_create
         returned: always
         equality: exact
-        description: What it is called.
+        description: Display name.
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: mapping.then
           because: '`POST /safes/{safeId}/rename` sets it'
     operations:
@@ -3017,7 +3017,7 @@ resources:
     - rule: group.item
       because: '`/safes/{safeId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /safes` scores 12: POST on the collection (10), returns what the read returns (+2)'
+      because: '`POST /safes` scores 12: POST on the collection (10), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /safes/{safeId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -3029,7 +3029,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{safeId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
   kiosk_shift:
     at: /shifts
     attributes:
@@ -3041,10 +3041,10 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: How long.
+        description: Length of the shift.
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
       id:
         wire: id
         kind: string
@@ -3055,11 +3055,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{shiftId}` of the path is filled from it'
+          because: it fills the path parameter `{shiftId}`
       worker:
         wire: worker
         kind: string
@@ -3068,10 +3068,10 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: Who works.
+        description: Name of the worker.
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
     operations:
       create:
         method: POST
@@ -3121,7 +3121,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{shiftId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
   kiosk_slogan:
     attributes:
       board_id:
@@ -3133,12 +3133,12 @@ resources:
         sent: never
         returned: never
         equality: exact
-        description: Where it hangs.
+        description: Location of the object.
         reasons:
         - rule: attribute.path_parameter
-          because: it is part of the path and of no body
+          because: it is a path parameter and appears in no body
         - rule: parent.path_parameter
-          because: '`{boardId}` of the path is filled from it'
+          because: it fills the path parameter `{boardId}`
       language:
         wire: language
         kind: string
@@ -3151,7 +3151,7 @@ resources:
         description: The key of the entry.
         reasons:
         - rule: element.key
-          because: the mapping says that it tells the elements apart
+          because: the mapping makes it the key of the elements
       value:
         wire: value
         kind: string
@@ -3160,10 +3160,10 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: What it says.
+        description: Slogan text.
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
     operations:
       create:
         method: PUT
@@ -3206,7 +3206,7 @@ resources:
     schema_version: 0
     reasons:
     - rule: element.mapping
-      because: the mapping says that it is part of what `GET /boards/{boardId}` reads and `PUT /boards/{boardId}` writes
+      because: the mapping makes it an element of the object that `GET /boards/{boardId}` reads and `PUT /boards/{boardId}` writes
     - rule: create.wrap
       because: the request is an envelope around `board`
     - rule: read.unwrap
@@ -3216,7 +3216,7 @@ resources:
     - rule: parent.path_parameter
       because: '`board_id` fills `{boardId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
   kiosk_stamp:
     at: /stamps
     attributes:
@@ -3232,9 +3232,9 @@ resources:
         description: In base 64, as `filebase64("path")` gives it.
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: format.byte
-          because: tools put it on plain text too, so only bytes are compared
+          because: the format is also used for plain text, so values are only compared as bytes
       stamp_id:
         wire: stampId
         kind: string
@@ -3246,9 +3246,9 @@ resources:
         equality: exact
         reasons:
         - rule: attribute.path_parameter
-          because: it is part of the path and of no body
+          because: it is a path parameter and appears in no body
         - rule: identity.path_parameter
-          because: '`{stampId}` of the path is filled from it'
+          because: it fills the path parameter `{stampId}`
     operations:
       create:
         method: PUT
@@ -3307,7 +3307,7 @@ resources:
     - rule: identity.path_parameter
       because: '`stamp_id` fills `{stampId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
   kiosk_stand:
     at: /stands
     description: A place that sells drinks.
@@ -3324,7 +3324,7 @@ resources:
         description: For deliveries.
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       badges:
         wire: badges
         kind:
@@ -3340,7 +3340,7 @@ resources:
         description: Prizes by their short names.
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       city:
         wire: city
         kind: string
@@ -3349,10 +3349,10 @@ resources:
         sent: always
         returned: always
         equality: case_insensitive
-        description: Where it stands.
+        description: Location of the stand.
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: mapping.attribute
           because: the mapping says so
       code:
@@ -3371,9 +3371,9 @@ resources:
         description: The stand's short name, which cannot change.
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: identity.path_parameter
-          because: '`{standCode}` of the path is filled from it'
+          because: it fills the path parameter `{standCode}`
       counters:
         wire: counters
         kind:
@@ -3384,10 +3384,10 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: What the till counts.
+        description: Counters that the till keeps.
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       deposit:
         wire: deposit
         kind:
@@ -3400,7 +3400,7 @@ resources:
         description: For glasses, in the stand's currency; or whether there is one.
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       extras:
         wire: extras
         kind:
@@ -3412,10 +3412,10 @@ resources:
         equality: exact
         validators:
         - unique
-        description: Whatever else the till should show.
+        description: Additional content for the till's display.
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: kind.json
           because: the schema allows any value
       floor_plan:
@@ -3431,7 +3431,7 @@ resources:
         description: Corners of the stand, in metres.
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       gate:
         wire: gate
         kind:
@@ -3444,7 +3444,7 @@ resources:
         description: Its number or name at the fair.
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       greeting:
         wire: greeting
         kind: string
@@ -3453,10 +3453,10 @@ resources:
         sent: always
         returned: always
         equality: json_text
-        description: What the till says first, as text or however the till knows it.
+        description: The till's greeting, as text or in the till's own format.
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: kind.json
           because: the schema allows any value
         - rule: mapping.attribute
@@ -3472,9 +3472,9 @@ resources:
         description: Counted at the door.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.volatile
-          because: a change of the object may change it too
+          because: an update of the object may change it
       labels:
         wire: labels
         kind:
@@ -3484,10 +3484,10 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: Free labels.
+        description: Custom labels.
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       music:
         wire: music
         kind:
@@ -3500,7 +3500,7 @@ resources:
         description: Whether there is music, or which.
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       neighbours:
         wire: neighbours
         kind:
@@ -3515,7 +3515,7 @@ resources:
         description: Codes of the stands next door.
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: collection.set
           because: the document forbids duplicates
         - rule: mapping.attribute
@@ -3531,9 +3531,9 @@ resources:
         description: When it first opened.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
       opening_hours:
         wire: openingHours
         kind:
@@ -3555,7 +3555,7 @@ resources:
                         description: When it begins.
                         reasons:
                         - rule: presence.required
-                          because: the request that makes the object requires it
+                          because: the create request requires it
                       minutes:
                         wire: minutes
                         kind: integer
@@ -3569,16 +3569,16 @@ resources:
                         description: How long it lasts.
                         reasons:
                         - rule: presence.optional_in_answer
-                          because: requests may have it, and answers show what the server chose otherwise
+                          because: it is optional in requests, and responses return the server's value if it is omitted
                 presence: optional_computed
                 plan: keeps_prior_value
                 sent: always
                 returned: always
                 equality: exact
-                description: When it is closed in between.
+                description: Breaks during opening hours.
                 reasons:
                 - rule: presence.optional_in_answer
-                  because: requests may have it, and answers show what the server chose otherwise
+                  because: it is optional in requests, and responses return the server's value if it is omitted
               from:
                 wire: from
                 kind: string
@@ -3590,7 +3590,7 @@ resources:
                 description: Opening time.
                 reasons:
                 - rule: presence.required
-                  because: the request that makes the object requires it
+                  because: the create request requires it
               to:
                 wire: to
                 kind: string
@@ -3602,16 +3602,16 @@ resources:
                 description: Closing time.
                 reasons:
                 - rule: presence.required
-                  because: the request that makes the object requires it
+                  because: the create request requires it
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
         returned: always
         equality: exact
-        description: From when to when, by weekday.
+        description: Opening hours by weekday.
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       power:
         wire: power
         kind:
@@ -3633,12 +3633,12 @@ resources:
                   attribute: source
                   values:
                   - mains
-              description: Of the fuse.
+              description: Rating of the fuse.
               reasons:
               - rule: presence.optional_in_answer
-                because: requests may have it, and answers show what the server chose otherwise
+                because: it is optional in requests, and responses return the server's value if it is omitted
               - rule: request.needs
-                because: the first form of the create's body requires it
+                because: the first variant of the create request requires it
             capacity:
               wire: capacity
               kind: number
@@ -3655,7 +3655,7 @@ resources:
               description: In kilowatt hours.
               reasons:
               - rule: presence.optional_in_answer
-                because: requests may have it, and answers show what the server chose otherwise
+                because: it is optional in requests, and responses return the server's value if it is omitted
             source:
               wire: source
               kind: string
@@ -3670,16 +3670,16 @@ resources:
                 - battery
               reasons:
               - rule: presence.required
-                because: the request that makes the object requires it
+                because: the create request requires it
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
         returned: always
         equality: exact
-        description: Where the current comes from.
+        description: The stand's power supply.
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: mapping.attribute
           because: the mapping says so
       price_groups:
@@ -3695,7 +3695,7 @@ resources:
         description: Drink numbers by price group.
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       receipt:
         wire: receipt
         kind: string
@@ -3704,10 +3704,10 @@ resources:
         sent: always
         returned: always
         equality: json
-        description: The form of the receipt, as a text of JSON.
+        description: Receipt layout, as a JSON string.
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: mapping.attribute
           because: the mapping says so
       seats:
@@ -3721,10 +3721,10 @@ resources:
         validators:
         - at_least: '0'
         - at_most: '400'
-        description: How many guests can sit. The API's default is `0`.
+        description: Number of seats. The API's default is `0`.
         reasons:
         - rule: presence.server_default
-          because: the document names a default, which the server fills in
+          because: the document specifies a default, which the server fills in
       settings:
         wire: settings
         kind: json
@@ -3733,10 +3733,10 @@ resources:
         sent: always
         returned: always
         equality: subset
-        description: Whatever the till needs.
+        description: Settings for the till.
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: kind.json
           because: the schema allows any value
         - rule: mapping.attribute
@@ -3762,7 +3762,7 @@ resources:
                     description: How far it reaches, in metres.
                     reasons:
                     - rule: presence.required
-                      because: the request that makes the object requires it
+                      because: the create request requires it
                   kind:
                     wire: kind
                     kind: string
@@ -3775,19 +3775,19 @@ resources:
                       string: awning
                     reasons:
                     - rule: presence.tells_apart
-                      because: its value says which form the object has
+                      because: its value selects the object's variant
               presence: optional
               plan: as_configured
               sent: always
               returned: always
               inline: true
               equality: exact
-              description: A roof of cloth at the wall.
+              description: A wall-mounted awning.
               reasons:
               - rule: presence.form
-                because: another form may be given instead
+                because: another variant may be set instead
               - rule: kind.variant
-                because: it is one of several forms that the object may have
+                because: it is one of the object's variants
             parasol:
               wire: parasol
               kind:
@@ -3800,10 +3800,10 @@ resources:
                     sent: always
                     returned: always
                     equality: exact
-                    description: Of the cloth.
+                    description: Colour of the fabric.
                     reasons:
                     - rule: presence.optional_in_answer
-                      because: requests may have it, and answers show what the server chose otherwise
+                      because: it is optional in requests, and responses return the server's value if it is omitted
                   kind:
                     wire: kind
                     kind: string
@@ -3816,28 +3816,28 @@ resources:
                       string: parasol
                     reasons:
                     - rule: presence.tells_apart
-                      because: its value says which form the object has
+                      because: its value selects the object's variant
               presence: optional
               plan: as_configured
               sent: always
               returned: always
               inline: true
               equality: exact
-              description: Stands by itself.
+              description: A free-standing sunshade.
               reasons:
               - rule: presence.form
-                because: another form may be given instead
+                because: another variant may be set instead
               - rule: kind.variant
-                because: it is one of several forms that the object may have
+                because: it is one of the object's variants
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
         returned: always
         equality: exact
-        description: What keeps the sun off.
+        description: The stand's sunshade.
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       shifts:
         wire: shifts
         kind:
@@ -3851,7 +3851,7 @@ resources:
         description: Who works at which counter, shift by shift.
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       sign:
         wire: sign
         kind:
@@ -3868,10 +3868,10 @@ resources:
                     sent: always
                     returned: always
                     equality: exact
-                    description: The address of the image.
+                    description: URL of the image.
                     reasons:
                     - rule: presence.required
-                      because: the request that makes the object requires it
+                      because: the create request requires it
                   lit:
                     wire: lit
                     kind: boolean
@@ -3880,22 +3880,22 @@ resources:
                     sent: always
                     returned: always
                     equality: exact
-                    description: Whether it shines.
+                    description: Whether the sign is lit.
                     reasons:
                     - rule: presence.optional_in_answer
-                      because: requests may have it, and answers show what the server chose otherwise
+                      because: it is optional in requests, and responses return the server's value if it is omitted
               presence: optional
               plan: as_configured
               sent: always
               returned: always
               inline: true
               equality: exact
-              description: One that is more than a text.
+              description: A sign with more than plain text.
               reasons:
               - rule: presence.form
-                because: another form may be given instead
+                because: another variant may be set instead
               - rule: kind.variant
-                because: it is one of several forms that the object may have
+                because: it is one of the object's variants
             text:
               wire: text
               kind: string
@@ -3910,18 +3910,18 @@ resources:
               - length_at_most: 30
               reasons:
               - rule: presence.form
-                because: another form may be given instead
+                because: another variant may be set instead
               - rule: kind.variant
-                because: it is one of several forms that the value may have
+                because: it is one of the value's variants
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
         returned: always
         equality: exact
-        description: What hangs above the stand.
+        description: The sign above the stand.
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       switches:
         wire: switches
         kind:
@@ -3931,10 +3931,10 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: What is on.
+        description: On or off state of each switch.
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       tables:
         wire: tables
         kind:
@@ -3945,10 +3945,10 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: Seats that stand together.
+        description: Groups of seats.
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       theme:
         wire: theme
         kind: dynamic
@@ -3957,10 +3957,10 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: Colours of the screens, as the till wants them.
+        description: Screen colours, in the till's format.
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: kind.json
           because: the schema allows any value
         - rule: mapping.attribute
@@ -4014,7 +4014,7 @@ resources:
     - rule: group.item
       because: '`/stands/{standCode}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /stands` scores 14: POST on the collection (10), returns what the read returns (+2), named as a create (+2); runner-up `PUT /stands/{standCode}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /stands` scores 14: POST on the collection (10), has the same response as the read (+2), named as a create (+2); runner-up `PUT /stands/{standCode}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /stands/{standCode}` scores 10: GET on the item (10); runner-up `GET /stands` scores 6: a search of the list (6)'
     - rule: update.covers_create
@@ -4030,14 +4030,14 @@ resources:
     - rule: identity.path_parameter
       because: '`code` fills `{standCode}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.page_number
-      because: '`page` is the number of the page'
+      because: '`page` is the page number'
     - rule: list.resource
-      because: the elements of `GET /stands` tell which objects they are
+      because: the elements of `GET /stands` contain the ids of their objects
   kiosk_supplier:
     at: /suppliers
-    description: Who delivers.
+    description: A supplier of ingredients.
     attributes:
       address:
         wire: address
@@ -4051,7 +4051,7 @@ resources:
         description: For returns.
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       company:
         wire: company
         kind: string
@@ -4063,7 +4063,7 @@ resources:
         description: The company's name.
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       contract:
         wire: contract
         kind:
@@ -4083,9 +4083,9 @@ resources:
                       form: date
                     reasons:
                     - rule: presence.required
-                      because: the request that makes the object requires it
+                      because: the create request requires it
                     - rule: format.date
-                      because: many servers also take a time of that day, so only days are compared
+                      because: many servers also accept a time of day, so values are only compared as dates
               presence: optional
               plan: as_configured
               sent: always
@@ -4094,9 +4094,9 @@ resources:
               equality: exact
               reasons:
               - rule: presence.form
-                because: another form may be given instead
+                because: another variant may be set instead
               - rule: kind.variant
-                because: it is one of several forms that the object may have
+                because: it is one of the object's variants
             open_contract:
               wire: open_contract
               kind:
@@ -4111,7 +4111,7 @@ resources:
                     equality: exact
                     reasons:
                     - rule: presence.required
-                      because: the request that makes the object requires it
+                      because: the create request requires it
               presence: optional
               plan: as_configured
               sent: always
@@ -4120,9 +4120,9 @@ resources:
               equality: exact
               reasons:
               - rule: presence.form
-                because: another form may be given instead
+                because: another variant may be set instead
               - rule: kind.variant
-                because: it is one of several forms that the object may have
+                because: it is one of the object's variants
         presence: optional
         plan: as_configured
         sent: always
@@ -4131,7 +4131,7 @@ resources:
         description: The contract, if there is one.
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
       email:
         wire: email
         kind: string
@@ -4142,9 +4142,9 @@ resources:
         equality: case_insensitive
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: format.email
-          because: servers write it in small letters, and that means the same
+          because: servers convert it to lower case, so case is ignored
       supplier_id:
         wire: supplierId
         kind: string
@@ -4154,12 +4154,12 @@ resources:
         sent: never
         returned: never
         equality: exact
-        description: Chosen by whoever adds the supplier.
+        description: Chosen by the client.
         reasons:
         - rule: attribute.path_parameter
-          because: it is part of the path and of no body
+          because: it is a path parameter and appears in no body
         - rule: identity.path_parameter
-          because: '`{supplierId}` of the path is filled from it'
+          because: it fills the path parameter `{supplierId}`
     operations:
       create:
         method: PUT
@@ -4193,7 +4193,7 @@ resources:
     - rule: group.item
       because: '`/suppliers/{supplierId}` is one item of a collection'
     - rule: create.put_item
-      because: '`PUT /suppliers/{supplierId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`PUT /suppliers/{supplierId}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /suppliers/{supplierId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -4207,7 +4207,7 @@ resources:
     - rule: identity.path_parameter
       because: '`supplier_id` fills `{supplierId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
   kiosk_tally:
     at: /tallies
     attributes:
@@ -4221,11 +4221,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{tallyId}` of the path is filled from it'
+          because: it fills the path parameter `{tallyId}`
       start:
         wire: start
         kind: integer
@@ -4234,10 +4234,10 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: Where it begins.
+        description: Starting count.
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
       subject:
         wire: subject
         kind: string
@@ -4246,10 +4246,10 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: What is counted.
+        description: Subject of the tally.
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
     operations:
       create:
         method: POST
@@ -4299,7 +4299,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{tallyId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
   kiosk_tap:
     at: /taps
     attributes:
@@ -4311,10 +4311,10 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: What comes out of it.
+        description: Beer on tap.
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       id:
         wire: id
         kind: string
@@ -4325,11 +4325,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{tapId}` of the path is filled from it'
+          because: it fills the path parameter `{tapId}`
       open:
         wire: open
         kind: boolean
@@ -4338,10 +4338,10 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: Whether something does.
+        description: Whether the tap is open.
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       sign:
         wire: sign
         kind: string
@@ -4350,10 +4350,10 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: What is written above it.
+        description: Text above the tap.
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
       state:
         wire: state
         kind: string
@@ -4365,9 +4365,9 @@ resources:
         description: '`ready`, or `removed` for good.'
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.volatile
-          because: a change of the object may change it too
+          because: an update of the object may change it
     operations:
       create:
         method: POST
@@ -4406,7 +4406,7 @@ resources:
     - rule: group.item
       because: '`/taps/{tapId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /taps` scores 12: POST on the collection (10), returns what the read returns (+2)'
+      because: '`POST /taps` scores 12: POST on the collection (10), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /taps/{tapId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -4418,7 +4418,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{tapId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
   kiosk_ticket:
     at: /tickets
     description: A place in the queue.
@@ -4431,12 +4431,12 @@ resources:
         sent: on_update
         returned: always
         equality: exact
-        description: Whom to call.
+        description: Name of the guest.
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
         - rule: sent.on_update
-          because: only the request that changes the object takes it, so that follows a create
+          because: only the update request accepts it, so an update follows the create
       id:
         wire: id
         kind: string
@@ -4445,14 +4445,14 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: Given by the machine.
+        description: Assigned by the machine.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{ticketId}` of the path is filled from it'
+          because: it fills the path parameter `{ticketId}`
       number:
         wire: number
         kind: integer
@@ -4461,12 +4461,12 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: What the screen shows.
+        description: Value shown on the screen.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.volatile
-          because: a change of the object may change it too
+          because: an update of the object may change it
       table:
         wire: table
         kind: integer
@@ -4475,12 +4475,12 @@ resources:
         sent: on_update
         returned: always
         equality: exact
-        description: Where to bring it.
+        description: Table to serve.
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
         - rule: sent.on_update
-          because: only the request that changes the object takes it, so that follows a create
+          because: only the update request accepts it, so an update follows the create
     operations:
       create:
         method: POST
@@ -4539,11 +4539,11 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{ticketId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.after_last
-      because: '`starting_after` takes `/id` of the last object'
+      because: '`starting_after` is set from `/id` of the last object'
     - rule: list.resource
-      because: the elements of `GET /tickets` tell which objects they are
+      because: the elements of `GET /tickets` contain the ids of their objects
 data_sources:
   kiosk_cards:
     lookup:
@@ -4560,9 +4560,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       name:
         wire: name
         kind: string
@@ -4571,12 +4571,12 @@ data_sources:
         sent: always
         returned: always
         equality: exact
-        description: Tells it from the others.
+        description: Name of the entry.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       points:
         wire: points
         kind: integer
@@ -4588,9 +4588,9 @@ data_sources:
         description: Collected so far.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /cards
@@ -4607,9 +4607,9 @@ data_sources:
     - rule: data_source.list
       because: the collection can be listed
     - rule: pagination.offset
-      because: '`startIndex` is the number of the page''s first object, and counting begins at 1'
+      because: '`startIndex` is the 1-based index of the page''s first object'
   kiosk_coupon:
-    description: A price off.
+    description: A discount coupon.
     lookup: one
     arguments:
       id:
@@ -4629,7 +4629,7 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
   kiosk_coupons:
     description: All coupons, also those that are used up.
     lookup:
@@ -4644,12 +4644,12 @@ data_sources:
         sent: always
         returned: always
         equality: exact
-        description: What the guest shows.
+        description: Code that the guest presents.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       holder:
         wire: holder
         kind: string
@@ -4661,9 +4661,9 @@ data_sources:
         description: Who may use it.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       id:
         wire: id
         kind: string
@@ -4674,9 +4674,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       percent:
         wire: percent
         kind: integer
@@ -4687,9 +4687,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /coupons
@@ -4707,9 +4707,9 @@ data_sources:
     - rule: data_source.list
       because: the collection can be listed
     - rule: pagination.cursor
-      because: '`page_token` takes what the answer has at `/next_page_token`'
+      because: '`page_token` is set from `/next_page_token` in the response'
   kiosk_customer:
-    description: Somebody who comes often.
+    description: A regular customer.
     lookup: one
     arguments:
       id:
@@ -4731,7 +4731,7 @@ data_sources:
         sent: never
         returned: always
         equality: exact
-        description: As it is called out.
+        description: Name of the customer.
     attributes: kiosk_customer
     read:
       method: GET
@@ -4757,9 +4757,9 @@ data_sources:
       - name
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
     - rule: data_source.search.name
-      because: '`GET /customers` shows the `name` of all objects'
+      because: '`GET /customers` returns the `name` of all objects'
   kiosk_customers:
     description: All customers.
     lookup:
@@ -4780,9 +4780,9 @@ data_sources:
               equality: exact
               reasons:
               - rule: presence.answer_only
-                because: no request takes it
+                because: no request accepts it
               - rule: plan.never_updated
-                because: nothing changes the object once it is there
+                because: the object is never updated
             lines:
               wire: lines
               kind:
@@ -4794,9 +4794,9 @@ data_sources:
               equality: exact
               reasons:
               - rule: presence.answer_only
-                because: no request takes it
+                because: no request accepts it
               - rule: plan.never_updated
-                because: nothing changes the object once it is there
+                because: the object is never updated
         presence: computed
         plan: keeps_prior_value
         sent: always
@@ -4805,9 +4805,9 @@ data_sources:
         description: For deliveries to the door.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       allergies:
         wire: allergies
         kind:
@@ -4817,12 +4817,12 @@ data_sources:
         sent: always
         returned: always
         equality: exact
-        description: What must not be in a drink.
+        description: Ingredients to avoid.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       id:
         wire: id
         kind: string
@@ -4833,9 +4833,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       name:
         wire: name
         kind: string
@@ -4844,12 +4844,12 @@ data_sources:
         sent: always
         returned: always
         equality: exact
-        description: As it is called out.
+        description: Name of the customer.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       phone:
         wire: phone
         kind: string
@@ -4861,9 +4861,9 @@ data_sources:
         description: For table calls.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /customers
@@ -4881,7 +4881,7 @@ data_sources:
     - rule: data_source.list
       because: the collection can be listed
     - rule: pagination.offset
-      because: '`offset` is the number of objects to leave out'
+      because: '`offset` is the number of objects to skip'
   kiosk_drink:
     description: Something to drink.
     lookup: one
@@ -4897,7 +4897,7 @@ data_sources:
         validators:
         - exactly_one_of:
           - name
-        description: Given by the till.
+        description: Assigned by the till.
       name:
         wire: name
         kind: string
@@ -4906,7 +4906,7 @@ data_sources:
         sent: never
         returned: always
         equality: exact
-        description: What the menu says.
+        description: Name shown on the menu.
       stand_code:
         wire: standCode
         kind: string
@@ -4941,9 +4941,9 @@ data_sources:
       - name
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
     - rule: data_source.search.name
-      because: '`GET /stands/{standCode}/drinks` shows the `name` of all objects'
+      because: '`GET /stands/{standCode}/drinks` returns the `name` of all objects'
   kiosk_drinks:
     lookup:
       many: drinks
@@ -4968,7 +4968,7 @@ data_sources:
         description: The stand's short name. Defaults to the provider's `stand_code`.
         reasons:
         - rule: provider.parameter
-          because: '`stand_code` of the provider block stands in for it'
+          because: it defaults to the provider's `stand_code`
     attributes:
       colour:
         wire: colour
@@ -4982,9 +4982,9 @@ data_sources:
         deprecated: The API's document marks it as deprecated.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       garnish:
         wire: garnish
         kind:
@@ -4994,12 +4994,12 @@ data_sources:
         sent: always
         returned: always
         equality: exact
-        description: What goes on top.
+        description: Toppings for the drink.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
         - rule: mapping.attribute
           because: the mapping says so
       hot:
@@ -5013,9 +5013,9 @@ data_sources:
         description: Whether it is served hot.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
         - rule: mapping.attribute
           because: the mapping says so
       id:
@@ -5026,12 +5026,12 @@ data_sources:
         sent: always
         returned: always
         equality: exact
-        description: Given by the till.
+        description: Assigned by the till.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       kind:
         wire: kind
         kind: string
@@ -5040,12 +5040,12 @@ data_sources:
         sent: always
         returned: always
         equality: exact
-        description: What it is made of.
+        description: The type of drink.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       metadata:
         wire: metadata
         kind:
@@ -5060,9 +5060,9 @@ data_sources:
               equality: exact
               reasons:
               - rule: presence.answer_only
-                because: no request takes it
+                because: no request accepts it
               - rule: plan.never_updated
-                because: nothing changes the object once it is there
+                because: the object is never updated
             updated_at:
               wire: updatedAt
               kind: string
@@ -5073,20 +5073,20 @@ data_sources:
               equality: exact
               reasons:
               - rule: presence.answer_only
-                because: no request takes it
+                because: no request accepts it
               - rule: plan.never_updated
-                because: nothing changes the object once it is there
+                because: the object is never updated
         presence: computed
         plan: keeps_prior_value
         sent: always
         returned: always
         equality: exact
-        description: What the till knows about it.
+        description: Details recorded by the till.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       name:
         wire: name
         kind: string
@@ -5095,12 +5095,12 @@ data_sources:
         sent: always
         returned: always
         equality: exact
-        description: What the menu says.
+        description: Name shown on the menu.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       note:
         wire: note
         kind: string
@@ -5112,9 +5112,9 @@ data_sources:
         description: For the staff.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
         - rule: mapping.attribute
           because: the mapping says so
       price:
@@ -5128,9 +5128,9 @@ data_sources:
         description: In the stand's currency.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
         - rule: mapping.attribute
           because: the mapping says so
       recipe:
@@ -5149,11 +5149,11 @@ data_sources:
               description: The house's own ingredient.
               reasons:
               - rule: presence.answer_only
-                because: no request takes it
+                because: no request accepts it
               - rule: plan.never_updated
-                because: nothing changes the object once it is there
+                because: the object is never updated
               - rule: sensitive.format
-                because: the document calls it a password
+                because: the document marks it as a password
             steps:
               wire: steps
               kind:
@@ -5167,12 +5167,12 @@ data_sources:
                       sent: always
                       returned: always
                       equality: exact
-                      description: What to do.
+                      description: Action to perform.
                       reasons:
                       - rule: presence.answer_only
-                        because: no request takes it
+                        because: no request accepts it
                       - rule: plan.never_updated
-                        because: nothing changes the object once it is there
+                        because: the object is never updated
                     seconds:
                       wire: seconds
                       kind: integer
@@ -5181,12 +5181,12 @@ data_sources:
                       sent: always
                       returned: always
                       equality: exact
-                      description: For how long.
+                      description: Duration of the step.
                       reasons:
                       - rule: presence.answer_only
-                        because: no request takes it
+                        because: no request accepts it
                       - rule: plan.never_updated
-                        because: nothing changes the object once it is there
+                        because: the object is never updated
               presence: computed
               plan: keeps_prior_value
               sent: always
@@ -5195,9 +5195,9 @@ data_sources:
               description: In order.
               reasons:
               - rule: presence.answer_only
-                because: no request takes it
+                because: no request accepts it
               - rule: plan.never_updated
-                because: nothing changes the object once it is there
+                because: the object is never updated
               - rule: mapping.attribute
                 because: the mapping says so
         presence: computed
@@ -5205,12 +5205,12 @@ data_sources:
         sent: always
         returned: always
         equality: exact
-        description: How it is made.
+        description: Preparation instructions.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       size:
         wire: size
         kind: integer
@@ -5222,9 +5222,9 @@ data_sources:
         description: In decilitres.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       sold_out:
         wire: soldOut
         kind: boolean
@@ -5235,9 +5235,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       sources:
         wire: sources
         kind:
@@ -5254,9 +5254,9 @@ data_sources:
                 description: Part of the whole, from 0 to 1.
                 reasons:
                 - rule: presence.answer_only
-                  because: no request takes it
+                  because: no request accepts it
                 - rule: plan.never_updated
-                  because: nothing changes the object once it is there
+                  because: the object is never updated
               supplier:
                 wire: supplier
                 kind: string
@@ -5268,22 +5268,22 @@ data_sources:
                 description: The supplier's id.
                 reasons:
                 - rule: presence.answer_only
-                  because: no request takes it
+                  because: no request accepts it
                 - rule: plan.never_updated
-                  because: nothing changes the object once it is there
+                  because: the object is never updated
         presence: computed
         plan: keeps_prior_value
         sent: always
         returned: always
         equality: unordered
-        description: Who delivers what.
+        description: Suppliers of the ingredients.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
         - rule: collection.computed_members
-          because: it has no duplicates, but the API completes its elements, which a set does not allow
+          because: it has no duplicates, but its elements have computed values, which a set does not allow
     read:
       method: GET
       path: /stands/{standCode}/drinks
@@ -5302,9 +5302,9 @@ data_sources:
     - rule: data_source.list
       because: the collection can be listed
     - rule: pagination.mapping
-      because: the mapping says how the list goes on
+      because: the mapping specifies the pagination
   kiosk_fridge:
-    description: Keeps cold, and says so on the network. It has a value of every format.
+    description: A networked fridge. It has a property of every format.
     lookup: one
     arguments:
       id:
@@ -5325,7 +5325,7 @@ data_sources:
     hooks_of: kiosk_fridge
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
   kiosk_fridges:
     description: All fridges.
     lookup:
@@ -5340,12 +5340,12 @@ data_sources:
         sent: always
         returned: always
         equality: exact
-        description: In the stand's network.
+        description: IP address in the stand's network.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       alarm_from:
         wire: alarmFrom
         kind: string
@@ -5354,12 +5354,12 @@ data_sources:
         sent: always
         returned: always
         equality: exact
-        description: When the alarm goes on.
+        description: Start of the alarm period.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       alarm_to:
         wire: alarmTo
         kind: string
@@ -5368,12 +5368,12 @@ data_sources:
         sent: always
         returned: always
         equality: exact
-        description: When it goes off.
+        description: End of the alarm period.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       allowed:
         wire: allowed
         kind:
@@ -5383,12 +5383,12 @@ data_sources:
         sent: always
         returned: always
         equality: exact
-        description: Who may ask it.
+        description: Networks that may connect.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       bought_at:
         wire: boughtAt
         kind: string
@@ -5397,12 +5397,12 @@ data_sources:
         sent: always
         returned: always
         equality: exact
-        description: When it was paid.
+        description: Time of purchase.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       compartments:
         wire: compartments
         kind:
@@ -5416,12 +5416,12 @@ data_sources:
                 sent: always
                 returned: always
                 equality: exact
-                description: Other than the rest.
+                description: Temperature of this compartment.
                 reasons:
                 - rule: presence.answer_only
-                  because: no request takes it
+                  because: no request accepts it
                 - rule: plan.never_updated
-                  because: nothing changes the object once it is there
+                  because: the object is never updated
               litres:
                 wire: litres
                 kind: integer
@@ -5430,12 +5430,12 @@ data_sources:
                 sent: always
                 returned: always
                 equality: exact
-                description: Measured there.
+                description: Measured volume.
                 reasons:
                 - rule: presence.answer_only
-                  because: no request takes it
+                  because: no request accepts it
                 - rule: plan.never_updated
-                  because: nothing changes the object once it is there
+                  because: the object is never updated
               name:
                 wire: name
                 kind: string
@@ -5444,12 +5444,12 @@ data_sources:
                 sent: always
                 returned: always
                 equality: exact
-                description: Tells it from the others.
+                description: Name of the entry.
                 reasons:
                 - rule: presence.answer_only
-                  because: no request takes it
+                  because: no request accepts it
                 - rule: plan.never_updated
-                  because: nothing changes the object once it is there
+                  because: the object is never updated
         presence: computed
         plan: keeps_prior_value
         sent: always
@@ -5458,9 +5458,9 @@ data_sources:
         description: From top to bottom.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       defrost_every:
         wire: defrostEvery
         kind: string
@@ -5469,12 +5469,12 @@ data_sources:
         sent: always
         returned: always
         equality: exact
-        description: How often.
+        description: Number of repetitions.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       deposit:
         wire: deposit
         kind: string
@@ -5483,12 +5483,12 @@ data_sources:
         sent: always
         returned: always
         equality: exact
-        description: Paid when it came.
+        description: Deposit paid on delivery.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       gateway:
         wire: gateway
         kind: string
@@ -5497,12 +5497,12 @@ data_sources:
         sent: always
         returned: always
         equality: exact
-        description: Where its calls go.
+        description: IPv4 gateway.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       gateway6:
         wire: gateway6
         kind: string
@@ -5511,12 +5511,12 @@ data_sources:
         sent: always
         returned: always
         equality: exact
-        description: The same for version 6.
+        description: The IPv6 equivalent.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       hostname:
         wire: hostname
         kind: string
@@ -5525,12 +5525,12 @@ data_sources:
         sent: always
         returned: always
         equality: exact
-        description: Its name there.
+        description: Host name on the network.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       id:
         wire: id
         kind: string
@@ -5541,9 +5541,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       labels:
         wire: labels
         kind:
@@ -5553,12 +5553,12 @@ data_sources:
         sent: always
         returned: always
         equality: exact
-        description: What stands on the shelves.
+        description: Contents of the shelves.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
         - rule: mapping.attribute
           because: the mapping says so
       local:
@@ -5572,9 +5572,9 @@ data_sources:
         description: Its own network.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       local6:
         wire: local6
         kind: string
@@ -5583,12 +5583,12 @@ data_sources:
         sent: always
         returned: always
         equality: exact
-        description: The same for version 6.
+        description: The IPv6 equivalent.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       lock_code:
         wire: lockCode
         kind: string
@@ -5600,9 +5600,9 @@ data_sources:
         description: Opens the door.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       lockless:
         wire: lockless
         kind: boolean
@@ -5614,9 +5614,9 @@ data_sources:
         description: Whether anybody can open it.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       mac:
         wire: mac
         kind: string
@@ -5625,12 +5625,12 @@ data_sources:
         sent: always
         returned: always
         equality: exact
-        description: On the front.
+        description: MAC address on the front.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       manual:
         wire: manual
         kind: string
@@ -5639,12 +5639,12 @@ data_sources:
         sent: always
         returned: always
         equality: exact
-        description: Where to read about it.
+        description: URL of the manual.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       manual_text:
         wire: manualText
         kind: string
@@ -5653,12 +5653,12 @@ data_sources:
         sent: always
         returned: always
         equality: exact
-        description: What to read about it.
+        description: Text of the manual.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       mode:
         wire: mode
         kind: string
@@ -5667,12 +5667,12 @@ data_sources:
         sent: always
         returned: always
         equality: exact
-        description: What it does.
+        description: Operating mode.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       opened:
         wire: opened
         kind: integer
@@ -5681,12 +5681,12 @@ data_sources:
         sent: always
         returned: always
         equality: exact
-        description: How often so far.
+        description: Number of times the door was opened.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       picture:
         wire: picture
         kind: string
@@ -5695,12 +5695,12 @@ data_sources:
         sent: always
         returned: always
         equality: exact
-        description: What the door shows.
+        description: Image shown on the door.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       pulses:
         wire: pulses
         kind: integer
@@ -5709,12 +5709,12 @@ data_sources:
         sent: always
         returned: always
         equality: exact
-        description: Of its meter.
+        description: Pulse count of the meter.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       serial:
         wire: serial
         kind: string
@@ -5723,12 +5723,12 @@ data_sources:
         sent: always
         returned: always
         equality: exact
-        description: On the back.
+        description: Serial number on the back.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       shelves:
         wire: shelves
         kind: integer
@@ -5737,12 +5737,12 @@ data_sources:
         sent: always
         returned: always
         equality: exact
-        description: How many it has.
+        description: Number of shelves.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       temperature:
         wire: temperature
         kind: number
@@ -5751,12 +5751,12 @@ data_sources:
         sent: always
         returned: always
         equality: exact
-        description: What it keeps, in degrees.
+        description: Target temperature, in degrees.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       volume:
         wire: volume
         kind: number
@@ -5768,9 +5768,9 @@ data_sources:
         description: In litres.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       warranty_until:
         wire: warrantyUntil
         kind: string
@@ -5779,12 +5779,12 @@ data_sources:
         sent: always
         returned: always
         equality: exact
-        description: The last day.
+        description: Last day of the warranty.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       watts:
         wire: watts
         kind: integer
@@ -5793,12 +5793,12 @@ data_sources:
         sent: always
         returned: always
         equality: exact
-        description: What it draws.
+        description: Power consumption.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /fridges
@@ -5813,9 +5813,9 @@ data_sources:
     - rule: data_source.list
       because: the collection can be listed
     - rule: pagination.next_url
-      because: the answer has the next page's address at `/links/next`
+      because: the response has the next page's URL at `/links/next`
   kiosk_keg:
-    description: A keg. It is filled and emptied in its own time.
+    description: A keg. Filling and emptying take some time.
     lookup: one
     arguments:
       id:
@@ -5835,7 +5835,7 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
   kiosk_kettle:
     lookup: one
     arguments:
@@ -5862,9 +5862,9 @@ data_sources:
       field: /scrappedAt
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
   kiosk_menu:
-    description: What hangs on the wall.
+    description: The menu on the wall.
     lookup: one
     arguments:
       stand_code:
@@ -5887,7 +5887,7 @@ data_sources:
       stand_code: stand_code
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
   kiosk_mill:
     lookup: one
     arguments:
@@ -5909,7 +5909,7 @@ data_sources:
     hooks_of: kiosk_mill
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
   kiosk_notice:
     description: Anybody may read it.
     lookup: one
@@ -5938,9 +5938,9 @@ data_sources:
       anonymous: true
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
   kiosk_offer:
-    description: Something that is cheap today.
+    description: A special offer.
     lookup: one
     arguments:
       board_id:
@@ -5951,7 +5951,7 @@ data_sources:
         sent: never
         returned: never
         equality: exact
-        description: Where it hangs.
+        description: Location of the object.
       what:
         wire: what
         kind: string
@@ -5960,7 +5960,7 @@ data_sources:
         sent: never
         returned: always
         equality: exact
-        description: Tells it from the others.
+        description: Name of the entry.
     attributes: kiosk_offer
     read:
       method: GET
@@ -5973,7 +5973,7 @@ data_sources:
         what: what
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
   kiosk_oven:
     lookup: one
     arguments:
@@ -5994,7 +5994,7 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
   kiosk_picture:
     description: A picture on the wall.
     lookup: one
@@ -6016,7 +6016,7 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
   kiosk_pictures:
     lookup:
       many: pictures
@@ -6070,7 +6070,7 @@ data_sources:
               equality: exact
               reasons:
               - rule: presence.request_only
-                because: requests may have it and answers never do
+                because: it is optional in requests and never returned
             until:
               wire: until
               kind: string
@@ -6081,7 +6081,7 @@ data_sources:
               equality: exact
               reasons:
               - rule: presence.request_only
-                because: requests may have it and answers never do
+                because: it is optional in requests and never returned
         presence: optional
         plan: as_configured
         sent: never
@@ -6107,9 +6107,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       frame:
         wire: frame
         kind:
@@ -6124,9 +6124,9 @@ data_sources:
               equality: exact
               reasons:
               - rule: presence.answer_only
-                because: no request takes it
+                because: no request accepts it
               - rule: plan.never_updated
-                because: nothing changes the object once it is there
+                because: the object is never updated
             wide:
               wire: wide
               kind: boolean
@@ -6137,9 +6137,9 @@ data_sources:
               equality: exact
               reasons:
               - rule: presence.answer_only
-                because: no request takes it
+                because: no request accepts it
               - rule: plan.never_updated
-                because: nothing changes the object once it is there
+                because: the object is never updated
         presence: computed
         plan: keeps_prior_value
         sent: always
@@ -6147,9 +6147,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       id:
         wire: id
         kind: string
@@ -6160,9 +6160,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /pictures
@@ -6198,7 +6198,7 @@ data_sources:
     - rule: data_source.list
       because: the collection can be listed
     - rule: pagination.link_header
-      because: the document names a header `Link` of the answer
+      because: the document declares a `Link` response header
   kiosk_safe:
     lookup: one
     arguments:
@@ -6219,7 +6219,7 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
   kiosk_shift:
     lookup: one
     arguments:
@@ -6240,7 +6240,7 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
   kiosk_slogan:
     lookup: one
     arguments:
@@ -6252,7 +6252,7 @@ data_sources:
         sent: never
         returned: never
         equality: exact
-        description: Where it hangs.
+        description: Location of the object.
       language:
         wire: language
         kind: string
@@ -6275,7 +6275,7 @@ data_sources:
       entries: value
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
   kiosk_stamp:
     lookup: one
     arguments:
@@ -6301,7 +6301,7 @@ data_sources:
         bytes: content
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
   kiosk_stand:
     description: A place that sells drinks.
     lookup: one
@@ -6324,7 +6324,7 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
   kiosk_stands:
     lookup:
       many: stands
@@ -6358,20 +6358,20 @@ data_sources:
                     description: The ground floor is 0.
                     reasons:
                     - rule: presence.answer_only
-                      because: no request takes it
+                      because: no request accepts it
                     - rule: plan.never_updated
-                      because: nothing changes the object once it is there
+                      because: the object is never updated
               presence: computed
               plan: keeps_prior_value
               sent: always
               returned: always
               equality: exact
-              description: How to get in.
+              description: Access instructions.
               reasons:
               - rule: presence.answer_only
-                because: no request takes it
+                because: no request accepts it
               - rule: plan.never_updated
-                because: nothing changes the object once it is there
+                because: the object is never updated
             postal_code:
               wire: postal-code
               kind: string
@@ -6380,12 +6380,12 @@ data_sources:
               sent: always
               returned: always
               equality: exact
-              description: As the post office writes it.
+              description: Postal code.
               reasons:
               - rule: presence.answer_only
-                because: no request takes it
+                because: no request accepts it
               - rule: plan.never_updated
-                because: nothing changes the object once it is there
+                because: the object is never updated
             street:
               wire: street
               kind: string
@@ -6397,9 +6397,9 @@ data_sources:
               description: Street and number.
               reasons:
               - rule: presence.answer_only
-                because: no request takes it
+                because: no request accepts it
               - rule: plan.never_updated
-                because: nothing changes the object once it is there
+                because: the object is never updated
         presence: computed
         plan: keeps_prior_value
         sent: always
@@ -6408,9 +6408,9 @@ data_sources:
         description: For deliveries.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       badges:
         wire: badges
         kind:
@@ -6423,9 +6423,9 @@ data_sources:
         description: Prizes by their short names.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       city:
         wire: city
         kind: string
@@ -6434,12 +6434,12 @@ data_sources:
         sent: always
         returned: always
         equality: exact
-        description: Where it stands.
+        description: Location of the stand.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
         - rule: mapping.attribute
           because: the mapping says so
       code:
@@ -6453,9 +6453,9 @@ data_sources:
         description: The stand's short name, which cannot change.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       counters:
         wire: counters
         kind:
@@ -6465,12 +6465,12 @@ data_sources:
         sent: always
         returned: always
         equality: exact
-        description: What the till counts.
+        description: Counters that the till keeps.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       deposit:
         wire: deposit
         kind: string
@@ -6482,9 +6482,9 @@ data_sources:
         description: For glasses, in the stand's currency; or whether there is one.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       extras:
         wire: extras
         kind:
@@ -6494,12 +6494,12 @@ data_sources:
         sent: always
         returned: always
         equality: exact
-        description: Whatever else the till should show.
+        description: Additional content for the till's display.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
         - rule: kind.json
           because: the schema allows any value
       floor_plan:
@@ -6515,9 +6515,9 @@ data_sources:
         description: Corners of the stand, in metres.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       gate:
         wire: gate
         kind: string
@@ -6529,9 +6529,9 @@ data_sources:
         description: Its number or name at the fair.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       greeting:
         wire: greeting
         kind: string
@@ -6540,12 +6540,12 @@ data_sources:
         sent: always
         returned: always
         equality: json_text
-        description: What the till says first, as text or however the till knows it.
+        description: The till's greeting, as text or in the till's own format.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
         - rule: kind.json
           because: the schema allows any value
         - rule: mapping.attribute
@@ -6561,9 +6561,9 @@ data_sources:
         description: Counted at the door.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       labels:
         wire: labels
         kind:
@@ -6573,12 +6573,12 @@ data_sources:
         sent: always
         returned: always
         equality: exact
-        description: Free labels.
+        description: Custom labels.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       music:
         wire: music
         kind: string
@@ -6590,9 +6590,9 @@ data_sources:
         description: Whether there is music, or which.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       neighbours:
         wire: neighbours
         kind:
@@ -6605,9 +6605,9 @@ data_sources:
         description: Codes of the stands next door.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
         - rule: collection.set
           because: the document forbids duplicates
         - rule: mapping.attribute
@@ -6623,9 +6623,9 @@ data_sources:
         description: When it first opened.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       opening_hours:
         wire: openingHours
         kind:
@@ -6647,9 +6647,9 @@ data_sources:
                         description: When it begins.
                         reasons:
                         - rule: presence.answer_only
-                          because: no request takes it
+                          because: no request accepts it
                         - rule: plan.never_updated
-                          because: nothing changes the object once it is there
+                          because: the object is never updated
                       minutes:
                         wire: minutes
                         kind: integer
@@ -6661,20 +6661,20 @@ data_sources:
                         description: How long it lasts.
                         reasons:
                         - rule: presence.answer_only
-                          because: no request takes it
+                          because: no request accepts it
                         - rule: plan.never_updated
-                          because: nothing changes the object once it is there
+                          because: the object is never updated
                 presence: computed
                 plan: keeps_prior_value
                 sent: always
                 returned: always
                 equality: exact
-                description: When it is closed in between.
+                description: Breaks during opening hours.
                 reasons:
                 - rule: presence.answer_only
-                  because: no request takes it
+                  because: no request accepts it
                 - rule: plan.never_updated
-                  because: nothing changes the object once it is there
+                  because: the object is never updated
               from:
                 wire: from
                 kind: string
@@ -6686,9 +6686,9 @@ data_sources:
                 description: Opening time.
                 reasons:
                 - rule: presence.answer_only
-                  because: no request takes it
+                  because: no request accepts it
                 - rule: plan.never_updated
-                  because: nothing changes the object once it is there
+                  because: the object is never updated
               to:
                 wire: to
                 kind: string
@@ -6700,20 +6700,20 @@ data_sources:
                 description: Closing time.
                 reasons:
                 - rule: presence.answer_only
-                  because: no request takes it
+                  because: no request accepts it
                 - rule: plan.never_updated
-                  because: nothing changes the object once it is there
+                  because: the object is never updated
         presence: computed
         plan: keeps_prior_value
         sent: always
         returned: always
         equality: exact
-        description: From when to when, by weekday.
+        description: Opening hours by weekday.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       power:
         wire: power
         kind:
@@ -6726,12 +6726,12 @@ data_sources:
               sent: always
               returned: always
               equality: exact
-              description: Of the fuse.
+              description: Rating of the fuse.
               reasons:
               - rule: presence.answer_only
-                because: no request takes it
+                because: no request accepts it
               - rule: plan.never_updated
-                because: nothing changes the object once it is there
+                because: the object is never updated
             capacity:
               wire: capacity
               kind: number
@@ -6743,9 +6743,9 @@ data_sources:
               description: In kilowatt hours.
               reasons:
               - rule: presence.answer_only
-                because: no request takes it
+                because: no request accepts it
               - rule: plan.never_updated
-                because: nothing changes the object once it is there
+                because: the object is never updated
             source:
               wire: source
               kind: string
@@ -6756,20 +6756,20 @@ data_sources:
               equality: exact
               reasons:
               - rule: presence.answer_only
-                because: no request takes it
+                because: no request accepts it
               - rule: plan.never_updated
-                because: nothing changes the object once it is there
+                because: the object is never updated
         presence: computed
         plan: keeps_prior_value
         sent: always
         returned: always
         equality: exact
-        description: Where the current comes from.
+        description: The stand's power supply.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
         - rule: mapping.attribute
           because: the mapping says so
       price_groups:
@@ -6785,9 +6785,9 @@ data_sources:
         description: Drink numbers by price group.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       receipt:
         wire: receipt
         kind: string
@@ -6796,12 +6796,12 @@ data_sources:
         sent: always
         returned: always
         equality: exact
-        description: The form of the receipt, as a text of JSON.
+        description: Receipt layout, as a JSON string.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
         - rule: mapping.attribute
           because: the mapping says so
       seats:
@@ -6812,12 +6812,12 @@ data_sources:
         sent: always
         returned: always
         equality: exact
-        description: How many guests can sit.
+        description: Number of seats.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       settings:
         wire: settings
         kind: json
@@ -6826,12 +6826,12 @@ data_sources:
         sent: always
         returned: always
         equality: json
-        description: Whatever the till needs.
+        description: Settings for the till.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
         - rule: kind.json
           because: the schema allows any value
         - rule: mapping.attribute
@@ -6855,9 +6855,9 @@ data_sources:
                     description: How far it reaches, in metres.
                     reasons:
                     - rule: presence.answer_only
-                      because: no request takes it
+                      because: no request accepts it
                     - rule: plan.never_updated
-                      because: nothing changes the object once it is there
+                      because: the object is never updated
                   kind:
                     wire: kind
                     kind: string
@@ -6870,21 +6870,21 @@ data_sources:
                       string: awning
                     reasons:
                     - rule: presence.tells_apart
-                      because: its value says which form the object has
+                      because: its value selects the object's variant
               presence: computed
               plan: keeps_prior_value
               sent: always
               returned: always
               inline: true
               equality: exact
-              description: A roof of cloth at the wall.
+              description: A wall-mounted awning.
               reasons:
               - rule: presence.answer_only
-                because: no request takes it
+                because: no request accepts it
               - rule: plan.never_updated
-                because: nothing changes the object once it is there
+                because: the object is never updated
               - rule: kind.variant
-                because: it is one of several forms that the object may have
+                because: it is one of the object's variants
             parasol:
               wire: parasol
               kind:
@@ -6897,12 +6897,12 @@ data_sources:
                     sent: always
                     returned: always
                     equality: exact
-                    description: Of the cloth.
+                    description: Colour of the fabric.
                     reasons:
                     - rule: presence.answer_only
-                      because: no request takes it
+                      because: no request accepts it
                     - rule: plan.never_updated
-                      because: nothing changes the object once it is there
+                      because: the object is never updated
                   kind:
                     wire: kind
                     kind: string
@@ -6915,32 +6915,32 @@ data_sources:
                       string: parasol
                     reasons:
                     - rule: presence.tells_apart
-                      because: its value says which form the object has
+                      because: its value selects the object's variant
               presence: computed
               plan: keeps_prior_value
               sent: always
               returned: always
               inline: true
               equality: exact
-              description: Stands by itself.
+              description: A free-standing sunshade.
               reasons:
               - rule: presence.answer_only
-                because: no request takes it
+                because: no request accepts it
               - rule: plan.never_updated
-                because: nothing changes the object once it is there
+                because: the object is never updated
               - rule: kind.variant
-                because: it is one of several forms that the object may have
+                because: it is one of the object's variants
         presence: computed
         plan: keeps_prior_value
         sent: always
         returned: always
         equality: exact
-        description: What keeps the sun off.
+        description: The stand's sunshade.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       shifts:
         wire: shifts
         kind:
@@ -6954,9 +6954,9 @@ data_sources:
         description: Who works at which counter, shift by shift.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       sign:
         wire: sign
         kind: json
@@ -6965,14 +6965,14 @@ data_sources:
         sent: always
         returned: always
         equality: json
-        description: What hangs above the stand.
+        description: The sign above the stand.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
         - rule: kind.json
-          because: the schema allows several shapes
+          because: the schema allows several types
       switches:
         wire: switches
         kind:
@@ -6982,12 +6982,12 @@ data_sources:
         sent: always
         returned: always
         equality: exact
-        description: What is on.
+        description: On or off state of each switch.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       tables:
         wire: tables
         kind:
@@ -6998,12 +6998,12 @@ data_sources:
         sent: always
         returned: always
         equality: exact
-        description: Seats that stand together.
+        description: Groups of seats.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       theme:
         wire: theme
         kind: json
@@ -7012,12 +7012,12 @@ data_sources:
         sent: always
         returned: always
         equality: json
-        description: Colours of the screens, as the till wants them.
+        description: Screen colours, in the till's format.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
         - rule: kind.json
           because: the schema allows any value
         - rule: mapping.attribute
@@ -7038,9 +7038,9 @@ data_sources:
     - rule: data_source.list
       because: the collection can be listed
     - rule: pagination.page_number
-      because: '`page` is the number of the page'
+      because: '`page` is the page number'
   kiosk_supplier:
-    description: Who delivers.
+    description: A supplier of ingredients.
     lookup: one
     arguments:
       supplier_id:
@@ -7051,7 +7051,7 @@ data_sources:
         sent: never
         returned: never
         equality: exact
-        description: Chosen by whoever adds the supplier.
+        description: Chosen by the client.
     attributes: kiosk_supplier
     read:
       method: GET
@@ -7061,7 +7061,7 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
   kiosk_tally:
     lookup: one
     arguments:
@@ -7082,7 +7082,7 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
   kiosk_tap:
     lookup: one
     arguments:
@@ -7107,7 +7107,7 @@ data_sources:
       - removed
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
   kiosk_ticket:
     description: A place in the queue.
     lookup: one
@@ -7120,7 +7120,7 @@ data_sources:
         sent: never
         returned: always
         equality: exact
-        description: Given by the machine.
+        description: Assigned by the machine.
     attributes: kiosk_ticket
     read:
       method: GET
@@ -7130,7 +7130,7 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
   kiosk_tickets:
     description: All tickets.
     lookup:
@@ -7145,12 +7145,12 @@ data_sources:
         sent: always
         returned: always
         equality: exact
-        description: Whom to call.
+        description: Name of the guest.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       id:
         wire: id
         kind: string
@@ -7159,12 +7159,12 @@ data_sources:
         sent: always
         returned: always
         equality: exact
-        description: Given by the machine.
+        description: Assigned by the machine.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       number:
         wire: number
         kind: integer
@@ -7173,12 +7173,12 @@ data_sources:
         sent: always
         returned: always
         equality: exact
-        description: What the screen shows.
+        description: Value shown on the screen.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       table:
         wire: table
         kind: integer
@@ -7187,12 +7187,12 @@ data_sources:
         sent: always
         returned: always
         equality: exact
-        description: Where to bring it.
+        description: Table to serve.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /tickets
@@ -7208,7 +7208,7 @@ data_sources:
     - rule: data_source.list
       because: the collection can be listed
     - rule: pagination.after_last
-      because: '`starting_after` takes `/id` of the last object'
+      because: '`starting_after` is set from `/id` of the last object'
 actions:
   kiosk_drink_stir:
     arguments:
@@ -7231,7 +7231,7 @@ actions:
         description: The stand's short name. Defaults to the provider's `stand_code`.
         reasons:
         - rule: provider.parameter
-          because: '`stand_code` of the provider block stands in for it'
+          because: it defaults to the provider's `stand_code`
     call:
       method: POST
       path: /stands/{standCode}/drinks/{drinkId}/stir
@@ -7275,7 +7275,7 @@ actions:
               description: In centimetres.
               reasons:
               - rule: presence.required
-                because: the request that makes the object requires it
+                because: the create request requires it
         presence: optional
         plan: as_configured
         sent: always
@@ -7283,7 +7283,7 @@ actions:
         equality: exact
         reasons:
         - rule: presence.request_only
-          because: requests may have it and answers never do
+          because: it is optional in requests and never returned
       quietly:
         wire: quietly
         kind: boolean
@@ -7292,7 +7292,7 @@ actions:
         sent: never
         returned: always
         equality: exact
-        description: Without noise.
+        description: Whether to clean quietly.
       stand_code:
         wire: standCode
         kind: string
@@ -7304,7 +7304,7 @@ actions:
         description: The stand's short name. Defaults to the provider's `stand_code`.
         reasons:
         - rule: provider.parameter
-          because: '`stand_code` of the provider block stands in for it'
+          because: it defaults to the provider's `stand_code`
       times:
         wire: times
         kind: integer
@@ -7313,10 +7313,10 @@ actions:
         sent: always
         returned: always
         equality: exact
-        description: How often.
+        description: Number of repetitions.
         reasons:
         - rule: presence.request_only
-          because: requests may have it and answers never do
+          because: it is optional in requests and never returned
     call:
       method: POST
       path: /stands/{standCode}/clean
@@ -7348,7 +7348,7 @@ ephemeral:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
       expires_in:
         wire: expires_in
         kind: integer
@@ -7360,7 +7360,7 @@ ephemeral:
         description: In seconds.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
     open:
       method: POST
       path: /badges
@@ -7371,7 +7371,7 @@ ephemeral:
     - rule: ephemeral.mapping
       because: the mapping lists it
     - rule: expires.name
-      because: '`expires_in` of the answer can only tell the end'
+      because: '`expires_in` in the response is named like an expiry time'
   kiosk_pass:
     description: A pass for the store room, for a while.
     attributes:
@@ -7390,16 +7390,16 @@ ephemeral:
                 equality: exact
                 reasons:
                 - rule: presence.answer_only
-                  because: no request takes it
+                  because: no request accepts it
         presence: computed
         plan: as_configured
         sent: always
         returned: always
         equality: exact
-        description: What it opens.
+        description: Doors that the pass opens.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
       expires_at:
         wire: expiresAt
         kind: string
@@ -7410,7 +7410,7 @@ ephemeral:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
       holder:
         wire: holder
         kind: string
@@ -7419,10 +7419,10 @@ ephemeral:
         sent: always
         returned: always
         equality: exact
-        description: Who carries it.
+        description: Holder of the pass.
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       id:
         wire: id
         kind: string
@@ -7433,7 +7433,7 @@ ephemeral:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
       pin:
         wire: pin
         kind: string
@@ -7446,9 +7446,9 @@ ephemeral:
         description: To be typed at the door.
         reasons:
         - rule: presence.request_only
-          because: requests may have it and answers never do
+          because: it is optional in requests and never returned
         - rule: sensitive.format
-          because: the document calls it a password
+          because: the document marks it as a password
       token:
         wire: token
         kind: string
@@ -7461,9 +7461,9 @@ ephemeral:
         description: Opens the door.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: sensitive.name
-          because: secrets are called so
+          because: its name suggests a secret
     open:
       method: POST
       path: /passes
@@ -7499,7 +7499,7 @@ ephemeral:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
       stand_code:
         wire: standCode
         kind: string
@@ -7511,7 +7511,7 @@ ephemeral:
         description: The stand's short name. Defaults to the provider's `stand_code`.
         reasons:
         - rule: provider.parameter
-          because: '`stand_code` of the provider block stands in for it'
+          because: it defaults to the provider's `stand_code`
     open:
       method: POST
       path: /stands/{standCode}/tabs
@@ -7552,16 +7552,16 @@ objects:
             description: The ground floor is 0.
             reasons:
             - rule: presence.nullable
-              because: requests may have it, and null stands for nothing
+              because: it is optional in requests, and null means unset
       presence: optional_computed
       plan: keeps_prior_value
       sent: always
       returned: always
       equality: exact
-      description: How to get in.
+      description: Access instructions.
       reasons:
       - rule: presence.optional_in_answer
-        because: requests may have it, and answers show what the server chose otherwise
+        because: it is optional in requests, and responses return the server's value if it is omitted
     postal_code:
       wire: postal-code
       kind: string
@@ -7570,10 +7570,10 @@ objects:
       sent: always
       returned: always
       equality: exact
-      description: As the post office writes it.
+      description: Postal code.
       reasons:
       - rule: presence.nullable
-        because: requests may have it, and null stands for nothing
+        because: it is optional in requests, and null means unset
     street:
       wire: street
       kind: string
@@ -7585,11 +7585,11 @@ objects:
       description: Street and number.
       reasons:
       - rule: presence.required
-        because: the request that makes the object requires it
+        because: the create request requires it
 skipped:
 - subject: POST /drinks/search
-  reason: '`search` is an action: nothing below its path is one object that it makes'
+  reason: '`search` is an action: it creates no object below its path'
 - subject: POST /sessions
-  reason: it signs in
+  reason: it is used for authentication
   deliberate: true
 

@@ -34,10 +34,10 @@ resources:
           to:
             boolean: true
         equality: exact
-        description: Whether it is enforced. The API's default is `true`.
+        description: Whether the limit is enforced. The API's default is `true`.
         reasons:
         - rule: presence.server_default
-          because: the document names a default, which the server fills in
+          because: the document specifies a default, which the server fills in
         - rule: removal.default
           because: removing it restores the documented default
       active_slots:
@@ -48,12 +48,12 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: How many hold it now.
+        description: Number of occupied slots.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.volatile
-          because: a change of the object may change it too
+          because: an update of the object may change it
       created:
         wire: created
         kind: string
@@ -62,12 +62,12 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: When it was made.
+        description: Time of creation.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
       id:
         wire: id
         kind: string
@@ -76,14 +76,14 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: Given by the server.
+        description: Assigned by the server.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{id_or_name}` of the path is filled from it'
+          because: it fills the path parameter `{id_or_name}`
       limit:
         wire: limit
         kind: integer
@@ -94,10 +94,10 @@ resources:
         equality: exact
         validators:
         - at_least: '0'
-        description: How many may hold it at a time.
+        description: Maximum number of concurrent runs.
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       name:
         wire: name
         kind: string
@@ -106,10 +106,10 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: What runs ask for.
+        description: Name by which runs refer to the limit.
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       slot_decay_per_second:
         wire: slot_decay_per_second
         kind: number
@@ -121,10 +121,10 @@ resources:
           to:
             number: '0'
         equality: exact
-        description: How fast taken slots become free again by themselves. The API's default is `0`.
+        description: Rate at which occupied slots are released automatically. The API's default is `0`.
         reasons:
         - rule: presence.server_default
-          because: the document names a default, which the server fills in
+          because: the document specifies a default, which the server fills in
         - rule: removal.default
           because: removing it restores the documented default
       updated:
@@ -135,12 +135,12 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: When it was last changed.
+        description: Time of the last update.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.volatile
-          because: a change of the object may change it too
+          because: an update of the object may change it
     operations:
       create:
         method: POST
@@ -172,7 +172,7 @@ resources:
     - rule: group.item
       because: '`/v2/concurrency_limits/{id_or_name}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /v2/concurrency_limits/` scores 14: POST on the collection (10), returns what the read returns (+2), named as a create (+2)'
+      because: '`POST /v2/concurrency_limits/` scores 14: POST on the collection (10), has the same response as the read (+2), named as a create (+2)'
     - rule: read.get_item
       because: '`GET /v2/concurrency_limits/{id_or_name}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -186,10 +186,10 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id_or_name}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
   prefect_queue:
     at: /work_pools/{work_pool_name}/queues
-    description: A line of work within a pool.
+    description: A work queue within a pool.
     attributes:
       concurrency_limit:
         wire: concurrency_limit
@@ -202,10 +202,10 @@ resources:
         equality: exact
         validators:
         - at_least: '0'
-        description: At most so many runs at a time.
+        description: Maximum number of concurrent runs.
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
       created:
         wire: created
         kind: string
@@ -214,12 +214,12 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: When it was made.
+        description: Time of creation.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
       description:
         wire: description
         kind: string
@@ -229,10 +229,10 @@ resources:
         returned: always
         reset: 'null'
         equality: exact
-        description: What the queue is for.
+        description: Description of the queue.
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
       id:
         wire: id
         kind: string
@@ -241,12 +241,12 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: Given by the server.
+        description: Assigned by the server.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
       is_paused:
         wire: is_paused
         kind: boolean
@@ -258,10 +258,10 @@ resources:
           to:
             boolean: false
         equality: exact
-        description: Whether no new work is handed out. The API's default is `false`.
+        description: Whether dispatching of new work is paused. The API's default is `false`.
         reasons:
         - rule: presence.server_default
-          because: the document names a default, which the server fills in
+          because: the document specifies a default, which the server fills in
         - rule: removal.default
           because: removing it restores the documented default
       name:
@@ -273,14 +273,14 @@ resources:
         sent: on_create
         returned: always
         equality: exact
-        description: What the queue is called within its pool.
+        description: Name of the queue within its pool.
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: replace.create_only
-          because: the request that makes the object takes it, and the one that changes it does not
+          because: the create request accepts it, and the update request does not
         - rule: identity.path_parameter
-          because: '`{name}` of the path is filled from it'
+          because: it fills the path parameter `{name}`
       priority:
         wire: priority
         kind: integer
@@ -295,9 +295,9 @@ resources:
         description: Queues with smaller numbers are served first.
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: removal.resets
-          because: removing it leaves the choice to the server again
+          because: removing it lets the server choose the value again
       updated:
         wire: updated
         kind: string
@@ -306,12 +306,12 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: When it was last changed.
+        description: Time of the last update.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.volatile
-          because: a change of the object may change it too
+          because: an update of the object may change it
       work_pool_id:
         wire: work_pool_id
         kind: string
@@ -323,9 +323,9 @@ resources:
         description: The id of the pool.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.volatile
-          because: a change of the object may change it too
+          because: an update of the object may change it
       work_pool_name:
         wire: work_pool_name
         kind: string
@@ -338,9 +338,9 @@ resources:
         description: The pool that the queue belongs to.
         reasons:
         - rule: attribute.path_parameter
-          because: it is part of the path and of no body
+          because: it is a path parameter and appears in no body
         - rule: parent.path_parameter
-          because: '`{work_pool_name}` of the path is filled from it'
+          because: it fills the path parameter `{work_pool_name}`
     operations:
       create:
         method: POST
@@ -378,7 +378,7 @@ resources:
     - rule: group.item
       because: '`/work_pools/{work_pool_name}/queues/{name}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /work_pools/{work_pool_name}/queues` scores 14: POST on the collection (10), returns what the read returns (+2), named as a create (+2)'
+      because: '`POST /work_pools/{work_pool_name}/queues` scores 14: POST on the collection (10), has the same response as the read (+2), named as a create (+2)'
     - rule: read.get_item
       because: '`GET /work_pools/{work_pool_name}/queues/{name}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -394,7 +394,7 @@ resources:
     - rule: identity.path_parameter
       because: '`name` fills `{name}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
   prefect_variable:
     at: /variables
     description: A value that runs can look up by name.
@@ -407,12 +407,12 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: When it was made.
+        description: Time of creation.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
       id:
         wire: id
         kind: string
@@ -421,14 +421,14 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: Given by the server.
+        description: Assigned by the server.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{variable_id}` of the path is filled from it'
+          because: it fills the path parameter `{variable_id}`
       name:
         wire: name
         kind: string
@@ -443,7 +443,7 @@ resources:
         description: Lower-case letters, digits and underscores.
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       tags:
         wire: tags
         kind:
@@ -459,7 +459,7 @@ resources:
         - rule: removal.clears
           because: it is empty unless it is configured, so removing it clears it
         - rule: collection.unordered
-          because: servers keep collections of this name in an order of their own
+          because: servers often reorder collections of this name
       updated:
         wire: updated
         kind: string
@@ -468,12 +468,12 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: When it was last changed.
+        description: Time of the last update.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.volatile
-          because: a change of the object may change it too
+          because: an update of the object may change it
       value:
         wire: value
         kind: json
@@ -485,7 +485,7 @@ resources:
         description: Any JSON value.
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: kind.json
           because: the schema allows any value
     operations:
@@ -519,7 +519,7 @@ resources:
     - rule: group.item
       because: '`/variables/{variable_id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /variables/` scores 14: POST on the collection (10), returns what the read returns (+2), named as a create (+2)'
+      because: '`POST /variables/` scores 14: POST on the collection (10), has the same response as the read (+2), named as a create (+2)'
     - rule: read.get_item
       because: '`GET /variables/{variable_id}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -533,10 +533,10 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{variable_id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
   prefect_work_pool:
     at: /work_pools
-    description: Where workers fetch their work.
+    description: A pool from which workers fetch work.
     attributes:
       concurrency_limit:
         wire: concurrency_limit
@@ -549,10 +549,10 @@ resources:
         equality: exact
         validators:
         - at_least: '0'
-        description: At most so many runs at a time.
+        description: Maximum number of concurrent runs.
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
       created:
         wire: created
         kind: string
@@ -561,12 +561,12 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: When it was made.
+        description: Time of creation.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
       default_queue_id:
         wire: default_queue_id
         kind: string
@@ -575,12 +575,12 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: The queue that takes work without a queue of its own.
+        description: The queue for work that specifies no queue.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.volatile
-          because: a change of the object may change it too
+          because: an update of the object may change it
       description:
         wire: description
         kind: string
@@ -590,10 +590,10 @@ resources:
         returned: always
         reset: 'null'
         equality: exact
-        description: What the pool is for.
+        description: Description of the pool.
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
       id:
         wire: id
         kind: string
@@ -602,12 +602,12 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: Given by the server.
+        description: Assigned by the server.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
       is_paused:
         wire: is_paused
         kind: boolean
@@ -619,10 +619,10 @@ resources:
           to:
             boolean: false
         equality: exact
-        description: Whether no new work is handed out. The API's default is `false`.
+        description: Whether dispatching of new work is paused. The API's default is `false`.
         reasons:
         - rule: presence.server_default
-          because: the document names a default, which the server fills in
+          because: the document specifies a default, which the server fills in
         - rule: removal.default
           because: removing it restores the documented default
       name:
@@ -636,14 +636,14 @@ resources:
         equality: exact
         validators:
         - length_at_least: 1
-        description: What the pool is called; also its place in paths.
+        description: Name of the pool, also used in URL paths.
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: replace.create_only
-          because: the request that makes the object takes it, and the one that changes it does not
+          because: the create request accepts it, and the update request does not
         - rule: identity.path_parameter
-          because: '`{name}` of the path is filled from it'
+          because: it fills the path parameter `{name}`
       status:
         wire: status
         kind: string
@@ -652,12 +652,12 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: Whether a worker listens.
+        description: Whether a worker is polling.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.volatile
-          because: a change of the object may change it too
+          because: an update of the object may change it
       type:
         wire: type
         kind: string
@@ -667,12 +667,12 @@ resources:
         sent: on_create
         returned: always
         equality: exact
-        description: What kind of infrastructure runs the work, such as `process`.
+        description: Type of infrastructure that runs the work, such as `process`.
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: replace.create_only
-          because: the request that makes the object takes it, and the one that changes it does not
+          because: the create request accepts it, and the update request does not
       updated:
         wire: updated
         kind: string
@@ -681,12 +681,12 @@ resources:
         sent: always
         returned: always
         equality: exact
-        description: When it was last changed.
+        description: Time of the last update.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.volatile
-          because: a change of the object may change it too
+          because: an update of the object may change it
     operations:
       create:
         method: POST
@@ -718,7 +718,7 @@ resources:
     - rule: group.item
       because: '`/work_pools/{name}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /work_pools/` scores 14: POST on the collection (10), returns what the read returns (+2), named as a create (+2)'
+      because: '`POST /work_pools/` scores 14: POST on the collection (10), has the same response as the read (+2), named as a create (+2)'
     - rule: read.get_item
       because: '`GET /work_pools/{name}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -732,7 +732,7 @@ resources:
     - rule: identity.path_parameter
       because: '`name` fills `{name}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   prefect_concurrency_limit:
     description: A limit that any number of runs share.
@@ -746,7 +746,7 @@ data_sources:
         sent: never
         returned: always
         equality: exact
-        description: Given by the server.
+        description: Assigned by the server.
     attributes: prefect_concurrency_limit
     read:
       method: GET
@@ -756,9 +756,9 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
   prefect_queue:
-    description: A line of work within a pool.
+    description: A work queue within a pool.
     lookup: one
     arguments:
       name:
@@ -769,7 +769,7 @@ data_sources:
         sent: never
         returned: always
         equality: exact
-        description: What the queue is called within its pool.
+        description: Name of the queue within its pool.
       work_pool_name:
         wire: work_pool_name
         kind: string
@@ -789,7 +789,7 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
   prefect_variable:
     description: A value that runs can look up by name.
     lookup: one
@@ -802,7 +802,7 @@ data_sources:
         sent: never
         returned: always
         equality: exact
-        description: Given by the server.
+        description: Assigned by the server.
     attributes: prefect_variable
     read:
       method: GET
@@ -812,9 +812,9 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
   prefect_work_pool:
-    description: Where workers fetch their work.
+    description: A pool from which workers fetch work.
     lookup: one
     arguments:
       name:
@@ -825,7 +825,7 @@ data_sources:
         sent: never
         returned: always
         equality: exact
-        description: What the pool is called; also its place in paths.
+        description: Name of the pool, also used in URL paths.
     attributes: prefect_work_pool
     read:
       method: GET
@@ -835,5 +835,5 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
 

@@ -59,7 +59,7 @@ fn schemas_that_all_contain_each_other_stay_small() {
     };
     let model = printed(circles(10, |index| index));
     assert!(model.len() < 2_000_000, "{} bytes", model.len());
-    assert!(model.contains("the whole would have too many attributes"));
+    assert!(model.contains("the schema would have too many attributes"));
     let reversed = printed(circles(10, |index| 9 - index));
     assert!(model == reversed, "the order of keys decides what is cut");
     let small = printed(circles(4, |index| index));

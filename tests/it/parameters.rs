@@ -177,7 +177,7 @@ async fn slashes_stay_where_the_document_says_so() -> Result<(), Failure> {
             .apply(address, config(path))
             .await
             .expect_err("refused");
-        assert!(failure.to_string().contains("another place"), "{failure}");
+        assert!(failure.to_string().contains("a different URL"), "{failure}");
     }
     core.shut_down().await
 }

@@ -160,7 +160,9 @@ fn wanted<'m>(model: &'m Provider, types: &[String]) -> Result<BTreeSet<&'m str>
 fn suggestion(name: Option<&str>) -> String {
     match name {
         Some(name) => format!("the closest is `{name}`"),
-        None => "the provider has none; leave the option out".to_owned(),
+        None => {
+            "check the name against `gen coverage --verbose`, or leave the option out".to_owned()
+        }
     }
 }
 

@@ -96,7 +96,7 @@ fn aliases_that_stand_for_too_much_are_refused() {
         "y".repeat(100_000),
         "*a,".repeat(9_000)
     );
-    assert!(messages(&text).contains("aliases stand for far more"));
+    assert!(messages(&text).contains("aliases are far larger"));
 }
 
 #[test]
@@ -109,18 +109,18 @@ fn brackets_without_end_are_refused() {
 fn repeated_keys_are_told() {
     let text = format!("{HEAD}paths: {{}}\ninfo: {{title: u, version: '2'}}\n");
     assert!(messages(&text).contains("api.yaml:4:1"));
-    assert!(messages(&text).contains("the key `info` stands twice"));
+    assert!(messages(&text).contains("the key `info` is duplicated"));
 }
 
 #[test]
 fn references_that_lead_nowhere_or_round_are_told() {
-    assert!(messages(&with_schemas("    S1: {type: string}\n")).contains("leads nowhere"));
+    assert!(messages(&with_schemas("    S1: {type: string}\n")).contains("cannot be resolved"));
     let round =
         "    S0: {$ref: '#/components/schemas/S1'}\n    S1: {$ref: '#/components/schemas/S0'}\n";
-    assert!(messages(&with_schemas(round)).contains("round in a circle"));
+    assert!(messages(&with_schemas(round)).contains("a cycle of references"));
     for remote in ["https://api.example/pet.json", "//api.example/pet.json"] {
         let schema = format!("    S0: {{$ref: '{remote}'}}\n");
-        assert!(messages(&with_schemas(&schema)).contains("nothing is fetched"));
+        assert!(messages(&with_schemas(&schema)).contains("fetching is disabled"));
     }
 }
 

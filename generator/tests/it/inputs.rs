@@ -144,17 +144,17 @@ fn every_input_may_be_utf_16_or_a_pipe() {
 fn a_dangling_reference_does_not_affect_other_resources() {
     let (intact, _) = Folder::with(&document()).model("");
     for (pointer, consequence) in [
-        ("/paths/~1gears", "this path is left out"),
-        ("/paths/~1gears/post", "this operation is left out"),
+        ("/paths/~1gears", "this path is skipped"),
+        ("/paths/~1gears/post", "this operation is skipped"),
         ("/paths/~1gears/post/requestBody", "any JSON value"),
         ("/paths/~1gears/post/responses/201", "without a body"),
         (
             "/paths/~1gears~1{id}/parameters/0",
-            "this parameter is left out",
+            "this parameter is skipped",
         ),
         ("/paths/~1gears~1{id}/put/requestBody", "any JSON value"),
         ("/paths/~1gears~1{id}/get/responses/200", "without a body"),
-        ("/components/securitySchemes/token", "scheme is left out"),
+        ("/components/securitySchemes/token", "scheme is skipped"),
         ("/components/schemas/Gear/properties", "any properties"),
         ("/components/schemas/Gear/properties/id", "any JSON value"),
         (GEAR, "any JSON value"),

@@ -54,8 +54,8 @@ components:
 "##,
     );
     let expected = [
-        "these additions of OpenAPI 3.2 are not read: `additionalOperations`, `itemSchema`, `query`",
-        "`q` is the whole query string, which is not supported as one parameter",
+        "these OpenAPI 3.2 fields are ignored: `additionalOperations`, `itemSchema`, `query`",
+        "parameter `q` is `in: querystring`, which is not supported",
     ];
     assert_eq!(messages(&sink), expected);
     let calls: Vec<_> = api

@@ -159,17 +159,17 @@ fn what_does_not_come_as_it_should_is_told() {
     let server = serve(documents);
     for (path, words) in [
         ("/missing", "404 Not Found"),
-        ("/login", "needs a login"),
+        ("/login", "requires authentication"),
         ("/circle", "redirected more than 5 times"),
         ("/away", "`http://lamps.example/a` is not encrypted"),
-        ("/file", "`file:///etc/passwd` is no `https` address"),
-        ("/nowhere", "redirects to no address"),
-        ("/page", "is a page for people"),
+        ("/file", "`file:///etc/passwd` is not an `https` URL"),
+        ("/nowhere", "redirects without a valid URL"),
+        ("/page", "is an HTML page"),
         ("/picture", "not UTF-8"),
-        ("/huge", "larger than the 100000 bytes"),
-        ("/endless", "larger than the 100000 bytes"),
-        ("/slow", "has not come within 2 seconds"),
-        ("/cut", "broke off"),
+        ("/huge", "exceeds the download limit of 100000 bytes"),
+        ("/endless", "exceeds the download limit of 100000 bytes"),
+        ("/slow", "was not downloaded within 2 seconds"),
+        ("/cut", "was interrupted"),
         ("/empty", "is empty"),
     ] {
         let said = refused(&format!("{}{path}", server.address), limits());
@@ -205,10 +205,10 @@ fn a_run_has_its_limits_too() {
     let read = |path: &str| sources.read(Path::new(&format!("{}{path}", server.address)));
     assert!(read("/moved/bulb.yml").is_ok());
     let said = read("/huge").expect_err("too large").message;
-    assert!(said.contains("larger than"), "{said}");
+    assert!(said.contains("exceeds the download limit"), "{said}");
     assert!(read("/apis/schemas/all.json").is_ok());
     let said = read("/apis/lamps.yaml").expect_err("too many").message;
-    assert!(said.contains("one document too many"), "{said}");
+    assert!(said.contains("too many remote documents"), "{said}");
 }
 
 #[test]

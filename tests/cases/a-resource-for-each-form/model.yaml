@@ -19,11 +19,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{plantId}` of the path is filled from it'
+          because: it fills the path parameter `{plantId}`
       kind:
         wire: kind
         kind: string
@@ -36,7 +36,7 @@ resources:
           string: herb
         reasons:
         - rule: presence.tells_apart
-          because: its value says which form the object has
+          because: its value selects the object's variant
       taste:
         wire: taste
         kind: string
@@ -47,7 +47,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       title:
         wire: name
         kind: string
@@ -58,7 +58,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: mapping.attribute
           because: the mapping says so
     operations:
@@ -96,7 +96,7 @@ resources:
     - rule: group.item
       because: '`/plants/{plantId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /plants` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /plants/{plantId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /plants` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /plants/{plantId}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /plants/{plantId}` scores 10: GET on the item (10); runner-up `GET /plants` scores 6: a search of the list (6)'
     - rule: update.covers_create
@@ -114,11 +114,11 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{plantId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.none
-      because: the list shows no known way to a next page
+      because: the list has no recognized pagination
     - rule: list.resource
-      because: the elements of `GET /plants` tell which objects they are
+      because: the elements of `GET /plants` contain the ids of their objects
   garden_plant_tree:
     at: /plants
     attributes:
@@ -133,7 +133,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: mapping.attribute
           because: the mapping says so
       id:
@@ -146,11 +146,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{plantId}` of the path is filled from it'
+          because: it fills the path parameter `{plantId}`
       kind:
         wire: kind
         kind: string
@@ -163,7 +163,7 @@ resources:
           string: tree
         reasons:
         - rule: presence.tells_apart
-          because: its value says which form the object has
+          because: its value selects the object's variant
       title:
         wire: name
         kind: string
@@ -174,7 +174,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: mapping.attribute
           because: the mapping says so
     operations:
@@ -212,7 +212,7 @@ resources:
     - rule: group.item
       because: '`/plants/{plantId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /plants` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /plants/{plantId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /plants` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /plants/{plantId}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /plants/{plantId}` scores 10: GET on the item (10); runner-up `GET /plants` scores 6: a search of the list (6)'
     - rule: update.covers_create
@@ -230,11 +230,11 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{plantId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.none
-      because: the list shows no known way to a next page
+      because: the list has no recognized pagination
     - rule: list.resource
-      because: the elements of `GET /plants` tell which objects they are
+      because: the elements of `GET /plants` contain the ids of their objects
 data_sources:
   garden_kitchen_herb:
     lookup: one
@@ -274,9 +274,9 @@ data_sources:
       - title
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
     - rule: data_source.search.mapping
-      because: '`GET /plants` shows the `title` of all objects'
+      because: '`GET /plants` returns the `title` of all objects'
   garden_plant_tree:
     lookup: one
     arguments:
@@ -315,9 +315,9 @@ data_sources:
       - title
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
     - rule: data_source.search.mapping
-      because: '`GET /plants` shows the `title` of all objects'
+      because: '`GET /plants` returns the `title` of all objects'
   garden_plants:
     lookup:
       many: plants
@@ -339,7 +339,7 @@ data_sources:
                 string: herb
               reasons:
               - rule: presence.tells_apart
-                because: its value says which form the object has
+                because: its value selects the object's variant
             taste:
               wire: taste
               kind: string
@@ -350,9 +350,9 @@ data_sources:
               equality: exact
               reasons:
               - rule: presence.answer_only
-                because: no request takes it
+                because: no request accepts it
               - rule: plan.never_updated
-                because: nothing changes the object once it is there
+                because: the object is never updated
         presence: computed
         plan: keeps_prior_value
         sent: always
@@ -361,11 +361,11 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
         - rule: kind.variant
-          because: it is one of several forms that the object may have
+          because: it is one of the object's variants
       id:
         wire: id
         kind: string
@@ -376,9 +376,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       title:
         wire: name
         kind: string
@@ -389,9 +389,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
         - rule: mapping.attribute
           because: the mapping says so
       tree:
@@ -408,9 +408,9 @@ data_sources:
               equality: exact
               reasons:
               - rule: presence.answer_only
-                because: no request takes it
+                because: no request accepts it
               - rule: plan.never_updated
-                because: nothing changes the object once it is there
+                because: the object is never updated
             kind:
               wire: kind
               kind: string
@@ -423,7 +423,7 @@ data_sources:
                 string: tree
               reasons:
               - rule: presence.tells_apart
-                because: its value says which form the object has
+                because: its value selects the object's variant
         presence: computed
         plan: keeps_prior_value
         sent: always
@@ -432,11 +432,11 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
         - rule: kind.variant
-          because: it is one of several forms that the object may have
+          because: it is one of the object's variants
     read:
       method: GET
       path: /plants

@@ -2,9 +2,9 @@
 #  --> mapping.yaml:7:29
 #   |
 # 7 |     wait: {operation: {url: "/jobs/{job.id}", field: state, done: [DONE]}}
-#   |                             ^^^^^^^^^^^^^^^^ asked what becomes of the operation
+#   |                             ^^^^^^^^^^^^^^^^ polled for the operation's status
 #   |
-#   = help: if the API has it all the same, nothing is wrong here; did you mean `/drinks/{drinkId}`?
+#   = help: ignore this if the API returns it anyway; otherwise use the path of a GET operation
 name: kiosk
 registry: acme/kiosk
 version: 0.1.0
@@ -43,9 +43,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       name:
         wire: name
         kind: string
@@ -56,9 +56,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /drinks/{drinkId}
@@ -91,7 +91,7 @@ actions:
       body: none
     reasons:
     - rule: action.post
-      because: a POST below an object that makes no other one
+      because: it is a POST below an object that creates no new object
   kiosk_stir:
     description: Stirs a drink.
     arguments:
@@ -125,7 +125,7 @@ actions:
           - short
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       times:
         wire: times
         kind: integer
@@ -136,7 +136,7 @@ actions:
         equality: exact
         reasons:
         - rule: presence.request_only
-          because: requests may have it and answers never do
+          because: it is optional in requests and never returned
     call:
       method: POST
       path: /drinks/{drinkId}/stir
@@ -163,7 +163,7 @@ actions:
     - rule: action.mapping
       because: the mapping lists it
     - rule: attribute.dropped
-      because: '`seen` is left out: requests must not have it, and answers do not'
+      because: '`seen` is left out: it is forbidden in requests and absent from responses'
 ephemeral:
   kiosk_session:
     attributes:
@@ -177,7 +177,7 @@ ephemeral:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
       id:
         wire: id
         kind: string
@@ -188,7 +188,7 @@ ephemeral:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
       password:
         wire: password
         kind: string
@@ -200,9 +200,9 @@ ephemeral:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: sensitive.format
-          because: the document calls it a password
+          because: the document marks it as a password
       token:
         wire: token
         kind: string
@@ -214,9 +214,9 @@ ephemeral:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: sensitive.name
-          because: secrets are called so
+          because: its name suggests a secret
       user:
         wire: user
         kind: string
@@ -227,7 +227,7 @@ ephemeral:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
     open:
       method: POST
       path: /sessions
@@ -253,8 +253,8 @@ ephemeral:
     - rule: ephemeral.mapping
       because: the mapping lists it
     - rule: expires.name
-      because: '`expires_in` of the answer can only tell the end'
+      because: '`expires_in` in the response is named like an expiry time'
 skipped:
 - subject: /drinks/{drinkId}
-  reason: 'only a data source: no operation makes it'
+  reason: 'only a data source: no operation creates it'
   deliberate: true

@@ -24,7 +24,7 @@ resources:
                 equality: exact
                 reasons:
                 - rule: presence.optional_in_answer
-                  because: requests may have it, and answers show what the server chose otherwise
+                  because: it is optional in requests, and responses return the server's value if it is omitted
               width:
                 wire: width
                 kind: integer
@@ -35,7 +35,7 @@ resources:
                 equality: exact
                 reasons:
                 - rule: presence.optional_in_answer
-                  because: requests may have it, and answers show what the server chose otherwise
+                  because: it is optional in requests, and responses return the server's value if it is omitted
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -43,7 +43,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       code:
         wire: code
         kind: string
@@ -57,7 +57,7 @@ resources:
         - pattern: '[0-9]$'
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       id:
         wire: id
         kind: string
@@ -68,11 +68,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{bedId}` of the path is filled from it'
+          because: it fills the path parameter `{bedId}`
       made:
         wire: made
         kind: string
@@ -83,9 +83,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.volatile
-          because: a change of the object may change it too
+          because: an update of the object may change it
       name:
         wire: name
         kind: string
@@ -96,7 +96,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       note:
         wire: note
         kind: string
@@ -109,7 +109,7 @@ resources:
         - length_at_most: 20
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
       port:
         wire: port
         kind: integer
@@ -120,7 +120,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       rows:
         wire: rows
         kind:
@@ -136,7 +136,7 @@ resources:
                 equality: exact
                 reasons:
                 - rule: presence.optional_in_answer
-                  because: requests may have it, and answers show what the server chose otherwise
+                  because: it is optional in requests, and responses return the server's value if it is omitted
               x:
                 wire: x
                 kind: integer
@@ -147,7 +147,7 @@ resources:
                 equality: exact
                 reasons:
                 - rule: presence.required
-                  because: the request that makes the object requires it
+                  because: the create request requires it
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -155,7 +155,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       spots:
         wire: spots
         kind:
@@ -171,7 +171,7 @@ resources:
                 equality: exact
                 reasons:
                 - rule: presence.required
-                  because: the request that makes the object requires it
+                  because: the create request requires it
               x:
                 wire: x
                 kind: integer
@@ -182,7 +182,7 @@ resources:
                 equality: exact
                 reasons:
                 - rule: presence.required
-                  because: the request that makes the object requires it
+                  because: the create request requires it
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -190,7 +190,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
     operations:
       create:
         method: POST
@@ -222,7 +222,7 @@ resources:
     - rule: group.item
       because: '`/beds/{bedId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /beds` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /beds/{bedId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /beds` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /beds/{bedId}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /beds/{bedId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -236,7 +236,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{bedId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   garden_bed:
     lookup: one
@@ -258,4 +258,4 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

@@ -19,11 +19,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
         - rule: identity.path_parameter
-          because: '`{bedId}` of the path is filled from it'
+          because: it fills the path parameter `{bedId}`
       name:
         wire: name
         kind: string
@@ -37,9 +37,9 @@ resources:
           string: 2020-01-01
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: replace.create_only
-          because: the request that makes the object takes it, and the one that changes it does not
+          because: the create request accepts it, and the update request does not
       since:
         wire: since
         kind: string
@@ -52,11 +52,11 @@ resources:
           form: date
         reasons:
         - rule: presence.server_default
-          because: the document names a default, which the server fills in
+          because: the document specifies a default, which the server fills in
         - rule: replace.create_only
-          because: the request that makes the object takes it, and the one that changes it does not
+          because: the create request accepts it, and the update request does not
         - rule: format.date
-          because: many servers also take a time of that day, so only days are compared
+          because: many servers also accept a time of day, so values are only compared as dates
       state:
         wire: state
         kind: string
@@ -77,9 +77,9 @@ resources:
         description: The API's default is `off`.
         reasons:
         - rule: presence.server_default
-          because: the document names a default, which the server fills in
+          because: the document specifies a default, which the server fills in
         - rule: replace.create_only
-          because: the request that makes the object takes it, and the one that changes it does not
+          because: the create request accepts it, and the update request does not
       width:
         wire: width
         kind: integer
@@ -94,9 +94,9 @@ resources:
         description: The API's default is `7`.
         reasons:
         - rule: presence.server_default
-          because: the document names a default, which the server fills in
+          because: the document specifies a default, which the server fills in
         - rule: replace.create_only
-          because: the request that makes the object takes it, and the one that changes it does not
+          because: the create request accepts it, and the update request does not
     operations:
       create:
         method: POST
@@ -122,7 +122,7 @@ resources:
     - rule: group.item
       because: '`/beds/{bedId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /beds` scores 12: POST on the collection (10), returns what the read returns (+2)'
+      because: '`POST /beds` scores 12: POST on the collection (10), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /beds/{bedId}` scores 10: GET on the item (10)'
     - rule: delete.item
@@ -136,7 +136,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{bedId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   garden_bed:
     lookup: one
@@ -158,4 +158,4 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

@@ -31,7 +31,7 @@ actions:
           number: '3'
         reasons:
         - rule: presence.request_only
-          because: requests may have it and answers never do
+          because: it is optional in requests and never returned
         - rule: mapping.attribute
           because: the mapping says so
       words:
@@ -44,7 +44,7 @@ actions:
         equality: exact
         reasons:
         - rule: presence.request_only
-          because: requests may have it and answers never do
+          because: it is optional in requests and never returned
         - rule: mapping.attribute
           because: the mapping says so
     call:

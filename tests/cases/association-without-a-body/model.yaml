@@ -21,9 +21,9 @@ resources:
         equality: exact
         reasons:
         - rule: attribute.path_parameter
-          because: it is part of the path and of no body
+          because: it is a path parameter and appears in no body
         - rule: parent.path_parameter
-          because: '`{bed_id}` of the path is filled from it'
+          because: it fills the path parameter `{bed_id}`
       keeper_id:
         wire: keeper_id
         kind: string
@@ -35,9 +35,9 @@ resources:
         equality: exact
         reasons:
         - rule: attribute.path_parameter
-          because: it is part of the path and of no body
+          because: it is a path parameter and appears in no body
         - rule: identity.path_parameter
-          because: '`{keeper_id}` of the path is filled from it'
+          because: it fills the path parameter `{keeper_id}`
     operations:
       create:
         method: PUT
@@ -76,15 +76,15 @@ resources:
     - rule: group.item
       because: '`/beds/{bed_id}/keepers/{keeper_id}` is one item of a collection'
     - rule: create.association
-      because: '`PUT /beds/{bed_id}/keepers/{keeper_id}` scores 4: a request without a body that a DELETE undoes (4)'
+      because: '`PUT /beds/{bed_id}/keepers/{keeper_id}` scores 4: a request without a body that a DELETE reverses (4)'
     - rule: delete.item
       because: '`DELETE /beds/{bed_id}/keepers/{keeper_id}` scores 10: DELETE on the item (10)'
     - rule: list.collection
       because: '`GET /beds/{bed_id}/keepers` scores 10: GET on the collection (10)'
     - rule: name.association
-      because: '`bed_keeper_association` names both sides of a link and creates neither'
+      because: '`bed_keeper_association` names both sides of an association and creates neither'
     - rule: read.list
-      because: no call reads one, and a list has all of them
+      because: no operation reads a single association, but a list returns all of them
     - rule: update.none
       because: no operation is used to update it
     - rule: unwrap.none
@@ -94,9 +94,9 @@ resources:
     - rule: identity.path_parameter
       because: '`keeper_id` fills `{keeper_id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.none
-      because: the list shows no known way to a next page
+      because: the list has no recognized pagination
   garden_bed_star_association:
     at: /beds/{bed_id}/stars
     attributes:
@@ -111,9 +111,9 @@ resources:
         equality: exact
         reasons:
         - rule: attribute.path_parameter
-          because: it is part of the path and of no body
+          because: it is a path parameter and appears in no body
         - rule: parent.path_parameter
-          because: '`{bed_id}` of the path is filled from it'
+          because: it fills the path parameter `{bed_id}`
       guest_id:
         wire: guest_id
         kind: string
@@ -125,9 +125,9 @@ resources:
         equality: exact
         reasons:
         - rule: attribute.path_parameter
-          because: it is part of the path and of no body
+          because: it is a path parameter and appears in no body
         - rule: identity.path_parameter
-          because: '`{guest_id}` of the path is filled from it'
+          because: it fills the path parameter `{guest_id}`
     operations:
       create:
         method: PUT
@@ -159,13 +159,13 @@ resources:
     - rule: group.item
       because: '`/beds/{bed_id}/stars/{guest_id}` is one item of a collection'
     - rule: create.association
-      because: '`PUT /beds/{bed_id}/stars/{guest_id}` scores 4: a request without a body that a DELETE undoes (4)'
+      because: '`PUT /beds/{bed_id}/stars/{guest_id}` scores 4: a request without a body that a DELETE reverses (4)'
     - rule: read.get_item
       because: '`GET /beds/{bed_id}/stars/{guest_id}` scores 10: GET on the item (10)'
     - rule: delete.item
       because: '`DELETE /beds/{bed_id}/stars/{guest_id}` scores 10: DELETE on the item (10)'
     - rule: name.association
-      because: '`bed_star_association` names both sides of a link and creates neither'
+      because: '`bed_star_association` names both sides of an association and creates neither'
     - rule: update.none
       because: no operation is used to update it
     - rule: unwrap.none
@@ -175,7 +175,7 @@ resources:
     - rule: identity.path_parameter
       because: '`guest_id` fills `{guest_id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   garden_bed_keeper_associations:
     lookup:
@@ -200,9 +200,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       name:
         wire: name
         kind: string
@@ -213,9 +213,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /beds/{bed_id}/keepers
@@ -254,4 +254,4 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

@@ -28,9 +28,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       name:
         wire: name
         kind: string
@@ -41,9 +41,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /lamps/{id}
@@ -61,11 +61,11 @@ data_sources:
       because: '`lamp` is the last noun of its path'
 skipped:
 - subject: /lamps/{id}
-  reason: 'only a data source: `POST /lamps` takes `application/cbor`, which cannot be made of attributes'
+  reason: 'only a data source: `POST /lamps` takes `application/cbor`, which cannot be built from attributes'
   deliberate: true
 - subject: DELETE /lamps/{id}
-  reason: '`lamp` cannot be a resource: `POST /lamps` takes `application/cbor`, which cannot be made of attributes'
+  reason: '`lamp` cannot be a resource: `POST /lamps` takes `application/cbor`, which cannot be built from attributes'
 - subject: POST /lamps
-  reason: '`POST /lamps` takes `application/cbor`, which cannot be made of attributes'
+  reason: '`POST /lamps` takes `application/cbor`, which cannot be built from attributes'
 - subject: PUT /lamps/{id}
-  reason: '`PUT /lamps/{id}` takes `application/cbor`, which cannot be made of attributes'
+  reason: '`PUT /lamps/{id}` takes `application/cbor`, which cannot be built from attributes'

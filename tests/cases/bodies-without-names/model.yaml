@@ -20,9 +20,9 @@ resources:
         equality: exact
         reasons:
         - rule: attribute.path_parameter
-          because: it is part of the path and of no body
+          because: it is a path parameter and appears in no body
         - rule: parent.path_parameter
-          because: '`{bed}` of the path is filled from it'
+          because: it fills the path parameter `{bed}`
       settings:
         wire: settings
         kind:
@@ -36,9 +36,9 @@ resources:
         description: The properties of the request body, by name.
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: kind.map
-          because: the request names no property, so all of it is this map
+          because: the request schema declares no properties, so this map is the whole body
     operations:
       create:
         method: PUT
@@ -78,7 +78,7 @@ resources:
     - rule: update.singleton
       because: '`PUT /beds/{bed}/setting` scores 8: PUT on the singleton (8)'
     - rule: name.singleton
-      because: '`bed_setting` is named after what it belongs to'
+      because: '`bed_setting` is named after its parent'
     - rule: destroy.forget
       because: no operation deletes it
     - rule: unwrap.none
@@ -86,7 +86,7 @@ resources:
     - rule: parent.path_parameter
       because: '`bed` fills `{bed}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
   garden_board:
     at: /boards
     attributes:
@@ -103,9 +103,9 @@ resources:
         description: The properties of the request body, by name.
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: kind.map
-          because: the request names no property, so all of it is this map
+          because: the request schema declares no properties, so this map is the whole body
       id:
         wire: id
         kind: string
@@ -116,11 +116,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
     operations:
       create:
         method: POST
@@ -152,7 +152,7 @@ resources:
     - rule: group.item
       because: '`/boards/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /boards` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /boards/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /boards` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /boards/{id}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /boards/{id}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -166,7 +166,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
   garden_instance:
     at: /instances
     attributes:
@@ -183,9 +183,9 @@ resources:
         description: The properties of the request body, by name.
         reasons:
         - rule: presence.request_only
-          because: requests may have it and answers never do
+          because: it is optional in requests and never returned
         - rule: kind.map
-          because: the request names no property, so all of it is this map
+          because: the request schema declares no properties, so this map is the whole body
       id:
         wire: id
         kind: string
@@ -196,11 +196,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       state:
         wire: state
         kind: string
@@ -211,9 +211,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.volatile
-          because: a change of the object may change it too
+          because: an update of the object may change it
       url:
         wire: url
         kind: string
@@ -224,9 +224,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
     operations:
       create:
         method: POST
@@ -258,7 +258,7 @@ resources:
     - rule: group.item
       because: '`/instances/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /instances` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /instances/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /instances` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /instances/{id}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /instances/{id}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -272,7 +272,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   garden_bed_setting:
     lookup: one
@@ -294,7 +294,7 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
   garden_board:
     lookup: one
     arguments:
@@ -315,7 +315,7 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
   garden_instance:
     lookup: one
     arguments:
@@ -336,4 +336,4 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

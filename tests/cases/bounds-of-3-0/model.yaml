@@ -22,7 +22,7 @@ resources:
         - at_most: '9'
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
       id:
         wire: id
         kind: string
@@ -33,11 +33,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       rank:
         wire: rank
         kind: integer
@@ -50,7 +50,7 @@ resources:
         - at_most: '9'
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
     operations:
       create:
         method: POST
@@ -82,7 +82,7 @@ resources:
     - rule: group.item
       because: '`/lamps/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /lamps` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /lamps/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /lamps` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /lamps/{id}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /lamps/{id}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -96,7 +96,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   desk_lamp:
     lookup: one
@@ -118,4 +118,4 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

@@ -20,9 +20,9 @@ resources:
         equality: exact
         reasons:
         - rule: attribute.path_parameter
-          because: it is part of the path and of no body
+          because: it is a path parameter and appears in no body
         - rule: parent.path_parameter
-          because: '`{bookId}` of the path is filled from it'
+          because: it fills the path parameter `{bookId}`
       path:
         wire: path
         kind: string
@@ -35,9 +35,9 @@ resources:
         description: Where the page is.
         reasons:
         - rule: attribute.path_parameter
-          because: it is part of the path and of no body
+          because: it is a path parameter and appears in no body
         - rule: identity.path_parameter
-          because: '`{path}` of the path is filled from it'
+          because: it fills the path parameter `{path}`
       text:
         wire: text
         kind: string
@@ -48,7 +48,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
     operations:
       create:
         method: PUT
@@ -87,7 +87,7 @@ resources:
     - rule: group.item
       because: '`/books/{bookId}/pages/{path+}` is one item of a collection'
     - rule: create.put_item
-      because: '`PUT /books/{bookId}/pages/{path+}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`PUT /books/{bookId}/pages/{path+}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /books/{bookId}/pages/{path+}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -103,7 +103,7 @@ resources:
     - rule: identity.path_parameter
       because: '`path` fills `{path}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   garden_page:
     lookup: one
@@ -135,4 +135,4 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

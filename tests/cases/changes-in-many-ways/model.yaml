@@ -19,7 +19,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       depth:
         wire: depth
         kind: number
@@ -30,9 +30,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.volatile
-          because: a change of the object may change it too
+          because: an update of the object may change it
       id:
         wire: id
         kind: string
@@ -43,11 +43,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{flagId}` of the path is filled from it'
+          because: it fills the path parameter `{flagId}`
       note:
         wire: note
         kind: string
@@ -58,7 +58,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
     operations:
       create:
         method: POST
@@ -93,13 +93,13 @@ resources:
     - rule: group.item
       because: '`/flags/{flagId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /flags` scores 12: POST on the collection (10), returns what the read returns (+2)'
+      because: '`POST /flags` scores 12: POST on the collection (10), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /flags/{flagId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
       because: '`PATCH /flags/{flagId}` scores 9: PATCH on the item with 2 of the create''s 2 fields (9)'
     - rule: delete.verb
-      because: '`POST /flags/{flagId}:delete` scores 5: POST at a verb of the item (5)'
+      because: '`POST /flags/{flagId}:delete` scores 5: POST on an action path of the item (5)'
     - rule: name.noun
       because: '`flag` is the last noun of its path'
     - rule: update.wrap
@@ -107,7 +107,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{flagId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
   garden_pool:
     at: /pools
     attributes:
@@ -121,7 +121,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       depth:
         wire: depth
         kind: number
@@ -132,7 +132,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: mapping.then
           because: '`PUT /pools/{poolId}/depth` sets it'
       id:
@@ -145,11 +145,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{poolId}` of the path is filled from it'
+          because: it fills the path parameter `{poolId}`
       note:
         wire: note
         kind: string
@@ -161,7 +161,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: mapping.attribute
           because: the mapping says so
     operations:
@@ -209,13 +209,13 @@ resources:
     - rule: group.item
       because: '`/pools/{poolId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /pools` scores 12: POST on the collection (10), returns what the read returns (+2)'
+      because: '`POST /pools` scores 12: POST on the collection (10), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /pools/{poolId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
       because: '`PATCH /pools/{poolId}` scores 9: PATCH on the item with 2 of the create''s 2 fields (9)'
     - rule: delete.verb
-      because: '`POST /pools/{poolId}/remove` scores 5: POST at a verb of the item (5)'
+      because: '`POST /pools/{poolId}/remove` scores 5: POST on an action path of the item (5)'
     - rule: name.noun
       because: '`pool` is the last noun of its path'
     - rule: unwrap.none
@@ -223,7 +223,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{poolId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   garden_flag:
     lookup: one
@@ -245,7 +245,7 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
   garden_pool:
     lookup: one
     arguments:
@@ -266,4 +266,4 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

@@ -20,9 +20,9 @@ resources:
         equality: exact
         reasons:
         - rule: attribute.path_parameter
-          because: it is part of the path and of no body
+          because: it is a path parameter and appears in no body
         - rule: parent.path_parameter
-          because: '`{gardenKey}` of the path is filled from it'
+          because: it fills the path parameter `{gardenKey}`
       id:
         wire: id
         kind: string
@@ -33,11 +33,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{bedKey}` of the path is filled from it'
+          because: it fills the path parameter `{bedKey}`
       name:
         wire: name
         kind: string
@@ -48,7 +48,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
     operations:
       create:
         method: POST
@@ -99,7 +99,7 @@ resources:
     - rule: group.item
       because: '`/beds/{gardenKey}/{bedKey}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /beds/{gardenKey}` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /beds/{gardenKey}/{bedKey}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /beds/{gardenKey}` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /beds/{gardenKey}/{bedKey}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /beds/{gardenKey}/{bedKey}` scores 10: GET on the item (10); runner-up `GET /beds/{gardenKey}` scores 6: a search of the list (6)'
     - rule: update.covers_create
@@ -117,11 +117,11 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{bedKey}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.none
-      because: the list shows no known way to a next page
+      because: the list has no recognized pagination
     - rule: list.resource
-      because: the elements of `GET /beds/{gardenKey}` tell which objects they are
+      because: the elements of `GET /beds/{gardenKey}` contain the ids of their objects
 data_sources:
   garden_bed:
     lookup: one
@@ -172,9 +172,9 @@ data_sources:
       - name
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
     - rule: data_source.search.name
-      because: '`GET /beds/{gardenKey}` shows the `name` of all objects'
+      because: '`GET /beds/{gardenKey}` returns the `name` of all objects'
   garden_beds:
     lookup:
       many: beds
@@ -198,9 +198,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       name:
         wire: name
         kind: string
@@ -211,9 +211,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /beds/{gardenKey}

@@ -19,11 +19,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{lampId}` of the path is filled from it'
+          because: it fills the path parameter `{lampId}`
       kind:
         wire: kind
         kind: string
@@ -36,7 +36,7 @@ resources:
           string: lamp
         reasons:
         - rule: presence.constant
-          because: requests must have it, and only one value is allowed
+          because: requests require it, and only one value is allowed
       layers:
         wire: layers
         kind: json
@@ -49,7 +49,7 @@ resources:
           json: '["base","shade"]'
         reasons:
         - rule: presence.constant
-          because: requests must have it, and only one value is allowed
+          because: requests require it, and only one value is allowed
       legacy:
         wire: legacy
         kind: json
@@ -62,7 +62,7 @@ resources:
           json: 'null'
         reasons:
         - rule: presence.constant
-          because: requests must have it, and only one value is allowed
+          because: requests require it, and only one value is allowed
       mode:
         wire: mode
         kind: json
@@ -75,7 +75,7 @@ resources:
           json: '"warm"'
         reasons:
         - rule: presence.required_default
-          because: requests must have it, and the document says which value it has otherwise
+          because: requests require it, and the document specifies a default
         - rule: mapping.attribute
           because: the mapping says so
       name:
@@ -88,7 +88,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       parent:
         wire: parent
         kind: json
@@ -101,7 +101,7 @@ resources:
           json: 'null'
         reasons:
         - rule: presence.constant
-          because: requests must have it, and only one value is allowed
+          because: requests require it, and only one value is allowed
       shape:
         wire: shape
         kind: json
@@ -114,7 +114,7 @@ resources:
           json: '{"form":"round","sides":0}'
         reasons:
         - rule: presence.constant
-          because: requests must have it, and only one value is allowed
+          because: requests require it, and only one value is allowed
       size:
         wire: size
         kind:
@@ -130,7 +130,7 @@ resources:
           - '2'
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       tone:
         wire: tone
         kind: string
@@ -143,7 +143,7 @@ resources:
           string: bright
         reasons:
         - rule: presence.constant
-          because: requests must have it, and only one value is allowed
+          because: requests require it, and only one value is allowed
       version:
         wire: version
         kind: number
@@ -156,7 +156,7 @@ resources:
           number: '2'
         reasons:
         - rule: presence.constant
-          because: requests must have it, and only one value is allowed
+          because: requests require it, and only one value is allowed
     operations:
       create:
         method: POST
@@ -188,7 +188,7 @@ resources:
     - rule: group.item
       because: '`/lamps/{lampId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /lamps` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /lamps/{lampId}` scores 8: PUT on the item (8)'
+      because: '`POST /lamps` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /lamps/{lampId}` scores 8: PUT on the item (8)'
     - rule: read.get_item
       because: '`GET /lamps/{lampId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -202,7 +202,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{lampId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   lampshop_lamp:
     lookup: one
@@ -224,4 +224,4 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

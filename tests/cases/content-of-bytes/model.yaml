@@ -21,9 +21,9 @@ resources:
         description: The drawing. In base 64, as `filebase64("path")` gives it.
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: format.byte
-          because: tools put it on plain text too, so only bytes are compared
+          because: the format is also used for plain text, so values are only compared as bytes
       map_id:
         wire: mapId
         kind: string
@@ -35,11 +35,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.volatile
-          because: a change of the object may change it too
+          because: an update of the object may change it
         - rule: identity.path_parameter
-          because: '`{mapId}` of the path is filled from it'
+          because: it fills the path parameter `{mapId}`
       size:
         wire: size
         kind: integer
@@ -50,9 +50,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.volatile
-          because: a change of the object may change it too
+          because: an update of the object may change it
     operations:
       create:
         method: PUT
@@ -106,7 +106,7 @@ resources:
     - rule: identity.path_parameter
       because: '`map_id` fills `{mapId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
   garden_policy:
     at: /policies
     attributes:
@@ -120,7 +120,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       policy_id:
         wire: policyId
         kind: string
@@ -132,9 +132,9 @@ resources:
         equality: exact
         reasons:
         - rule: attribute.path_parameter
-          because: it is part of the path and of no body
+          because: it is a path parameter and appears in no body
         - rule: identity.path_parameter
-          because: '`{policyId}` of the path is filled from it'
+          because: it fills the path parameter `{policyId}`
     operations:
       create:
         method: PUT
@@ -199,7 +199,7 @@ resources:
     - rule: identity.path_parameter
       because: '`policy_id` fills `{policyId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   garden_map:
     lookup: one
@@ -221,7 +221,7 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
   garden_policy:
     lookup: one
     arguments:
@@ -247,4 +247,4 @@ data_sources:
         text: content
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

@@ -9,15 +9,15 @@
 # 28 |         signText: {type: string}
 #    |         -------- this one is kept
 #    |
-#    = help: to take the other one, write `sign_text: {from: sign_text}` in the mapping under `resources: bed: attributes:`; to have both, give one a name of its own there, as in `sign_text_2: {from: sign_text}`
-# warning[G105]: `ghost` is required and is none of the properties, so requests may lack it
+#    = help: to use the other property, write `sign_text: {from: sign_text}` in the mapping under `resources: bed: attributes:`; to keep both, give one its own name there, as in `sign_text_2: {from: sign_text}`
+# warning[G105]: `ghost` is required but not listed in `properties`, so requests may lack it
 #   --> openapi.yaml:20:5
 #    |
 # 20 |     Bed:
 #    |     ^^^ this schema
 #    |
 #    = help: describe it under `properties`, with an overlay if the document is not yours
-# warning[G303]: `$$` is required, and no Terraform name can be made of it
+# warning[G303]: `$$` is required, but no Terraform name can be derived from it
 #   --> openapi.yaml:30:9
 #    |
 # 30 |         $$: {type: string}
@@ -53,7 +53,7 @@ resources:
                     equality: exact
                     reasons:
                     - rule: presence.optional_in_answer
-                      because: requests may have it, and answers show what the server chose otherwise
+                      because: it is optional in requests, and responses return the server's value if it is omitted
                   size:
                     wire: size
                     kind: integer
@@ -65,9 +65,9 @@ resources:
                     equality: exact
                     reasons:
                     - rule: presence.optional_in_answer
-                      because: requests may have it, and answers show what the server chose otherwise
+                      because: it is optional in requests, and responses return the server's value if it is omitted
                     - rule: replace.create_only
-                      because: the request that makes the object takes it, and the one that changes it does not
+                      because: the create request accepts it, and the update request does not
               presence: optional
               plan: as_configured
               sent: always
@@ -76,9 +76,9 @@ resources:
               equality: exact
               reasons:
               - rule: presence.form
-                because: another form may be given instead
+                because: another variant may be set instead
               - rule: kind.variant
-                because: it is one of several forms that the object may have
+                because: it is one of the object's variants
             net:
               wire: net
               kind:
@@ -93,7 +93,7 @@ resources:
                     equality: exact
                     reasons:
                     - rule: presence.optional_in_answer
-                      because: requests may have it, and answers show what the server chose otherwise
+                      because: it is optional in requests, and responses return the server's value if it is omitted
                   size:
                     wire: size
                     kind: integer
@@ -104,7 +104,7 @@ resources:
                     equality: exact
                     reasons:
                     - rule: presence.optional_in_answer
-                      because: requests may have it, and answers show what the server chose otherwise
+                      because: it is optional in requests, and responses return the server's value if it is omitted
               presence: optional
               plan: as_configured
               sent: always
@@ -113,9 +113,9 @@ resources:
               equality: exact
               reasons:
               - rule: presence.form
-                because: another form may be given instead
+                because: another variant may be set instead
               - rule: kind.variant
-                because: it is one of several forms that the object may have
+                because: it is one of the object's variants
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -123,7 +123,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       ghost:
         wire: ghost
         kind: json
@@ -136,7 +136,7 @@ resources:
         description: The API's document requires this property but does not describe it.
         reasons:
         - rule: request.needs
-          because: the create's body requires it without describing it
+          because: the create request requires it without describing it
       id:
         wire: id
         kind: string
@@ -147,11 +147,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       qu:
         wire: 区
         kind: string
@@ -163,9 +163,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: replace.create_only
-          because: the request that makes the object takes it, and the one that changes it does not
+          because: the create request accepts it, and the update request does not
       sign_text:
         wire: signText
         kind: string
@@ -177,9 +177,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: replace.create_only
-          because: the request that makes the object takes it, and the one that changes it does not
+          because: the create request accepts it, and the update request does not
       state:
         wire: state
         kind: string
@@ -194,7 +194,7 @@ resources:
           - sown
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       step:
         wire: step
         kind: string
@@ -207,7 +207,7 @@ resources:
           string: dig
         reasons:
         - rule: presence.constant
-          because: requests must have it, and only one value is allowed
+          because: requests require it, and only one value is allowed
       water:
         wire: water
         kind:
@@ -226,7 +226,7 @@ resources:
                 - can
               reasons:
               - rule: presence.optional_in_answer
-                because: requests may have it, and answers show what the server chose otherwise
+                because: it is optional in requests, and responses return the server's value if it is omitted
             setup:
               wire: setup
               kind:
@@ -241,7 +241,7 @@ resources:
                     equality: exact
                     reasons:
                     - rule: presence.optional_in_answer
-                      because: requests may have it, and answers show what the server chose otherwise
+                      because: it is optional in requests, and responses return the server's value if it is omitted
                   tap:
                     wire: tap
                     kind: string
@@ -252,7 +252,7 @@ resources:
                     equality: exact
                     reasons:
                     - rule: presence.optional_in_answer
-                      because: requests may have it, and answers show what the server chose otherwise
+                      because: it is optional in requests, and responses return the server's value if it is omitted
               presence: optional_computed
               plan: keeps_prior_value
               sent: always
@@ -260,7 +260,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.optional_in_answer
-                because: requests may have it, and answers show what the server chose otherwise
+                because: it is optional in requests, and responses return the server's value if it is omitted
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -268,7 +268,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       width:
         wire: width
         kind: integer
@@ -282,7 +282,7 @@ resources:
         - at_most: '9'
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
     operations:
       create:
         method: POST
@@ -314,7 +314,7 @@ resources:
     - rule: group.item
       because: '`/beds/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /beds` scores 12: POST on the collection (10), returns what the read returns (+2)'
+      because: '`POST /beds` scores 12: POST on the collection (10), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /beds/{id}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -324,7 +324,7 @@ resources:
     - rule: name.noun
       because: '`bed` is the last noun of its path'
     - rule: attribute.dropped
-      because: '`$$` is left out: no Terraform name can be made of it'
+      because: '`$$` is left out: no Terraform name can be derived from it'
     - rule: attribute.dropped
       because: '`sign_text` is left out: `signText` has the same Terraform name `sign_text`'
     - rule: unwrap.none
@@ -332,7 +332,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   garden_bed:
     lookup: one
@@ -354,9 +354,9 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
 skipped:
 - subject: garden_bed
-  reason: '`$$` is left out: no Terraform name can be made of it'
+  reason: '`$$` is left out: no Terraform name can be derived from it'
 - subject: garden_bed
   reason: '`sign_text` is left out: `signText` has the same Terraform name `sign_text`'

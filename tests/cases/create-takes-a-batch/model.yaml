@@ -1,10 +1,10 @@
-# warning[G311]: `{id}` of `/beds/{id}` is in no request and in no answer to `POST /beds`, so nothing tells which `bed` was made
+# warning[G311]: `{id}` of `/beds/{id}` is in neither the request nor the response of `POST /beds`, so a new `bed` cannot be identified
 #  --> openapi.yaml:6:5
 #   |
 # 6 |     post:
-#   |     ^^^^ nothing that it answers has `{id}`
+#   |     ^^^^ its response has no `{id}`
 #   |
-#   = help: say where it is: `resources: bed: {id: …}` with the attribute that has it, `header:Location`, or a pointer into the answer as `/data/id`; `attributes: {NAME: {from: PROPERTY}}` if a property has another name; or `find: {list: GET /…, where: {PROPERTY: ATTRIBUTE}}` if only a list has it
+#   = help: set `resources: bed: {id: …}` to an attribute, `header:Location`, or a pointer into the response such as `/data/id`; use `attributes: {NAME: {from: PROPERTY}}` if the property has another name, or `find: {list: GET /…, where: {PROPERTY: ATTRIBUTE}}` if only a list returns it
 name: garden
 registry: acme/garden
 version: 0.1.0
@@ -26,11 +26,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       name:
         wire: name
         kind: string
@@ -41,7 +41,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
     operations:
       create:
         method: POST
@@ -75,7 +75,7 @@ resources:
     - rule: group.item
       because: '`/beds/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /beds` scores 10: POST on the collection (10); runner-up `PUT /beds/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /beds` scores 10: POST on the collection (10); runner-up `PUT /beds/{id}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /beds/{id}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -91,7 +91,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   garden_bed:
     lookup: one
@@ -113,4 +113,4 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

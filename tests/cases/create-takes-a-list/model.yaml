@@ -36,9 +36,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       name:
         wire: name
         kind: string
@@ -49,9 +49,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /beds/{bedId}
@@ -84,9 +84,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       name:
         wire: name
         kind: string
@@ -97,9 +97,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /beds
@@ -114,6 +114,6 @@ skipped:
 - subject: DELETE /beds/{bedId}
   reason: '`bed` cannot be a resource: `POST /beds` takes a list'
 - subject: POST /beds
-  reason: it takes a list of objects, and a resource is one
+  reason: it takes a list of objects, but a resource manages a single object
 - subject: PUT /beds/{bedId}
-  reason: no resource needs this PUT; the mapping can name it as an operation of one
+  reason: no resource uses this PUT; the mapping can assign it to one

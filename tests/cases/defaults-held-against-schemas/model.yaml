@@ -1,31 +1,31 @@
-# warning[G106]: the default of `badge` is no value that its schema allows: it does not match the pattern
+# warning[G106]: the default of `badge` violates its schema: it does not match the pattern
 #   --> openapi.yaml:28:40
 #    |
 # 28 |         badge: {type: string, default: "A 1", pattern: "^[a-z]+$"}
 #    |                                        ^^^^^ the default
 #    |
-#    = help: correct the default or the schema; the server decides until then
-# warning[G106]: the default of `depth` is no value that its schema allows: it is less than 1
+#    = help: correct the default or the schema; until then the server chooses the value
+# warning[G106]: the default of `depth` violates its schema: it is less than 1
 #   --> openapi.yaml:31:41
 #    |
 # 31 |         depth: {type: integer, default: 0, minimum: 1}
 #    |                                         ^ the default
 #    |
-#    = help: correct the default or the schema; the server decides until then
-# warning[G106]: the default of `rooms` is no value that its schema allows: element 0: it has more than 3 characters
+#    = help: correct the default or the schema; until then the server chooses the value
+# warning[G106]: the default of `rooms` violates its schema: element 0: it has more than 3 characters
 #   --> openapi.yaml:30:76
 #    |
 # 30 |         rooms: {type: array, items: {type: string, maxLength: 3}, default: [hall]}
 #    |                                                                            ^ the default
 #    |
-#    = help: correct the default or the schema; the server decides until then
-# warning[G106]: the default of `step` is no value that its schema allows: it is no multiple of 0.25
+#    = help: correct the default or the schema; until then the server chooses the value
+# warning[G106]: the default of `step` violates its schema: it is not a multiple of 0.25
 #   --> openapi.yaml:29:39
 #    |
 # 29 |         step: {type: number, default: 0.3, multipleOf: 0.25}
 #    |                                       ^^^ the default
 #    |
-#    = help: correct the default or the schema; the server decides until then
+#    = help: correct the default or the schema; until then the server chooses the value
 name: desk
 registry: acme/desk
 version: 0.1.0
@@ -49,7 +49,7 @@ resources:
         - pattern: ^[a-z]+$
         reasons:
         - rule: presence.server_default
-          because: the document names a default, which the server fills in
+          because: the document specifies a default, which the server fills in
       depth:
         wire: depth
         kind: integer
@@ -62,7 +62,7 @@ resources:
         - at_least: '1'
         reasons:
         - rule: presence.server_default
-          because: the document names a default, which the server fills in
+          because: the document specifies a default, which the server fills in
       id:
         wire: id
         kind: string
@@ -73,11 +73,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       mode:
         wire: mode
         kind: string
@@ -92,7 +92,7 @@ resources:
         - pattern: ^[a-z]+$
         reasons:
         - rule: presence.required_default
-          because: requests must have it, and the document says which value it has otherwise
+          because: requests require it, and the document specifies a default
       rooms:
         wire: rooms
         kind:
@@ -106,7 +106,7 @@ resources:
         - length_at_most: 3
         reasons:
         - rule: presence.server_default
-          because: the document names a default, which the server fills in
+          because: the document specifies a default, which the server fills in
       size:
         wire: size
         kind:
@@ -123,7 +123,7 @@ resources:
               - at_least: '1'
               reasons:
               - rule: presence.optional_in_answer
-                because: requests may have it, and answers show what the server chose otherwise
+                because: it is optional in requests, and responses return the server's value if it is omitted
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -133,7 +133,7 @@ resources:
           json: '{"width":2}'
         reasons:
         - rule: presence.required_default
-          because: requests must have it, and the document says which value it has otherwise
+          because: requests require it, and the document specifies a default
       step:
         wire: step
         kind: number
@@ -146,7 +146,7 @@ resources:
         - multiple_of: '0.25'
         reasons:
         - rule: presence.server_default
-          because: the document names a default, which the server fills in
+          because: the document specifies a default, which the server fills in
       tags:
         wire: tags
         kind:
@@ -162,7 +162,7 @@ resources:
         - size_at_most: 2
         reasons:
         - rule: presence.required_default
-          because: requests must have it, and the document says which value it has otherwise
+          because: requests require it, and the document specifies a default
     operations:
       create:
         method: POST
@@ -194,7 +194,7 @@ resources:
     - rule: group.item
       because: '`/lamps/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /lamps` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /lamps/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /lamps` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /lamps/{id}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /lamps/{id}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -208,7 +208,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   desk_lamp:
     lookup: one
@@ -230,4 +230,4 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

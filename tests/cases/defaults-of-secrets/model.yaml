@@ -20,7 +20,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required_default
-          because: requests must have it, and the document says which value it has otherwise
+          because: requests require it, and the document specifies a default
         - rule: mapping.attribute
           because: the mapping says so
       id:
@@ -33,11 +33,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{gateId}` of the path is filled from it'
+          because: it fills the path parameter `{gateId}`
       mode:
         wire: mode
         kind: string
@@ -50,7 +50,7 @@ resources:
           string: open
         reasons:
         - rule: presence.required_default
-          because: requests must have it, and the document says which value it has otherwise
+          because: requests require it, and the document specifies a default
       password:
         wire: password
         kind: string
@@ -62,11 +62,11 @@ resources:
         equality: exact
         reasons:
         - rule: default.public
-          because: it is a secret, so the default that the document shows does not count
+          because: it is a secret, so its documented default is ignored
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: sensitive.name
-          because: secrets are called so
+          because: its name suggests a secret
       secret_key:
         wire: secret_key
         kind: string
@@ -78,11 +78,11 @@ resources:
         equality: exact
         reasons:
         - rule: default.public
-          because: it is a secret, so the default that the document shows does not count
+          because: it is a secret, so its documented default is ignored
         - rule: presence.server_default
-          because: the document names a default, which the server fills in
+          because: the document specifies a default, which the server fills in
         - rule: sensitive.name
-          because: secrets are called so
+          because: its name suggests a secret
       word:
         wire: word
         kind: string
@@ -96,7 +96,7 @@ resources:
           string: open
         reasons:
         - rule: presence.required_default
-          because: requests must have it, and the document says which value it has otherwise
+          because: requests require it, and the document specifies a default
         - rule: mapping.attribute
           because: the mapping says so
     operations:
@@ -130,7 +130,7 @@ resources:
     - rule: group.item
       because: '`/gates/{gateId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /gates` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /gates/{gateId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /gates` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /gates/{gateId}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /gates/{gateId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -144,7 +144,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{gateId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   garden_gate:
     lookup: one
@@ -166,4 +166,4 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

@@ -19,11 +19,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{bedId}` of the path is filled from it'
+          because: it fills the path parameter `{bedId}`
       name:
         wire: name
         kind: string
@@ -34,7 +34,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       watering:
         wire: watering
         kind:
@@ -55,7 +55,7 @@ resources:
                       string: Can
                     reasons:
                     - rule: presence.tells_apart
-                      because: its value says which form the object has
+                      because: its value selects the object's variant
                   litres:
                     wire: litres
                     kind: number
@@ -66,7 +66,7 @@ resources:
                     equality: exact
                     reasons:
                     - rule: presence.optional_in_answer
-                      because: requests may have it, and answers show what the server chose otherwise
+                      because: it is optional in requests, and responses return the server's value if it is omitted
               presence: optional
               plan: as_configured
               sent: always
@@ -75,9 +75,9 @@ resources:
               equality: exact
               reasons:
               - rule: presence.form
-                because: another form may be given instead
+                because: another variant may be set instead
               - rule: kind.variant
-                because: it is one of several forms that the object may have
+                because: it is one of the object's variants
             drip:
               wire: drip
               kind:
@@ -94,7 +94,7 @@ resources:
                       string: Drip
                     reasons:
                     - rule: presence.tells_apart
-                      because: its value says which form the object has
+                      because: its value selects the object's variant
                   rate:
                     wire: rate
                     kind: integer
@@ -105,7 +105,7 @@ resources:
                     equality: exact
                     reasons:
                     - rule: presence.required
-                      because: the request that makes the object requires it
+                      because: the create request requires it
               presence: optional
               plan: as_configured
               sent: always
@@ -114,9 +114,9 @@ resources:
               equality: exact
               reasons:
               - rule: presence.form
-                because: another form may be given instead
+                because: another variant may be set instead
               - rule: kind.variant
-                because: it is one of several forms that the object may have
+                because: it is one of the object's variants
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -124,7 +124,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
     operations:
       create:
         method: POST
@@ -156,7 +156,7 @@ resources:
     - rule: group.item
       because: '`/beds/{bedId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /beds` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /beds/{bedId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /beds` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /beds/{bedId}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /beds/{bedId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -170,7 +170,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{bedId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   garden_bed:
     lookup: one
@@ -192,4 +192,4 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

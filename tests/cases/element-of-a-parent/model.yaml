@@ -19,9 +19,9 @@ resources:
         equality: exact
         reasons:
         - rule: attribute.path_parameter
-          because: it is part of the path and of no body
+          because: it is a path parameter and appears in no body
         - rule: parent.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       id:
         wire: id
         kind: string
@@ -32,9 +32,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
       label:
         wire: label
         kind: string
@@ -46,9 +46,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: element.key
-          because: the mapping says that it tells the elements apart
+          because: the mapping makes it the key of the elements
       litres:
         wire: litres
         kind: number
@@ -59,7 +59,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
     operations:
       create:
         method: PUT
@@ -99,13 +99,13 @@ resources:
     schema_version: 0
     reasons:
     - rule: element.mapping
-      because: the mapping says that it is part of what `GET /beds/{id}` reads and `PUT /beds/{id}` writes
+      because: the mapping makes it an element of the object that `GET /beds/{id}` reads and `PUT /beds/{id}` writes
     - rule: read.unwrap
       because: the response is an envelope around `/bed/watering/rules`
     - rule: parent.path_parameter
       because: '`bed_id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   garden_rule:
     lookup: one
@@ -138,4 +138,4 @@ data_sources:
         label: label
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

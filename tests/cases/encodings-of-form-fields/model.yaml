@@ -1,11 +1,11 @@
-# warning[G303]: `$$` is required, and no Terraform name can be made of it
+# warning[G303]: `$$` is required, but no Terraform name can be derived from it
 #  --> openapi.yaml:9:9
 #   |
 # 9 |       - {name: $$, in: query, required: true, schema: {type: string}}
 #   |         ^ this parameter
 #   |
-#   = help: give it a fixed value in the mapping, under `query`, `headers` or `cookies` of the call
-# warning[G301]: the parameter `mode` has other values in each of two calls
+#   = help: give it a fixed value in the mapping, under `query`, `headers` or `cookies` of the operation
+# warning[G301]: parameter `mode` allows different values in two operations
 #   --> openapi.yaml:24:20
 #    |
 # 24 |       parameters: [{name: mode, in: query, required: true, schema: {enum: [soft, hard]}}]
@@ -16,7 +16,7 @@
 #  8 |       - {name: mode, in: query, required: true, schema: {enum: [now, later]}}
 #    |         - keeps the name `mode`
 #    |
-#    = help: give it a name that says what it is: `mode_2: {rename: NAME}` in the mapping, among the `attributes` of the resource
+#    = help: give it a descriptive name: `mode_2: {rename: NAME}` in the mapping, under the resource's `attributes`
 name: garden
 registry: acme/garden
 version: 0.1.0
@@ -39,7 +39,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.request_only
-          because: requests may have it and answers never do
+          because: it is optional in requests and never returned
       id:
         wire: id
         kind: string
@@ -50,11 +50,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       mode:
         wire: mode
         kind: string
@@ -97,9 +97,9 @@ resources:
         description: In base 64, as `filebase64("path")` gives it.
         reasons:
         - rule: presence.request_only
-          because: requests may have it and answers never do
+          because: it is optional in requests and never returned
         - rule: sent.on_update
-          because: only the request that changes the object takes it, so that follows a create
+          because: only the update request accepts it, so an update follows the create
       rows:
         wire: rows
         kind:
@@ -111,7 +111,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.request_only
-          because: requests may have it and answers never do
+          because: it is optional in requests and never returned
     operations:
       create:
         method: POST
@@ -162,7 +162,7 @@ resources:
     - rule: group.item
       because: '`/beds/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /beds` scores 12: POST on the collection (10), returns what the read returns (+2)'
+      because: '`POST /beds` scores 12: POST on the collection (10), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /beds/{id}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -176,7 +176,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   garden_bed:
     lookup: one
@@ -201,4 +201,4 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

@@ -19,11 +19,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       name:
         wire: name
         kind: string
@@ -34,7 +34,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
     operations:
       create:
         method: POST
@@ -75,7 +75,7 @@ resources:
     - rule: group.item
       because: '`/hoses/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /hoses` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /hoses/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /hoses` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /hoses/{id}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /hoses/{id}` scores 10: GET on the item (10); runner-up `GET /hoses` scores 6: a search of the list (6)'
     - rule: update.covers_create
@@ -99,11 +99,11 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.none
-      because: the list shows no known way to a next page
+      because: the list has no recognized pagination
     - rule: list.resource
-      because: the elements of `GET /hoses` tell which objects they are
+      because: the elements of `GET /hoses` contain the ids of their objects
   garden_record:
     at: /gardens/{garden}/records
     attributes:
@@ -117,7 +117,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       garden:
         wire: garden
         kind: string
@@ -129,9 +129,9 @@ resources:
         equality: exact
         reasons:
         - rule: attribute.path_parameter
-          because: it is part of the path and of no body
+          because: it is a path parameter and appears in no body
         - rule: parent.path_parameter
-          because: '`{garden}` of the path is filled from it'
+          because: it fills the path parameter `{garden}`
       id:
         wire: id
         kind: integer
@@ -142,11 +142,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{record_id}` of the path is filled from it'
+          because: it fills the path parameter `{record_id}`
       name:
         wire: name
         kind: string
@@ -157,7 +157,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
     operations:
       create:
         method: POST
@@ -205,7 +205,7 @@ resources:
     - rule: group.item
       because: '`/gardens/{garden}/records/{record_id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /gardens/{garden}/records` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /gardens/{garden}/records/{record_id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /gardens/{garden}/records` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /gardens/{garden}/records/{record_id}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /gardens/{garden}/records/{record_id}` scores 10: GET on the item (10); runner-up `GET /gardens/{garden}/records` scores 6: a search of the list (6)'
     - rule: update.covers_create
@@ -227,11 +227,11 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{record_id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.none
-      because: the list shows no known way to a next page
+      because: the list has no recognized pagination
     - rule: list.resource
-      because: the elements of `GET /gardens/{garden}/records` tell which objects they are
+      because: the elements of `GET /gardens/{garden}/records` contain the ids of their objects
 data_sources:
   garden_hose:
     lookup: one
@@ -272,9 +272,9 @@ data_sources:
       - name
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
     - rule: data_source.search.name
-      because: '`GET /hoses` shows the `name` of all objects'
+      because: '`GET /hoses` returns the `name` of all objects'
   garden_hoses:
     lookup:
       many: hoses
@@ -290,9 +290,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       name:
         wire: name
         kind: string
@@ -303,9 +303,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /hoses
@@ -364,9 +364,9 @@ data_sources:
       - name
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
     - rule: data_source.search.name
-      because: '`GET /gardens/{garden}/records` shows the `name` of all objects'
+      because: '`GET /gardens/{garden}/records` returns the `name` of all objects'
   garden_records:
     lookup:
       many: records
@@ -390,9 +390,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       id:
         wire: id
         kind: integer
@@ -403,9 +403,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       name:
         wire: name
         kind: string
@@ -416,9 +416,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /gardens/{garden}/records

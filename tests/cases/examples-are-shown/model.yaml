@@ -23,7 +23,7 @@ resources:
           - blue
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       id:
         wire: id
         kind: string
@@ -34,11 +34,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       lamp_count:
         wire: count
         kind: integer
@@ -53,7 +53,7 @@ resources:
           number: '7'
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       name:
         wire: name
         kind: string
@@ -66,7 +66,7 @@ resources:
           string: Anna
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       ranges:
         wire: ranges
         kind:
@@ -81,9 +81,9 @@ resources:
         - form: cidr
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: format.cidr
-          because: a range has a fixed grammar; a single address passes too
+          because: a CIDR range has a fixed syntax; a single address is also accepted
       rooms:
         wire: rooms
         kind:
@@ -97,7 +97,7 @@ resources:
           json: '["hall","attic"]'
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       secret:
         wire: secret
         kind: string
@@ -109,9 +109,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
         - rule: sensitive.name
-          because: secrets are called so
+          because: its name suggests a secret
       shelf:
         wire: shelf
         kind: string
@@ -124,7 +124,7 @@ resources:
           string: S 1
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
     operations:
       create:
         method: POST
@@ -156,7 +156,7 @@ resources:
     - rule: group.item
       because: '`/lamps/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /lamps` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /lamps/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /lamps` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /lamps/{id}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /lamps/{id}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -170,7 +170,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   desk_lamp:
     lookup: one
@@ -192,4 +192,4 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

@@ -21,11 +21,11 @@ resources:
           form: url
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: replace.create_only
-          because: the request that makes the object takes it, and the one that changes it does not
+          because: the create request accepts it, and the update request does not
         - rule: format.uri
-          because: relative references and names of templates go by it too, so only whole URLs are compared
+          because: the format is also used for relative references and template names, so only absolute URLs are normalized
       amount:
         wire: amount
         kind: number
@@ -40,9 +40,9 @@ resources:
         - less_than: '1'
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: replace.create_only
-          because: the request that makes the object takes it, and the one that changes it does not
+          because: the create request accepts it, and the update request does not
       colour:
         wire: colour
         kind: string
@@ -56,9 +56,9 @@ resources:
         - pattern: ^#[0-9a-f]{6}$
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: replace.create_only
-          because: the request that makes the object takes it, and the one that changes it does not
+          because: the create request accepts it, and the update request does not
       country:
         wire: country
         kind: string
@@ -72,9 +72,9 @@ resources:
         - pattern: ^[A-Z]{3}$
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: replace.create_only
-          because: the request that makes the object takes it, and the one that changes it does not
+          because: the create request accepts it, and the update request does not
       digest:
         wire: digest
         kind: string
@@ -87,11 +87,11 @@ resources:
           form: base64
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: replace.create_only
-          because: the request that makes the object takes it, and the one that changes it does not
+          because: the create request accepts it, and the update request does not
         - rule: format.byte
-          because: tools put it on plain text too, so only bytes are compared
+          because: the format is also used for plain text, so values are only compared as bytes
       due:
         wire: due
         kind: string
@@ -104,11 +104,11 @@ resources:
           form: timestamp
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: replace.create_only
-          because: the request that makes the object takes it, and the one that changes it does not
+          because: the create request accepts it, and the update request does not
         - rule: format.date-time
-          because: many servers also take times without a zone or with a space, so only instants are compared
+          because: many servers also accept times without a zone or with a space, so values are only compared as instants
       fee:
         wire: fee
         kind: number
@@ -123,9 +123,9 @@ resources:
         - multiple_of: '0.5'
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: replace.create_only
-          because: the request that makes the object takes it, and the one that changes it does not
+          because: the create request accepts it, and the update request does not
       id:
         wire: id
         kind: string
@@ -136,11 +136,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       impossible:
         wire: impossible
         kind: string
@@ -155,9 +155,9 @@ resources:
         - pattern: ^x$
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: replace.create_only
-          because: the request that makes the object takes it, and the one that changes it does not
+          because: the create request accepts it, and the update request does not
       labels:
         wire: labels
         kind:
@@ -174,9 +174,9 @@ resources:
             pattern: ^[A-Z]{6}$
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: replace.create_only
-          because: the request that makes the object takes it, and the one that changes it does not
+          because: the create request accepts it, and the update request does not
       mail:
         wire: mail
         kind: string
@@ -188,11 +188,11 @@ resources:
         equality: case_insensitive
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: replace.create_only
-          because: the request that makes the object takes it, and the one that changes it does not
+          because: the create request accepts it, and the update request does not
         - rule: format.email
-          because: servers write it in small letters, and that means the same
+          because: servers convert it to lower case, so case is ignored
       net:
         wire: net
         kind:
@@ -215,11 +215,11 @@ resources:
                     - form: ipv4
                     reasons:
                     - rule: presence.required
-                      because: the request that makes the object requires it
+                      because: the create request requires it
                     - rule: replace.create_only
-                      because: the request that makes the object takes it, and the one that changes it does not
+                      because: the create request accepts it, and the update request does not
                     - rule: format.ipv4
-                      because: an address has a fixed grammar
+                      because: an IP address has a fixed syntax
                   kind:
                     wire: kind
                     kind: string
@@ -232,7 +232,7 @@ resources:
                       string: fixed
                     reasons:
                     - rule: presence.tells_apart
-                      because: its value says which form the object has
+                      because: its value selects the object's variant
               presence: optional
               plan: as_configured
               replaces: true
@@ -242,11 +242,11 @@ resources:
               equality: exact
               reasons:
               - rule: presence.form
-                because: another form may be given instead
+                because: another variant may be set instead
               - rule: replace.create_only
-                because: the request that makes the object takes it, and the one that changes it does not
+                because: the create request accepts it, and the update request does not
               - rule: kind.variant
-                because: it is one of several forms that the object may have
+                because: it is one of the object's variants
             leased:
               wire: leased
               kind:
@@ -262,9 +262,9 @@ resources:
                     equality: exact
                     reasons:
                     - rule: presence.optional_in_answer
-                      because: requests may have it, and answers show what the server chose otherwise
+                      because: it is optional in requests, and responses return the server's value if it is omitted
                     - rule: replace.create_only
-                      because: the request that makes the object takes it, and the one that changes it does not
+                      because: the create request accepts it, and the update request does not
                   kind:
                     wire: kind
                     kind: string
@@ -277,7 +277,7 @@ resources:
                       string: leased
                     reasons:
                     - rule: presence.tells_apart
-                      because: its value says which form the object has
+                      because: its value selects the object's variant
               presence: optional
               plan: as_configured
               replaces: true
@@ -287,11 +287,11 @@ resources:
               equality: exact
               reasons:
               - rule: presence.form
-                because: another form may be given instead
+                because: another variant may be set instead
               - rule: replace.create_only
-                because: the request that makes the object takes it, and the one that changes it does not
+                because: the create request accepts it, and the update request does not
               - rule: kind.variant
-                because: it is one of several forms that the object may have
+                because: it is one of the object's variants
         presence: required
         plan: as_configured
         replaces: true
@@ -300,9 +300,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: replace.create_only
-          because: the request that makes the object takes it, and the one that changes it does not
+          because: the create request accepts it, and the update request does not
       region:
         wire: region
         kind: string
@@ -316,9 +316,9 @@ resources:
         - pattern: ^(?!xx)[A-Z]{2}-[0-9](?<!9)$
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: replace.create_only
-          because: the request that makes the object takes it, and the one that changes it does not
+          because: the create request accepts it, and the update request does not
       tags:
         wire: tags
         kind:
@@ -333,9 +333,9 @@ resources:
         - size_at_least: 2
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: replace.create_only
-          because: the request that makes the object takes it, and the one that changes it does not
+          because: the create request accepts it, and the update request does not
         - rule: collection.set
           because: the document forbids duplicates
     operations:
@@ -363,7 +363,7 @@ resources:
     - rule: group.item
       because: '`/orders/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /orders` scores 14: POST on the collection (10), returns what the read returns (+2), named as a create (+2)'
+      because: '`POST /orders` scores 14: POST on the collection (10), has the same response as the read (+2), named as a create (+2)'
     - rule: read.get_item
       because: '`GET /orders/{id}` scores 10: GET on the item (10)'
     - rule: delete.item
@@ -377,7 +377,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   sample_order:
     lookup: one
@@ -399,4 +399,4 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

@@ -1,10 +1,10 @@
-# note[G307]: `pin` of `meadow` may be a secret, and Terraform shows it
+# note[G307]: `pin` of `meadow` may be a secret, but is not marked sensitive
 #   --> openapi.yaml:75:9
 #    |
 # 75 |         pin: {type: string, x-speakeasy-terraform-write-only: true}
 #    |         ^^^ `pin`
 #    |
-#    = help: write `pin: {sensitive: true}` in the mapping under `resources: meadow: attributes:` to hide it, or `{sensitive: false}` if it is none
+#    = help: write `pin: {sensitive: true}` in the mapping under `resources: meadow: attributes:` to hide it, or `{sensitive: false}` if it is not a secret
 name: farm
 registry: acme/farm
 version: 0.1.0
@@ -27,11 +27,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.volatile
-          because: a change of the object may change it too
+          because: an update of the object may change it
         - rule: extension
-          because: '`x-speakeasy-param-suppress-computed-diff` says so'
+          because: '`x-speakeasy-param-suppress-computed-diff` specifies it'
       cut_by:
         wire: cutBy
         kind: string
@@ -42,9 +42,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: extension
-          because: '`x-speakeasy-param-computed` says so'
+          because: '`x-speakeasy-param-computed` specifies it'
       extra:
         wire: extra
         kind: json
@@ -55,11 +55,11 @@ resources:
         equality: json
         reasons:
         - rule: presence.request_only
-          because: requests may have it and answers never do
+          because: it is optional in requests and never returned
         - rule: kind.json
           because: the schema allows any value
         - rule: extension
-          because: '`x-speakeasy-type-override` says so'
+          because: '`x-speakeasy-type-override` specifies it'
       old:
         wire: old
         kind: string
@@ -71,9 +71,9 @@ resources:
         deprecated: Say `plot`.
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: extension
-          because: '`x-speakeasy-deprecation-message` says so'
+          because: '`x-speakeasy-deprecation-message` specifies it'
       pin:
         wire: pin
         kind: string
@@ -85,9 +85,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: extension
-          because: '`x-speakeasy-terraform-write-only` says so'
+          because: '`x-speakeasy-terraform-write-only` specifies it'
       plan_only:
         wire: planOnly
         kind: string
@@ -98,9 +98,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: extension
-          because: '`x-speakeasy-terraform-plan-only` says so'
+          because: '`x-speakeasy-terraform-plan-only` specifies it'
       plot:
         wire: plot
         kind: string
@@ -112,13 +112,13 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: replace.extension
-          because: a vendor extension says that it cannot be changed
+          because: a vendor extension marks it as immutable
         - rule: extension
-          because: '`x-speakeasy-param-optional` says so'
+          because: '`x-speakeasy-param-optional` specifies it'
         - rule: extension
-          because: '`x-speakeasy-param-force-new` says so'
+          because: '`x-speakeasy-param-force-new` specifies it'
         - rule: request.needs
           because: the update's body requires it
         - rule: mapping.attribute
@@ -134,11 +134,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: extension
-          because: '`x-speakeasy-param-optional` says so'
+          because: '`x-speakeasy-param-optional` specifies it'
         - rule: extension
-          because: '`x-speakeasy-param-sensitive` says so'
+          because: '`x-speakeasy-param-sensitive` specifies it'
         - rule: request.needs
           because: the update's body requires it
       soil:
@@ -154,9 +154,9 @@ resources:
           - `sand`: Light.
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: extension
-          because: '`x-speakeasy-unknown-values` says so'
+          because: '`x-speakeasy-unknown-values` specifies it'
       sown:
         wire: sown
         kind: string
@@ -167,11 +167,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.volatile
-          because: a change of the object may change it too
+          because: an update of the object may change it
         - rule: extension
-          because: '`x-speakeasy-param-readonly` says so'
+          because: '`x-speakeasy-param-readonly` specifies it'
       tag:
         wire: uniqueTag
         kind: string
@@ -182,15 +182,15 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.volatile
-          because: a change of the object may change it too
+          because: an update of the object may change it
         - rule: extension
-          because: '`x-speakeasy-name-override` says so'
+          because: '`x-speakeasy-name-override` specifies it'
         - rule: identity.path_parameter
-          because: '`{field}` of the path is filled from it'
+          because: it fills the path parameter `{field}`
         - rule: extension
-          because: '`x-speakeasy-match` says so'
+          because: '`x-speakeasy-match` specifies it'
     operations:
       create:
         method: POST
@@ -235,7 +235,7 @@ resources:
     - rule: group.item
       because: '`/fields/{field}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /fields` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /fields/{field}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /fields` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /fields/{field}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /fields/{field}` scores 10: GET on the item (10); runner-up `GET /fields` scores 6: a search of the list (6)'
     - rule: delete.item
@@ -245,7 +245,7 @@ resources:
     - rule: update.extension
       because: '`x-speakeasy-entity-operation` names `POST /fields/{field}/amend`'
     - rule: extension
-      because: '`x-speakeasy-entity-operation` says so'
+      because: '`x-speakeasy-entity-operation` specifies it'
     - rule: create.unwrap
       because: the response is an envelope around `/data`
     - rule: read.unwrap
@@ -255,11 +255,11 @@ resources:
     - rule: identity.path_parameter
       because: '`tag` fills `{field}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.none
-      because: the list shows no known way to a next page
+      because: the list has no recognized pagination
     - rule: list.resource
-      because: the elements of `GET /fields` tell which objects they are
+      because: the elements of `GET /fields` contain the ids of their objects
   farm_storehouse:
     at: /barns
     attributes:
@@ -273,11 +273,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       mode:
         wire: X-Mode
         kind: string
@@ -301,9 +301,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: replace.create_only
-          because: the request that makes the object takes it, and the one that changes it does not
+          because: the create request accepts it, and the update request does not
     operations:
       create:
         method: POST
@@ -332,13 +332,13 @@ resources:
     - rule: group.item
       because: '`/barns/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /barns` scores 12: POST on the collection (10), returns what the read returns (+2)'
+      because: '`POST /barns` scores 12: POST on the collection (10), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /barns/{id}` scores 10: GET on the item (10)'
     - rule: delete.item
       because: '`DELETE /barns/{id}` scores 10: DELETE on the item (10)'
     - rule: extension
-      because: '`x-speakeasy-entity` says so'
+      because: '`x-speakeasy-entity` specifies it'
     - rule: update.none
       because: no operation is used to update it
     - rule: unwrap.none
@@ -346,7 +346,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   farm_meadow:
     description: Grass that is cut.
@@ -370,7 +370,7 @@ data_sources:
       unwraps: /data
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
   farm_meadows:
     lookup:
       many: fields
@@ -386,9 +386,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       cut_by:
         wire: cutBy
         kind: string
@@ -399,9 +399,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       old:
         wire: old
         kind: string
@@ -413,9 +413,9 @@ data_sources:
         deprecated: The API's document marks it as deprecated.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       pin:
         wire: pin
         kind: string
@@ -426,9 +426,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       plan_only:
         wire: planOnly
         kind: string
@@ -439,9 +439,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       plot:
         wire: plot
         kind: string
@@ -452,9 +452,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
         - rule: mapping.attribute
           because: the mapping says so
       size:
@@ -468,9 +468,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       soil:
         wire: soil
         kind: string
@@ -484,11 +484,11 @@ data_sources:
           - `sand`: Light.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
         - rule: extension
-          because: '`x-speakeasy-unknown-values` says so'
+          because: '`x-speakeasy-unknown-values` specifies it'
       sown:
         wire: sown
         kind: string
@@ -499,9 +499,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       tag:
         wire: uniqueTag
         kind: string
@@ -512,11 +512,11 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
         - rule: extension
-          because: '`x-speakeasy-name-override` says so'
+          because: '`x-speakeasy-name-override` specifies it'
     read:
       method: GET
       path: /fields
@@ -544,7 +544,7 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
 skipped:
 - subject: PUT /fields/{field}
-  reason: no resource needs this PUT; the mapping can name it as an operation of one
+  reason: no resource uses this PUT; the mapping can assign it to one

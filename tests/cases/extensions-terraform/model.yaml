@@ -20,13 +20,13 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: replace.extension
-          because: a vendor extension says that it cannot be changed
+          because: a vendor extension marks it as immutable
         - rule: extension
-          because: '`x-terraform-force-new` says so'
+          because: '`x-terraform-force-new` specifies it'
         - rule: extension
-          because: '`x-terraform-field-name` says so'
+          because: '`x-terraform-field-name` specifies it'
       code:
         wire: code
         kind: string
@@ -37,13 +37,13 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.volatile
-          because: a change of the object may change it too
+          because: an update of the object may change it
         - rule: identity.path_parameter
-          because: '`{cdn_id}` of the path is filled from it'
+          because: it fills the path parameter `{cdn_id}`
         - rule: extension
-          because: '`x-terraform-id` says so'
+          because: '`x-terraform-id` specifies it'
       hostnames:
         wire: hostnames
         kind:
@@ -55,9 +55,9 @@ resources:
         equality: unordered
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: extension
-          because: '`x-terraform-ignore-order` says so'
+          because: '`x-terraform-ignore-order` specifies it'
       id:
         wire: id
         kind: integer
@@ -68,9 +68,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
       label:
         wire: label
         kind: string
@@ -82,11 +82,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: replace.extension
-          because: a vendor extension says that it cannot be changed
+          because: a vendor extension marks it as immutable
         - rule: extension
-          because: '`x-terraform-immutable` says so'
+          because: '`x-terraform-immutable` specifies it'
       ports:
         wire: ports
         kind:
@@ -98,11 +98,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: collection.set
           because: the document forbids duplicates
         - rule: extension
-          because: '`x-kubernetes-list-type` says so'
+          because: '`x-kubernetes-list-type` specifies it'
       region:
         wire: region
         kind: string
@@ -113,9 +113,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: extension
-          because: '`x-terraform-computed` says so'
+          because: '`x-terraform-computed` specifies it'
         - rule: request.needs
           because: the update's body requires it
       request:
@@ -141,11 +141,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: replace.extension
-          because: a vendor extension says that it cannot be changed
+          because: a vendor extension marks it as immutable
         - rule: extension
-          because: '`x-google-immutable` says so'
+          because: '`x-google-immutable` specifies it'
       template:
         wire: template
         kind: json
@@ -156,11 +156,11 @@ resources:
         equality: json
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: kind.json
           because: the schema allows any value
         - rule: extension
-          because: '`x-kubernetes-embedded-resource` says so'
+          because: '`x-kubernetes-embedded-resource` specifies it'
       token_count:
         wire: token_count
         kind: integer
@@ -172,9 +172,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: extension
-          because: '`x-terraform-sensitive` says so'
+          because: '`x-terraform-sensitive` specifies it'
     operations:
       create:
         method: POST
@@ -217,7 +217,7 @@ resources:
     - rule: group.item
       because: '`/v1/cdns/{cdn_id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /v1/cdns` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /v1/cdns/{cdn_id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /v1/cdns` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /v1/cdns/{cdn_id}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /v1/cdns/{cdn_id}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -225,13 +225,13 @@ resources:
     - rule: delete.item
       because: '`DELETE /v1/cdns/{cdn_id}` scores 10: DELETE on the item (10)'
     - rule: extension
-      because: '`x-terraform-resource-name` says so'
+      because: '`x-terraform-resource-name` specifies it'
     - rule: unwrap.none
       because: requests and responses have no envelope
     - rule: identity.path_parameter
       because: '`code` fills `{cdn_id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   edge_network:
     lookup: one
@@ -253,4 +253,4 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

@@ -20,9 +20,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: replace.create_only
-          because: the request that makes the object takes it, and the one that changes it does not
+          because: the create request accepts it, and the update request does not
       details:
         wire: details
         kind:
@@ -36,9 +36,9 @@ resources:
         description: In base 64, as `filebase64("path")` gives it.
         reasons:
         - rule: presence.request_only
-          because: requests may have it and answers never do
+          because: it is optional in requests and never returned
         - rule: replace.create_only
-          because: the request that makes the object takes it, and the one that changes it does not
+          because: the create request accepts it, and the update request does not
       id:
         wire: id
         kind: string
@@ -49,11 +49,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
         - rule: identity.path_parameter
-          because: '`{photoId}` of the path is filled from it'
+          because: it fills the path parameter `{photoId}`
       image:
         wire: image
         kind: string
@@ -66,9 +66,9 @@ resources:
         description: The photo. In base 64, as `filebase64("path")` gives it.
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: replace.create_only
-          because: the request that makes the object takes it, and the one that changes it does not
+          because: the create request accepts it, and the update request does not
       place:
         wire: place
         kind:
@@ -84,9 +84,9 @@ resources:
               equality: exact
               reasons:
               - rule: presence.request_only
-                because: requests may have it and answers never do
+                because: it is optional in requests and never returned
               - rule: replace.create_only
-                because: the request that makes the object takes it, and the one that changes it does not
+                because: the create request accepts it, and the update request does not
         presence: optional
         plan: as_configured
         replaces: true
@@ -95,9 +95,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.request_only
-          because: requests may have it and answers never do
+          because: it is optional in requests and never returned
         - rule: replace.create_only
-          because: the request that makes the object takes it, and the one that changes it does not
+          because: the create request accepts it, and the update request does not
     operations:
       create:
         method: POST
@@ -131,7 +131,7 @@ resources:
     - rule: group.item
       because: '`/photos/{photoId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /photos` scores 12: POST on the collection (10), returns what the read returns (+2)'
+      because: '`POST /photos` scores 12: POST on the collection (10), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /photos/{photoId}` scores 10: GET on the item (10)'
     - rule: delete.item
@@ -145,7 +145,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{photoId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   garden_photo:
     lookup: one
@@ -167,4 +167,4 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

@@ -2,16 +2,16 @@
 #   --> openapi.yaml:29:60
 #    |
 # 29 |         kind: {type: [string, "null"], format: uuid, enum: [a, b]}
-#    |                                                            ^ has another form
+#    |                                                            ^ does not match the format
 #    |
-#    = help: correct one of them; until then any value is accepted, as its plain type says
+#    = help: correct one of them; until then any value of its type is accepted
 # note[G308]: `until` has the format `date` and the example `"next spring"`
 #   --> openapi.yaml:24:64
 #    |
 # 24 |         until: {type: [string, "null"], format: date, example: next spring}
-#    |                                                                ^^^^^^^^^^^ has another form
+#    |                                                                ^^^^^^^^^^^ does not match the format
 #    |
-#    = help: correct one of them; until then any value is accepted, as its plain type says
+#    = help: correct one of them; until then any value of its type is accepted
 name: desk
 registry: acme/desk
 version: 0.1.0
@@ -34,9 +34,9 @@ resources:
           form: timestamp
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
         - rule: format.date-time
-          because: many servers also take times without a zone or with a space, so only instants are compared
+          because: many servers also accept times without a zone or with a space, so values are only compared as instants
       every:
         wire: every
         kind: string
@@ -49,9 +49,9 @@ resources:
         description: The API's default is `30`.
         reasons:
         - rule: presence.server_default
-          because: the document names a default, which the server fills in
+          because: the document specifies a default, which the server fills in
         - rule: format.duration
-          because: documents mean ISO 8601 or Go's spelling by it, so only lengths are compared
+          because: the format may mean ISO 8601 or Go syntax, so values are only compared as durations
       hosts:
         wire: hosts
         kind:
@@ -66,9 +66,9 @@ resources:
         - form: ipv4
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
         - rule: format.ipv4
-          because: an address has a fixed grammar
+          because: an IP address has a fixed syntax
       id:
         wire: id
         kind: string
@@ -79,11 +79,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       key_file:
         wire: key_file
         kind: string
@@ -95,9 +95,9 @@ resources:
           form: base64
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
         - rule: format.byte
-          because: tools put it on plain text too, so only bytes are compared
+          because: the format is also used for plain text, so values are only compared as bytes
       kind:
         wire: kind
         kind: string
@@ -112,7 +112,7 @@ resources:
           - b
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
       level:
         wire: level
         kind: number
@@ -127,7 +127,7 @@ resources:
         - less_than: '1.5'
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
       odd:
         wire: odd
         kind: string
@@ -138,7 +138,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
       routes:
         wire: routes
         kind:
@@ -153,9 +153,9 @@ resources:
         - form: cidr
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
         - rule: format.cidr
-          because: a range has a fixed grammar; a single address passes too
+          because: a CIDR range has a fixed syntax; a single address is also accepted
       serial:
         wire: serial
         kind: string
@@ -169,9 +169,9 @@ resources:
         - form: uuid
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: format.uuid
-          because: 32 digits in one of a few spellings, which all servers read alike
+          because: a UUID has 32 hex digits in a few equivalent notations
       settings_text:
         wire: settings_text
         kind: string
@@ -182,9 +182,9 @@ resources:
         equality: json
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
         - rule: format.json
-          because: it is text of JSON, of which the spelling has no meaning
+          because: it is a JSON string, so formatting is ignored
       since:
         wire: since
         kind: string
@@ -198,9 +198,9 @@ resources:
           string: 2024-05-01
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
         - rule: format.date
-          because: many servers also take a time of that day, so only days are compared
+          because: many servers also accept a time of day, so values are only compared as dates
       tally:
         wire: tally
         kind: integer
@@ -214,7 +214,7 @@ resources:
         - form: int32
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
       until:
         wire: until
         kind: string
@@ -227,7 +227,7 @@ resources:
           string: next spring
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
     operations:
       create:
         method: POST
@@ -259,7 +259,7 @@ resources:
     - rule: group.item
       because: '`/lamps/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /lamps` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /lamps/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /lamps` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /lamps/{id}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /lamps/{id}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -273,7 +273,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   desk_lamp:
     lookup: one
@@ -295,4 +295,4 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

@@ -19,11 +19,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{bedId}` of the path is filled from it'
+          because: it fills the path parameter `{bedId}`
       name:
         wire: name
         kind: string
@@ -34,7 +34,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       watering:
         wire: watering
         kind:
@@ -49,7 +49,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.optional_in_answer
-                because: requests may have it, and answers show what the server chose otherwise
+                because: it is optional in requests, and responses return the server's value if it is omitted
             how:
               wire: how
               kind: string
@@ -64,7 +64,7 @@ resources:
                 - can
               reasons:
               - rule: presence.required
-                because: the request that makes the object requires it
+                because: the create request requires it
             litres:
               wire: litres
               kind: number
@@ -80,7 +80,7 @@ resources:
                   - can
               reasons:
               - rule: presence.optional_in_answer
-                because: requests may have it, and answers show what the server chose otherwise
+                because: it is optional in requests, and responses return the server's value if it is omitted
             rate:
               wire: rate
               kind: integer
@@ -100,9 +100,9 @@ resources:
                   - drip
               reasons:
               - rule: presence.optional_in_answer
-                because: requests may have it, and answers show what the server chose otherwise
+                because: it is optional in requests, and responses return the server's value if it is omitted
               - rule: request.needs
-                because: the first form of the create's body requires it
+                because: the first variant of the create request requires it
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -110,7 +110,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: mapping.attribute
           because: the mapping says so
     operations:
@@ -144,7 +144,7 @@ resources:
     - rule: group.item
       because: '`/beds/{bedId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /beds` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /beds/{bedId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /beds` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /beds/{bedId}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /beds/{bedId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -158,7 +158,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{bedId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
   garden_plant:
     at: /plants
     attributes:
@@ -181,9 +181,9 @@ resources:
             - tree
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: request.needs
-          because: the first form of the create's body requires it
+          because: the first variant of the create request requires it
       id:
         wire: id
         kind: string
@@ -194,11 +194,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{plantId}` of the path is filled from it'
+          because: it fills the path parameter `{plantId}`
       kind:
         wire: kind
         kind: string
@@ -213,7 +213,7 @@ resources:
           - tree
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       name:
         wire: name
         kind: string
@@ -224,7 +224,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       shape:
         wire: shape
         kind: string
@@ -240,7 +240,7 @@ resources:
           - tall
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       taste:
         wire: taste
         kind: string
@@ -256,7 +256,7 @@ resources:
             - herb
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
     operations:
       create:
         method: POST
@@ -288,7 +288,7 @@ resources:
     - rule: group.item
       because: '`/plants/{plantId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /plants` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /plants/{plantId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /plants` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /plants/{plantId}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /plants/{plantId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -302,7 +302,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{plantId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   garden_bed:
     lookup: one
@@ -324,7 +324,7 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
   garden_plant:
     lookup: one
     arguments:
@@ -345,4 +345,4 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

@@ -1,10 +1,10 @@
-# warning[G105]: no schema that has this one in `allOf` is called as a value of `kind`
+# warning[G105]: no value of the discriminator `kind` names a schema that extends this one
 #   --> openapi.yaml:82:3
 #    |
 # 82 |   Feed:
-#    |   ^^^^ read as one object that may have what any of them has
+#    |   ^^^^ read as one object with the properties of all variants
 #    |
-#    = help: say in the `mapping` of the discriminator which value means which schema
+#    = help: map each value to its schema in the discriminator's `mapping`
 name: stable
 registry: acme/stable
 version: 0.1.0
@@ -32,7 +32,7 @@ resources:
                 string: Cat
               reasons:
               - rule: presence.tells_apart
-                because: its value says which form the object has
+                because: its value selects the object's variant
             lives:
               wire: lives
               kind: integer
@@ -43,7 +43,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.required
-                because: the request that makes the object requires it
+                because: the create request requires it
         presence: optional
         plan: as_configured
         sent: always
@@ -52,9 +52,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.form
-          because: another form may be given instead
+          because: another variant may be set instead
         - rule: kind.variant
-          because: it is one of several forms that the object may have
+          because: it is one of the object's variants
       dog:
         wire: dog
         kind:
@@ -71,7 +71,7 @@ resources:
                 string: Dog
               reasons:
               - rule: presence.tells_apart
-                because: its value says which form the object has
+                because: its value selects the object's variant
         presence: optional
         plan: as_configured
         sent: always
@@ -80,9 +80,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.form
-          because: another form may be given instead
+          because: another variant may be set instead
         - rule: kind.variant
-          because: it is one of several forms that the object may have
+          because: it is one of the object's variants
       equine:
         wire: equine
         kind:
@@ -99,7 +99,7 @@ resources:
                 string: Equine
               reasons:
               - rule: presence.tells_apart
-                because: its value says which form the object has
+                because: its value selects the object's variant
             shoes:
               wire: shoes
               kind: integer
@@ -110,7 +110,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.optional_in_answer
-                because: requests may have it, and answers show what the server chose otherwise
+                because: it is optional in requests, and responses return the server's value if it is omitted
         presence: optional
         plan: as_configured
         sent: always
@@ -119,9 +119,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.form
-          because: another form may be given instead
+          because: another variant may be set instead
         - rule: kind.variant
-          because: it is one of several forms that the object may have
+          because: it is one of the object's variants
       id:
         wire: id
         kind: string
@@ -132,11 +132,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       name:
         wire: name
         kind: string
@@ -147,7 +147,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       pony:
         wire: pony
         kind:
@@ -164,7 +164,7 @@ resources:
                 string: Pony
               reasons:
               - rule: presence.tells_apart
-                because: its value says which form the object has
+                because: its value selects the object's variant
             rider:
               wire: rider
               kind: string
@@ -175,7 +175,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.optional_in_answer
-                because: requests may have it, and answers show what the server chose otherwise
+                because: it is optional in requests, and responses return the server's value if it is omitted
             shoes:
               wire: shoes
               kind: integer
@@ -186,7 +186,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.optional_in_answer
-                because: requests may have it, and answers show what the server chose otherwise
+                because: it is optional in requests, and responses return the server's value if it is omitted
         presence: optional
         plan: as_configured
         sent: always
@@ -195,9 +195,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.form
-          because: another form may be given instead
+          because: another variant may be set instead
         - rule: kind.variant
-          because: it is one of several forms that the object may have
+          because: it is one of the object's variants
     operations:
       create:
         method: POST
@@ -229,7 +229,7 @@ resources:
     - rule: group.item
       because: '`/animals/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /animals` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /animals/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /animals` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /animals/{id}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /animals/{id}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -243,7 +243,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
   stable_box:
     at: /boxes
     attributes:
@@ -261,7 +261,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.optional_in_answer
-                because: requests may have it, and answers show what the server chose otherwise
+                because: it is optional in requests, and responses return the server's value if it is omitted
             kind:
               wire: kind
               kind: string
@@ -276,7 +276,7 @@ resources:
                 - o
               reasons:
               - rule: presence.required
-                because: the request that makes the object requires it
+                because: the create request requires it
             sacks:
               wire: sacks
               kind: integer
@@ -287,7 +287,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.optional_in_answer
-                because: requests may have it, and answers show what the server chose otherwise
+                because: it is optional in requests, and responses return the server's value if it is omitted
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -295,7 +295,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       id:
         wire: id
         kind: string
@@ -306,11 +306,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       number:
         wire: number
         kind: integer
@@ -321,7 +321,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       roof:
         wire: roof
         kind:
@@ -336,7 +336,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.optional_in_answer
-                because: requests may have it, and answers show what the server chose otherwise
+                because: it is optional in requests, and responses return the server's value if it is omitted
             pitch:
               wire: pitch
               kind: integer
@@ -347,7 +347,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.optional_in_answer
-                because: requests may have it, and answers show what the server chose otherwise
+                because: it is optional in requests, and responses return the server's value if it is omitted
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -355,7 +355,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       tenant:
         wire: tenant
         kind:
@@ -374,7 +374,7 @@ resources:
                     equality: exact
                     reasons:
                     - rule: presence.optional_in_answer
-                      because: requests may have it, and answers show what the server chose otherwise
+                      because: it is optional in requests, and responses return the server's value if it is omitted
                   kind:
                     wire: kind
                     kind: string
@@ -387,7 +387,7 @@ resources:
                       string: goat
                     reasons:
                     - rule: presence.tells_apart
-                      because: its value says which form the object has
+                      because: its value selects the object's variant
               presence: optional
               plan: as_configured
               sent: always
@@ -396,9 +396,9 @@ resources:
               equality: exact
               reasons:
               - rule: presence.form
-                because: another form may be given instead
+                because: another variant may be set instead
               - rule: kind.variant
-                because: it is one of several forms that the object may have
+                because: it is one of the object's variants
             horse:
               wire: horse
               kind:
@@ -413,7 +413,7 @@ resources:
                     equality: exact
                     reasons:
                     - rule: presence.optional_in_answer
-                      because: requests may have it, and answers show what the server chose otherwise
+                      because: it is optional in requests, and responses return the server's value if it is omitted
                   kind:
                     wire: kind
                     kind: string
@@ -426,7 +426,7 @@ resources:
                       string: horse
                     reasons:
                     - rule: presence.tells_apart
-                      because: its value says which form the object has
+                      because: its value selects the object's variant
               presence: optional
               plan: as_configured
               sent: always
@@ -435,9 +435,9 @@ resources:
               equality: exact
               reasons:
               - rule: presence.form
-                because: another form may be given instead
+                because: another variant may be set instead
               - rule: kind.variant
-                because: it is one of several forms that the object may have
+                because: it is one of the object's variants
             since:
               wire: since
               kind: string
@@ -448,7 +448,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.optional_in_answer
-                because: requests may have it, and answers show what the server chose otherwise
+                because: it is optional in requests, and responses return the server's value if it is omitted
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -456,7 +456,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
     operations:
       create:
         method: POST
@@ -488,7 +488,7 @@ resources:
     - rule: group.item
       because: '`/boxes/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /boxes` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /boxes/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /boxes` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /boxes/{id}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /boxes/{id}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -502,7 +502,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   stable_animal:
     lookup: one
@@ -524,7 +524,7 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
   stable_box:
     lookup: one
     arguments:
@@ -545,4 +545,4 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

@@ -25,9 +25,9 @@ resources:
               equality: exact
               reasons:
               - rule: presence.form
-                because: another form may be given instead
+                because: another variant may be set instead
               - rule: kind.variant
-                because: it is one of several forms that the object may have
+                because: it is one of the object's variants
             glass:
               wire: glass
               kind:
@@ -40,9 +40,9 @@ resources:
               equality: exact
               reasons:
               - rule: presence.form
-                because: another form may be given instead
+                because: another variant may be set instead
               - rule: kind.variant
-                because: it is one of several forms that the object may have
+                because: it is one of the object's variants
             net:
               wire: net
               kind:
@@ -57,7 +57,7 @@ resources:
                     equality: exact
                     reasons:
                     - rule: presence.required
-                      because: the request that makes the object requires it
+                      because: the create request requires it
               presence: optional
               plan: as_configured
               sent: always
@@ -66,9 +66,9 @@ resources:
               equality: exact
               reasons:
               - rule: presence.form
-                because: another form may be given instead
+                because: another variant may be set instead
               - rule: kind.variant
-                because: it is one of several forms that the object may have
+                because: it is one of the object's variants
         presence: required
         plan: as_configured
         sent: always
@@ -76,7 +76,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       id:
         wire: id
         kind: string
@@ -87,11 +87,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{bedId}` of the path is filled from it'
+          because: it fills the path parameter `{bedId}`
       mulch:
         wire: mulch
         kind:
@@ -108,9 +108,9 @@ resources:
               equality: exact
               reasons:
               - rule: presence.form
-                because: another form may be given instead
+                because: another variant may be set instead
               - rule: kind.variant
-                because: it is one of several forms that the object may have
+                because: it is one of the object's variants
             glass:
               wire: glass
               kind:
@@ -123,9 +123,9 @@ resources:
               equality: exact
               reasons:
               - rule: presence.form
-                because: another form may be given instead
+                because: another variant may be set instead
               - rule: kind.variant
-                because: it is one of several forms that the object may have
+                because: it is one of the object's variants
             text:
               wire: text
               kind: string
@@ -138,9 +138,9 @@ resources:
               equality: exact
               reasons:
               - rule: presence.form
-                because: another form may be given instead
+                because: another variant may be set instead
               - rule: kind.variant
-                because: it is one of several forms that the value may have
+                because: it is one of the value's variants
         presence: optional
         plan: as_configured
         sent: always
@@ -149,9 +149,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
         - rule: clear.required_nullable
-          because: requests must have it and it may be null, which a required attribute cannot be
+          because: it is required but nullable, and a required Terraform attribute cannot be null
         - rule: request.needs
           because: the update's body requires it
       name:
@@ -164,7 +164,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       watering:
         wire: watering
         kind:
@@ -183,7 +183,7 @@ resources:
                     equality: exact
                     reasons:
                     - rule: presence.required
-                      because: the request that makes the object requires it
+                      because: the create request requires it
                   tool:
                     wire: tool
                     kind: string
@@ -196,7 +196,7 @@ resources:
                       string: Can
                     reasons:
                     - rule: presence.tells_apart
-                      because: its value says which form the object has
+                      because: its value selects the object's variant
               presence: optional
               plan: as_configured
               sent: always
@@ -205,9 +205,9 @@ resources:
               equality: exact
               reasons:
               - rule: presence.form
-                because: another form may be given instead
+                because: another variant may be set instead
               - rule: kind.variant
-                because: it is one of several forms that the object may have
+                because: it is one of the object's variants
             drip:
               wire: drip
               kind:
@@ -222,7 +222,7 @@ resources:
                     equality: exact
                     reasons:
                     - rule: presence.required
-                      because: the request that makes the object requires it
+                      because: the create request requires it
               presence: optional
               plan: as_configured
               sent: always
@@ -231,9 +231,9 @@ resources:
               equality: exact
               reasons:
               - rule: presence.form
-                because: another form may be given instead
+                because: another variant may be set instead
               - rule: kind.variant
-                because: it is one of several forms that the object may have
+                because: it is one of the object's variants
             hose:
               wire: hose
               kind:
@@ -248,7 +248,7 @@ resources:
                     equality: exact
                     reasons:
                     - rule: presence.required
-                      because: the request that makes the object requires it
+                      because: the create request requires it
                   tool:
                     wire: tool
                     kind: string
@@ -261,7 +261,7 @@ resources:
                       string: Hose
                     reasons:
                     - rule: presence.tells_apart
-                      because: its value says which form the object has
+                      because: its value selects the object's variant
               presence: optional
               plan: as_configured
               sent: always
@@ -270,9 +270,9 @@ resources:
               equality: exact
               reasons:
               - rule: presence.form
-                because: another form may be given instead
+                because: another variant may be set instead
               - rule: kind.variant
-                because: it is one of several forms that the object may have
+                because: it is one of the object's variants
         presence: required
         plan: as_configured
         sent: always
@@ -280,7 +280,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
     operations:
       create:
         method: POST
@@ -312,7 +312,7 @@ resources:
     - rule: group.item
       because: '`/beds/{bedId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /beds` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /beds/{bedId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /beds` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /beds/{bedId}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /beds/{bedId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -326,7 +326,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{bedId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
   garden_shed:
     at: /sheds
     attributes:
@@ -340,11 +340,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       stone:
         wire: stone
         kind:
@@ -361,7 +361,7 @@ resources:
                 string: stone
               reasons:
               - rule: presence.tells_apart
-                because: its value says which form the object has
+                because: its value selects the object's variant
             weight:
               wire: weight
               kind: integer
@@ -372,7 +372,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.required
-                because: the request that makes the object requires it
+                because: the create request requires it
         presence: optional
         plan: as_configured
         sent: always
@@ -381,9 +381,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.form
-          because: another form may be given instead
+          because: another variant may be set instead
         - rule: kind.variant
-          because: it is one of several forms that the object may have
+          because: it is one of the object's variants
       tent:
         wire: tent
         kind:
@@ -398,7 +398,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.required
-                because: the request that makes the object requires it
+                because: the create request requires it
             kind:
               wire: kind
               kind: string
@@ -411,7 +411,7 @@ resources:
                 string: tent
               reasons:
               - rule: presence.tells_apart
-                because: its value says which form the object has
+                because: its value selects the object's variant
         presence: optional
         plan: as_configured
         sent: always
@@ -420,9 +420,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.form
-          because: another form may be given instead
+          because: another variant may be set instead
         - rule: kind.variant
-          because: it is one of several forms that the object may have
+          because: it is one of the object's variants
       timber:
         wire: timber
         kind:
@@ -439,7 +439,7 @@ resources:
                 string: timber
               reasons:
               - rule: presence.tells_apart
-                because: its value says which form the object has
+                because: its value selects the object's variant
             wood:
               wire: wood
               kind: string
@@ -450,7 +450,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.required
-                because: the request that makes the object requires it
+                because: the create request requires it
         presence: optional
         plan: as_configured
         sent: always
@@ -459,9 +459,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.form
-          because: another form may be given instead
+          because: another variant may be set instead
         - rule: kind.variant
-          because: it is one of several forms that the object may have
+          because: it is one of the object's variants
     operations:
       create:
         method: POST
@@ -493,7 +493,7 @@ resources:
     - rule: group.item
       because: '`/sheds/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /sheds` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /sheds/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /sheds` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /sheds/{id}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /sheds/{id}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -507,7 +507,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   garden_bed:
     lookup: one
@@ -529,7 +529,7 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
   garden_shed:
     lookup: one
     arguments:
@@ -550,7 +550,7 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
 objects:
   foil:
     micron:
@@ -563,7 +563,7 @@ objects:
       equality: exact
       reasons:
       - rule: presence.required
-        because: the request that makes the object requires it
+        because: the create request requires it
   glass:
     panes:
       wire: panes
@@ -575,4 +575,4 @@ objects:
       equality: exact
       reasons:
       - rule: presence.required
-        because: the request that makes the object requires it
+        because: the create request requires it

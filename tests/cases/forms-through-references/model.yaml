@@ -29,7 +29,7 @@ resources:
                       string: Flat
                     reasons:
                     - rule: presence.tells_apart
-                      because: its value says which form the object has
+                      because: its value selects the object's variant
                   width:
                     wire: width
                     kind: number
@@ -40,7 +40,7 @@ resources:
                     equality: exact
                     reasons:
                     - rule: presence.required
-                      because: the request that makes the object requires it
+                      because: the create request requires it
               presence: optional
               plan: as_configured
               sent: always
@@ -49,9 +49,9 @@ resources:
               equality: exact
               reasons:
               - rule: presence.form
-                because: another form may be given instead
+                because: another variant may be set instead
               - rule: kind.variant
-                because: it is one of several forms that the object may have
+                because: it is one of the object's variants
             raised:
               wire: raised
               kind:
@@ -66,7 +66,7 @@ resources:
                     equality: exact
                     reasons:
                     - rule: presence.required
-                      because: the request that makes the object requires it
+                      because: the create request requires it
                   kind:
                     wire: kind
                     kind: string
@@ -79,7 +79,7 @@ resources:
                       string: Raised
                     reasons:
                     - rule: presence.tells_apart
-                      because: its value says which form the object has
+                      because: its value selects the object's variant
               presence: optional
               plan: as_configured
               sent: always
@@ -88,9 +88,9 @@ resources:
               equality: exact
               reasons:
               - rule: presence.form
-                because: another form may be given instead
+                because: another variant may be set instead
               - rule: kind.variant
-                because: it is one of several forms that the object may have
+                because: it is one of the object's variants
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -98,7 +98,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       id:
         wire: id
         kind: string
@@ -109,11 +109,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       name:
         wire: name
         kind: string
@@ -124,7 +124,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       shape:
         wire: shape
         kind:
@@ -143,7 +143,7 @@ resources:
                     equality: exact
                     reasons:
                     - rule: presence.optional_in_answer
-                      because: requests may have it, and answers show what the server chose otherwise
+                      because: it is optional in requests, and responses return the server's value if it is omitted
                   kind:
                     wire: kind
                     kind: string
@@ -156,7 +156,7 @@ resources:
                       string: HERB
                     reasons:
                     - rule: presence.tells_apart
-                      because: its value says which form the object has
+                      because: its value selects the object's variant
               presence: optional
               plan: as_configured
               sent: always
@@ -165,9 +165,9 @@ resources:
               equality: exact
               reasons:
               - rule: presence.form
-                because: another form may be given instead
+                because: another variant may be set instead
               - rule: kind.variant
-                because: it is one of several forms that the object may have
+                because: it is one of the object's variants
             tree:
               wire: tree
               kind:
@@ -182,7 +182,7 @@ resources:
                     equality: exact
                     reasons:
                     - rule: presence.required
-                      because: the request that makes the object requires it
+                      because: the create request requires it
                   kind:
                     wire: kind
                     kind: string
@@ -195,7 +195,7 @@ resources:
                       string: TREE
                     reasons:
                     - rule: presence.tells_apart
-                      because: its value says which form the object has
+                      because: its value selects the object's variant
               presence: optional
               plan: as_configured
               sent: always
@@ -204,9 +204,9 @@ resources:
               equality: exact
               reasons:
               - rule: presence.form
-                because: another form may be given instead
+                because: another variant may be set instead
               - rule: kind.variant
-                because: it is one of several forms that the object may have
+                because: it is one of the object's variants
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -214,7 +214,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
     operations:
       create:
         method: POST
@@ -246,7 +246,7 @@ resources:
     - rule: group.item
       because: '`/plants/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /plants` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /plants/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /plants` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /plants/{id}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /plants/{id}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -260,7 +260,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   nursery_plant:
     lookup: one
@@ -282,4 +282,4 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

@@ -20,7 +20,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       id:
         wire: id
         kind: string
@@ -31,11 +31,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{bedId}` of the path is filled from it'
+          because: it fills the path parameter `{bedId}`
       level:
         wire: level
         kind: integer
@@ -50,7 +50,7 @@ resources:
           - '2'
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       name:
         wire: name
         kind: string
@@ -61,7 +61,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       spare:
         wire: spare
         kind:
@@ -73,7 +73,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
     operations:
       create:
         method: POST
@@ -109,7 +109,7 @@ resources:
     - rule: group.item
       because: '`/beds/{bedId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /beds` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /beds/{bedId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /beds` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /beds/{bedId}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /beds/{bedId}` scores 10: GET on the item (10); runner-up `GET /beds` scores 6: a search of the list (6)'
     - rule: update.covers_create
@@ -125,11 +125,11 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{bedId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.none
-      because: the list shows no known way to a next page
+      because: the list has no recognized pagination
     - rule: list.resource
-      because: the elements of `GET /beds` tell which objects they are
+      because: the elements of `GET /beds` contain the ids of their objects
 data_sources:
   garden_bed:
     lookup: one
@@ -169,9 +169,9 @@ data_sources:
       - name
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
     - rule: data_source.search.name
-      because: '`GET /beds` shows the `name` of all objects'
+      because: '`GET /beds` returns the `name` of all objects'
   garden_beds:
     lookup:
       many: beds
@@ -188,9 +188,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       id:
         wire: id
         kind: string
@@ -201,9 +201,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       level:
         wire: level
         kind: integer
@@ -214,9 +214,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       name:
         wire: name
         kind: string
@@ -227,9 +227,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       spare:
         wire: spare
         kind:
@@ -241,9 +241,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /beds
@@ -269,7 +269,7 @@ objects:
               number: '1'
             reasons:
             - rule: presence.tells_apart
-              because: its value says which form the object has
+              because: its value selects the object's variant
           size:
             wire: size
             kind: number
@@ -280,7 +280,7 @@ objects:
             equality: exact
             reasons:
             - rule: presence.required
-              because: the request that makes the object requires it
+              because: the create request requires it
       presence: optional
       plan: as_configured
       sent: always
@@ -289,9 +289,9 @@ objects:
       equality: exact
       reasons:
       - rule: presence.form
-        because: another form may be given instead
+        because: another variant may be set instead
       - rule: kind.variant
-        because: it is one of several forms that the object may have
+        because: it is one of the object's variants
     wood:
       wire: wood
       kind:
@@ -306,7 +306,7 @@ objects:
             equality: exact
             reasons:
             - rule: presence.optional_in_answer
-              because: requests may have it, and answers show what the server chose otherwise
+              because: it is optional in requests, and responses return the server's value if it is omitted
           grade:
             wire: grade
             kind: number
@@ -319,7 +319,7 @@ objects:
               number: '2'
             reasons:
             - rule: presence.tells_apart
-              because: its value says which form the object has
+              because: its value selects the object's variant
       presence: optional
       plan: as_configured
       sent: always
@@ -328,9 +328,9 @@ objects:
       equality: exact
       reasons:
       - rule: presence.form
-        because: another form may be given instead
+        because: another variant may be set instead
       - rule: kind.variant
-        because: it is one of several forms that the object may have
+        because: it is one of the object's variants
   garden_beds_border_answer:
     stone:
       wire: stone
@@ -348,7 +348,7 @@ objects:
               number: '1'
             reasons:
             - rule: presence.tells_apart
-              because: its value says which form the object has
+              because: its value selects the object's variant
           size:
             wire: size
             kind: number
@@ -359,9 +359,9 @@ objects:
             equality: exact
             reasons:
             - rule: presence.answer_only
-              because: no request takes it
+              because: no request accepts it
             - rule: plan.never_updated
-              because: nothing changes the object once it is there
+              because: the object is never updated
       presence: computed
       plan: keeps_prior_value
       sent: always
@@ -370,11 +370,11 @@ objects:
       equality: exact
       reasons:
       - rule: presence.answer_only
-        because: no request takes it
+        because: no request accepts it
       - rule: plan.never_updated
-        because: nothing changes the object once it is there
+        because: the object is never updated
       - rule: kind.variant
-        because: it is one of several forms that the object may have
+        because: it is one of the object's variants
     wood:
       wire: wood
       kind:
@@ -389,9 +389,9 @@ objects:
             equality: exact
             reasons:
             - rule: presence.answer_only
-              because: no request takes it
+              because: no request accepts it
             - rule: plan.never_updated
-              because: nothing changes the object once it is there
+              because: the object is never updated
           grade:
             wire: grade
             kind: number
@@ -404,7 +404,7 @@ objects:
               number: '2'
             reasons:
             - rule: presence.tells_apart
-              because: its value says which form the object has
+              because: its value selects the object's variant
       presence: computed
       plan: keeps_prior_value
       sent: always
@@ -413,8 +413,8 @@ objects:
       equality: exact
       reasons:
       - rule: presence.answer_only
-        because: no request takes it
+        because: no request accepts it
       - rule: plan.never_updated
-        because: nothing changes the object once it is there
+        because: the object is never updated
       - rule: kind.variant
-        because: it is one of several forms that the object may have
+        because: it is one of the object's variants

@@ -19,7 +19,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       floor:
         wire: floor
         kind: integer
@@ -33,9 +33,9 @@ resources:
           - street
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: together.requires
-          because: the document requires others with it
+          because: the document requires other properties with it
       id:
         wire: id
         kind: string
@@ -46,11 +46,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       locker:
         wire: locker
         kind: string
@@ -61,7 +61,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       name:
         wire: name
         kind: string
@@ -72,7 +72,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       note:
         wire: note
         kind: string
@@ -83,7 +83,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       street:
         wire: street
         kind: string
@@ -100,13 +100,13 @@ resources:
           - town
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: together.exactly_one
-          because: each form of the object requires another one of them, and it has one form
+          because: each variant of the object requires a different one of them, and exactly one variant applies
         - rule: together.requires
-          because: the document requires others with it
+          because: the document requires other properties with it
         - rule: request.needs
-          because: the first form of the create's body requires it
+          because: the first variant of the create request requires it
       town:
         wire: town
         kind: string
@@ -120,11 +120,11 @@ resources:
           - street
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: together.requires
-          because: the document requires others with it
+          because: the document requires other properties with it
         - rule: request.needs
-          because: the first form of the create's body requires it
+          because: the first variant of the create request requires it
     operations:
       create:
         method: POST
@@ -156,7 +156,7 @@ resources:
     - rule: group.item
       because: '`/parcels/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /parcels` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /parcels/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /parcels` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /parcels/{id}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /parcels/{id}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -170,7 +170,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   depot_parcel:
     lookup: one
@@ -192,4 +192,4 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

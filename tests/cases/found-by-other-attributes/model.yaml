@@ -19,9 +19,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.volatile
-          because: a change of the object may change it too
+          because: an update of the object may change it
       colour:
         wire: colour
         kind: string
@@ -32,7 +32,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       garden_id:
         wire: gardenId
         kind: string
@@ -44,9 +44,9 @@ resources:
         equality: exact
         reasons:
         - rule: attribute.path_parameter
-          because: it is part of the path and of no body
+          because: it is a path parameter and appears in no body
         - rule: parent.path_parameter
-          because: '`{gardenId}` of the path is filled from it'
+          because: it fills the path parameter `{gardenId}`
       id:
         wire: id
         kind: string
@@ -57,11 +57,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{bedId}` of the path is filled from it'
+          because: it fills the path parameter `{bedId}`
       name:
         wire: name
         kind: string
@@ -72,7 +72,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       secret:
         wire: secret
         kind: string
@@ -84,9 +84,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: sensitive.format
-          because: the document calls it a password
+          because: the document marks it as a password
     operations:
       create:
         method: POST
@@ -141,7 +141,7 @@ resources:
     - rule: group.item
       because: '`/gardens/{gardenId}/beds/{bedId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /gardens/{gardenId}/beds` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /gardens/{gardenId}/beds/{bedId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /gardens/{gardenId}/beds` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /gardens/{gardenId}/beds/{bedId}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /gardens/{gardenId}/beds/{bedId}` scores 10: GET on the item (10); runner-up `GET /gardens/{gardenId}/beds` scores 6: a search of the list (6)'
     - rule: update.covers_create
@@ -159,11 +159,11 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{bedId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.cursor
-      because: '`cursor` takes what the answer has at `/next_cursor`'
+      because: '`cursor` is set from `/next_cursor` in the response'
     - rule: list.resource
-      because: the elements of `GET /gardens/{gardenId}/beds` tell which objects they are
+      because: the elements of `GET /gardens/{gardenId}/beds` contain the ids of their objects
   garden_hedge:
     at: /hedges
     attributes:
@@ -177,9 +177,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.volatile
-          because: a change of the object may change it too
+          because: an update of the object may change it
       colour:
         wire: colour
         kind: string
@@ -190,7 +190,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       id:
         wire: id
         kind: string
@@ -201,11 +201,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{hedgeId}` of the path is filled from it'
+          because: it fills the path parameter `{hedgeId}`
       name:
         wire: name
         kind: string
@@ -216,7 +216,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       secret:
         wire: secret
         kind: string
@@ -228,9 +228,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: sensitive.format
-          because: the document calls it a password
+          because: the document marks it as a password
     operations:
       create:
         method: POST
@@ -269,7 +269,7 @@ resources:
     - rule: group.item
       because: '`/hedges/{hedgeId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /hedges` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /hedges/{hedgeId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /hedges` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /hedges/{hedgeId}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /hedges/{hedgeId}` scores 10: GET on the item (10); runner-up `GET /hedges` scores 6: a search of the list (6)'
     - rule: update.covers_create
@@ -285,11 +285,11 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{hedgeId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.none
-      because: the list shows no known way to a next page
+      because: the list has no recognized pagination
     - rule: list.resource
-      because: the elements of `GET /hedges` tell which objects they are
+      because: the elements of `GET /hedges` contain the ids of their objects
   garden_pond:
     at: /ponds
     attributes:
@@ -303,9 +303,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.volatile
-          because: a change of the object may change it too
+          because: an update of the object may change it
       colour:
         wire: colour
         kind: string
@@ -316,7 +316,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       id:
         wire: id
         kind: string
@@ -327,11 +327,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{pondId}` of the path is filled from it'
+          because: it fills the path parameter `{pondId}`
       name:
         wire: name
         kind: string
@@ -342,7 +342,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       secret:
         wire: secret
         kind: string
@@ -354,9 +354,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: sensitive.format
-          because: the document calls it a password
+          because: the document marks it as a password
     operations:
       create:
         method: POST
@@ -388,7 +388,7 @@ resources:
     - rule: group.item
       because: '`/ponds/{pondId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /ponds` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /ponds/{pondId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /ponds` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /ponds/{pondId}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /ponds/{pondId}` scores 10: GET on the item (10); runner-up `GET /ponds` scores 6: a search of the list (6)'
     - rule: update.covers_create
@@ -404,9 +404,9 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{pondId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.none
-      because: the list shows no known way to a next page
+      because: the list has no recognized pagination
   garden_tree:
     at: /trees
     attributes:
@@ -420,9 +420,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.volatile
-          because: a change of the object may change it too
+          because: an update of the object may change it
       colour:
         wire: colour
         kind: string
@@ -433,7 +433,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       id:
         wire: id
         kind: string
@@ -444,11 +444,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{treeId}` of the path is filled from it'
+          because: it fills the path parameter `{treeId}`
       name:
         wire: name
         kind: string
@@ -459,7 +459,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       secret:
         wire: secret
         kind: string
@@ -471,9 +471,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: sensitive.format
-          because: the document calls it a password
+          because: the document marks it as a password
     operations:
       create:
         method: POST
@@ -512,7 +512,7 @@ resources:
     - rule: group.item
       because: '`/trees/{treeId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /trees` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /trees/{treeId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /trees` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /trees/{treeId}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /trees/{treeId}` scores 10: GET on the item (10); runner-up `GET /trees` scores 6: a search of the list (6)'
     - rule: update.covers_create
@@ -528,11 +528,11 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{treeId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.none
-      because: the list shows no known way to a next page
+      because: the list has no recognized pagination
     - rule: list.resource
-      because: the elements of `GET /trees` tell which objects they are
+      because: the elements of `GET /trees` contain the ids of their objects
 data_sources:
   garden_bed:
     lookup: one
@@ -592,9 +592,9 @@ data_sources:
       - name
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
     - rule: data_source.search.name
-      because: '`GET /gardens/{gardenId}/beds` shows the `name` of all objects'
+      because: '`GET /gardens/{gardenId}/beds` returns the `name` of all objects'
   garden_beds:
     lookup:
       many: beds
@@ -642,9 +642,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       colour:
         wire: colour
         kind: string
@@ -655,9 +655,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       id:
         wire: id
         kind: string
@@ -668,9 +668,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       name:
         wire: name
         kind: string
@@ -681,9 +681,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       secret:
         wire: secret
         kind: string
@@ -695,11 +695,11 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
         - rule: sensitive.format
-          because: the document calls it a password
+          because: the document marks it as a password
     read:
       method: GET
       path: /gardens/{gardenId}/beds
@@ -723,7 +723,7 @@ data_sources:
     - rule: data_source.list
       because: the collection can be listed
     - rule: pagination.cursor
-      because: '`cursor` takes what the answer has at `/next_cursor`'
+      because: '`cursor` is set from `/next_cursor` in the response'
   garden_hedge:
     lookup: one
     arguments:
@@ -762,9 +762,9 @@ data_sources:
       - code
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
     - rule: data_source.search.mapping
-      because: '`GET /hedges` shows the `code` of all objects'
+      because: '`GET /hedges` returns the `code` of all objects'
   garden_pond:
     lookup: one
     arguments:
@@ -785,7 +785,7 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
   garden_ponds:
     lookup:
       many: ponds
@@ -801,9 +801,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /ponds
@@ -862,9 +862,9 @@ data_sources:
       - colour
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
     - rule: data_source.search.mapping
-      because: '`GET /trees` shows the `code`, `colour` of all objects'
+      because: '`GET /trees` returns the `code`, `colour` of all objects'
   garden_trees:
     lookup:
       many: trees
@@ -888,9 +888,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       colour:
         wire: colour
         kind: string
@@ -901,9 +901,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       id:
         wire: id
         kind: string
@@ -914,9 +914,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       name:
         wire: name
         kind: string
@@ -927,9 +927,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       secret:
         wire: secret
         kind: string
@@ -941,11 +941,11 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
         - rule: sensitive.format
-          because: the document calls it a password
+          because: the document marks it as a password
     read:
       method: GET
       path: /trees

@@ -20,7 +20,7 @@ resources:
         description: Whatever the cook wrote.
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: kind.json
           because: the schema allows any value
       extra:
@@ -33,7 +33,7 @@ resources:
         equality: json
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: kind.json
           because: the schema allows any value
       id:
@@ -46,11 +46,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       meta:
         wire: meta
         kind: json
@@ -61,7 +61,7 @@ resources:
         equality: json
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: kind.json
           because: the object has no named properties
       name:
@@ -74,7 +74,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
     operations:
       create:
         method: POST
@@ -110,7 +110,7 @@ resources:
     - rule: group.item
       because: '`/recipes/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /recipes` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /recipes/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /recipes` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /recipes/{id}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /recipes/{id}` scores 10: GET on the item (10); runner-up `GET /recipes` scores 6: a search of the list (6)'
     - rule: update.covers_create
@@ -126,11 +126,11 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.none
-      because: the list shows no known way to a next page
+      because: the list has no recognized pagination
     - rule: list.resource
-      because: the elements of `GET /recipes` tell which objects they are
+      because: the elements of `GET /recipes` contain the ids of their objects
 data_sources:
   faults_recipe:
     lookup: one
@@ -170,9 +170,9 @@ data_sources:
       - name
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
     - rule: data_source.search.name
-      because: '`GET /recipes` shows the `name` of all objects'
+      because: '`GET /recipes` returns the `name` of all objects'
   faults_recipes:
     lookup:
       many: recipes
@@ -189,9 +189,9 @@ data_sources:
         description: Whatever the cook wrote.
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
         - rule: kind.json
           because: the schema allows any value
       extra:
@@ -204,9 +204,9 @@ data_sources:
         equality: json
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
         - rule: kind.json
           because: the schema allows any value
       id:
@@ -219,9 +219,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       meta:
         wire: meta
         kind: json
@@ -232,9 +232,9 @@ data_sources:
         equality: json
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
         - rule: kind.json
           because: the object has no named properties
       name:
@@ -247,9 +247,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /recipes

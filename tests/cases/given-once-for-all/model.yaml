@@ -25,11 +25,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{drink}` of the path is filled from it'
+          because: it fills the path parameter `{drink}`
       name:
         wire: name
         kind: string
@@ -40,7 +40,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       stand:
         wire: stand
         kind: string
@@ -53,11 +53,11 @@ resources:
         description: Defaults to the provider's `stand`.
         reasons:
         - rule: attribute.path_parameter
-          because: it is part of the path and of no body
+          because: it is a path parameter and appears in no body
         - rule: parent.path_parameter
-          because: '`{stand}` of the path is filled from it'
+          because: it fills the path parameter `{stand}`
         - rule: provider.parameter
-          because: '`stand` of the provider block stands in for it'
+          because: it defaults to the provider's `stand`
     operations:
       create:
         method: POST
@@ -103,7 +103,7 @@ resources:
     - rule: group.item
       because: '`/stands/{stand}/drinks/{drink}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /stands/{stand}/drinks` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /stands/{stand}/drinks/{drink}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /stands/{stand}/drinks` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /stands/{stand}/drinks/{drink}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /stands/{stand}/drinks/{drink}` scores 10: GET on the item (10); runner-up `GET /stands/{stand}/drinks` scores 6: a search of the list (6)'
     - rule: update.covers_create
@@ -121,11 +121,11 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{drink}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.none
-      because: the list shows no known way to a next page
+      because: the list has no recognized pagination
     - rule: list.resource
-      because: the elements of `GET /stands/{stand}/drinks` tell which objects they are
+      because: the elements of `GET /stands/{stand}/drinks` contain the ids of their objects
   kiosk_stand:
     at: /regions/{region}/stands
     attributes:
@@ -139,11 +139,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
         - rule: identity.path_parameter
-          because: '`{stand}` of the path is filled from it'
+          because: it fills the path parameter `{stand}`
       name:
         wire: name
         kind: string
@@ -155,9 +155,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: replace.create_only
-          because: the request that makes the object takes it, and the one that changes it does not
+          because: the create request accepts it, and the update request does not
       region:
         wire: region
         kind: string
@@ -170,11 +170,11 @@ resources:
         description: Defaults to the provider's `region`.
         reasons:
         - rule: attribute.path_parameter
-          because: it is part of the path and of no body
+          because: it is a path parameter and appears in no body
         - rule: parent.path_parameter
-          because: '`{region}` of the path is filled from it'
+          because: it fills the path parameter `{region}`
         - rule: provider.parameter
-          because: '`region` of the provider block stands in for it'
+          because: it defaults to the provider's `region`
     operations:
       create:
         method: POST
@@ -207,7 +207,7 @@ resources:
     - rule: group.item
       because: '`/regions/{region}/stands/{stand}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /regions/{region}/stands` scores 12: POST on the collection (10), returns what the read returns (+2)'
+      because: '`POST /regions/{region}/stands` scores 12: POST on the collection (10), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /regions/{region}/stands/{stand}` scores 10: GET on the item (10)'
     - rule: delete.item
@@ -223,7 +223,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{stand}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   kiosk_drink:
     lookup: one
@@ -277,9 +277,9 @@ data_sources:
       - name
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
     - rule: data_source.search.name
-      because: '`GET /stands/{stand}/drinks` shows the `name` of all objects'
+      because: '`GET /stands/{stand}/drinks` returns the `name` of all objects'
   kiosk_drinks:
     lookup:
       many: drinks
@@ -295,7 +295,7 @@ data_sources:
         description: Defaults to the provider's `stand`.
         reasons:
         - rule: provider.parameter
-          because: '`stand` of the provider block stands in for it'
+          because: it defaults to the provider's `stand`
     attributes:
       id:
         wire: id
@@ -307,9 +307,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       name:
         wire: name
         kind: string
@@ -320,9 +320,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /stands/{stand}/drinks
@@ -366,7 +366,7 @@ data_sources:
       region: region
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
 actions:
   kiosk_drink_stir:
     arguments:
@@ -389,7 +389,7 @@ actions:
         description: Defaults to the provider's `stand`.
         reasons:
         - rule: provider.parameter
-          because: '`stand` of the provider block stands in for it'
+          because: it defaults to the provider's `stand`
     call:
       method: POST
       path: /stands/{stand}/drinks/{drink}/stir
@@ -401,4 +401,4 @@ actions:
       stand: stand
     reasons:
     - rule: action.post
-      because: a POST below an object that makes no other one
+      because: it is a POST below an object that creates no new object

@@ -19,11 +19,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{bedId}` of the path is filled from it'
+          because: it fills the path parameter `{bedId}`
       name:
         wire: name
         kind: string
@@ -34,7 +34,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       room_id:
         wire: roomId
         kind: string
@@ -46,9 +46,9 @@ resources:
         equality: exact
         reasons:
         - rule: attribute.path_parameter
-          because: it is part of the path and of no body
+          because: it is a path parameter and appears in no body
         - rule: parent.path_parameter
-          because: '`{roomId}` of the path is filled from it'
+          because: it fills the path parameter `{roomId}`
     operations:
       create:
         method: POST
@@ -92,7 +92,7 @@ resources:
     - rule: group.item
       because: '`/rooms/{roomId}/beds/{bedId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /rooms/{roomId}/beds` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /rooms/{roomId}/beds/{bedId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /rooms/{roomId}/beds` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /rooms/{roomId}/beds/{bedId}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /rooms/{roomId}/beds/{bedId}` scores 10: GET on the item (10); runner-up `GET /rooms/{roomId}/beds` scores 6: a search of the list (6)'
     - rule: update.covers_create
@@ -110,11 +110,11 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{bedId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.none
-      because: the list shows no known way to a next page
+      because: the list has no recognized pagination
     - rule: list.resource
-      because: the elements of `GET /rooms/{roomId}/beds` tell which objects they are
+      because: the elements of `GET /rooms/{roomId}/beds` contain the ids of their objects
   faults_guest:
     at: /guests
     attributes:
@@ -128,11 +128,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       name:
         wire: name
         kind: string
@@ -143,7 +143,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
     operations:
       create:
         method: POST
@@ -179,7 +179,7 @@ resources:
     - rule: group.item
       because: '`/guests/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /guests` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /guests/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /guests` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /guests/{id}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /guests/{id}` scores 10: GET on the item (10); runner-up `GET /guests` scores 6: a search of the list (6)'
     - rule: update.covers_create
@@ -195,11 +195,11 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.none
-      because: the list shows no known way to a next page
+      because: the list has no recognized pagination
     - rule: list.resource
-      because: the elements of `GET /guests` tell which objects they are
+      because: the elements of `GET /guests` contain the ids of their objects
 data_sources:
   faults_bed:
     lookup: one
@@ -250,9 +250,9 @@ data_sources:
       - name
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
     - rule: data_source.search.name
-      because: '`GET /rooms/{roomId}/beds` shows the `name` of all objects'
+      because: '`GET /rooms/{roomId}/beds` returns the `name` of all objects'
   faults_beds:
     lookup:
       many: beds
@@ -276,9 +276,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       name:
         wire: name
         kind: string
@@ -289,9 +289,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /rooms/{roomId}/beds
@@ -339,9 +339,9 @@ data_sources:
       - name
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
     - rule: data_source.search.name
-      because: '`GET /guests` shows the `name` of all objects'
+      because: '`GET /guests` returns the `name` of all objects'
   faults_guests:
     lookup:
       many: guests
@@ -357,9 +357,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       name:
         wire: name
         kind: string
@@ -370,9 +370,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /guests

@@ -23,7 +23,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.nullable
-                because: requests may have it, and null stands for nothing
+                because: it is optional in requests, and null means unset
             name:
               wire: name
               kind: string
@@ -35,9 +35,9 @@ resources:
               equality: exact
               reasons:
               - rule: presence.required
-                because: the request that makes the object requires it
+                because: the create request requires it
               - rule: identity.metadata
-                because: '`{name}` of the path is filled from it'
+                because: it fills the path parameter `{name}`
         presence: required
         plan: as_configured
         sent: always
@@ -45,7 +45,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       spec:
         wire: spec
         kind:
@@ -60,7 +60,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.nullable
-                because: requests may have it, and null stands for nothing
+                because: it is optional in requests, and null means unset
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -68,7 +68,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
     operations:
       create:
         method: POST
@@ -100,7 +100,7 @@ resources:
     - rule: group.item
       because: '`/beds/{name}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /beds` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /beds/{name}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /beds` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /beds/{name}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /beds/{name}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -114,7 +114,7 @@ resources:
     - rule: identity.path_parameter
       because: '`metadata.name` fills `{name}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   garden_bed:
     lookup: one
@@ -136,4 +136,4 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

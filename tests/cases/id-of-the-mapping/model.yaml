@@ -20,9 +20,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: replace.create_only
-          because: the request that makes the object takes it, and the one that changes it does not
+          because: the create request accepts it, and the update request does not
       ref:
         wire: ref
         kind: string
@@ -33,11 +33,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
         - rule: identity.path_parameter
-          because: '`{ref}` of the path is filled from it'
+          because: it fills the path parameter `{ref}`
     operations:
       create:
         method: POST
@@ -85,7 +85,7 @@ resources:
     - rule: name.noun
       because: '`bed` is the last noun of its path'
     - rule: wait.undecided
-      because: 'the create answers 202, and nothing tells for certain when it is done: `wait` in the mapping can say it'
+      because: 'the create returns 202, and its completion cannot be detected: set `wait` in the mapping'
     - rule: update.none
       because: no operation is used to update it
     - rule: unwrap.none
@@ -93,9 +93,9 @@ resources:
     - rule: identity.path_parameter
       because: '`ref` fills `{ref}`'
     - rule: pagination.none
-      because: the list shows no known way to a next page
+      because: the list has no recognized pagination
     - rule: list.resource
-      because: the elements of `GET /beds` tell which objects they are
+      because: the elements of `GET /beds` contain the ids of their objects
   garden_pot:
     at: /pots
     attributes:
@@ -109,9 +109,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
       keys:
         wire: keys
         kind:
@@ -126,11 +126,11 @@ resources:
               equality: exact
               reasons:
               - rule: presence.answer_only
-                because: no request takes it
+                because: no request accepts it
               - rule: plan.volatile
-                because: a change of the object may change it too
+                because: an update of the object may change it
               - rule: identity.mapping
-                because: the mapping says that `{potId}` is filled from it
+                because: the mapping fills `{potId}` from it
         presence: computed
         plan: changes_on_update
         sent: always
@@ -138,9 +138,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.volatile
-          because: a change of the object may change it too
+          because: an update of the object may change it
       label:
         wire: label
         kind: string
@@ -151,7 +151,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
     operations:
       create:
         method: POST
@@ -190,7 +190,7 @@ resources:
     - rule: group.item
       because: '`/pots/{potId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /pots` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /pots/{potId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /pots` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /pots/{potId}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /pots/{potId}` scores 10: GET on the item (10); runner-up `GET /pots` scores 6: a search of the list (6)'
     - rule: update.covers_create
@@ -206,9 +206,9 @@ resources:
     - rule: identity.path_parameter
       because: '`keys.serial` fills `{potId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.none
-      because: the list shows no known way to a next page
+      because: the list has no recognized pagination
 data_sources:
   garden_bed:
     lookup: one
@@ -248,9 +248,9 @@ data_sources:
       - name
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
     - rule: data_source.search.name
-      because: '`GET /beds` shows the `name` of all objects'
+      because: '`GET /beds` returns the `name` of all objects'
   garden_beds:
     lookup:
       many: beds
@@ -266,9 +266,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       ref:
         wire: ref
         kind: string
@@ -279,9 +279,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /beds
@@ -309,7 +309,7 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
   garden_pots:
     lookup:
       many: pots
@@ -325,9 +325,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       keys:
         wire: keys
         kind:
@@ -342,9 +342,9 @@ data_sources:
               equality: exact
               reasons:
               - rule: presence.answer_only
-                because: no request takes it
+                because: no request accepts it
               - rule: plan.never_updated
-                because: nothing changes the object once it is there
+                because: the object is never updated
         presence: computed
         plan: keeps_prior_value
         sent: always
@@ -352,9 +352,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       label:
         wire: label
         kind: string
@@ -365,9 +365,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /pots

@@ -19,11 +19,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       name:
         wire: name
         kind: string
@@ -35,9 +35,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: replace.create_only
-          because: the request that makes the object takes it, and the one that changes it does not
+          because: the create request accepts it, and the update request does not
       plot:
         wire: plot
         kind:
@@ -52,7 +52,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.required
-                because: the request that makes the object requires it
+                because: the create request requires it
         presence: required
         plan: as_configured
         replaces: true
@@ -93,7 +93,7 @@ resources:
     - rule: group.item
       because: '`/beds/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /beds` scores 12: POST on the collection (10), returns what the read returns (+2)'
+      because: '`POST /beds` scores 12: POST on the collection (10), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /beds/{id}` scores 10: GET on the item (10)'
     - rule: delete.item
@@ -107,7 +107,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   garden_bed:
     lookup: one
@@ -134,7 +134,7 @@ data_sources:
               equality: exact
               reasons:
               - rule: presence.required
-                because: the request that makes the object requires it
+                because: the create request requires it
         presence: required
         plan: as_configured
         sent: never
@@ -154,4 +154,4 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

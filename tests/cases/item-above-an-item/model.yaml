@@ -19,7 +19,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       name:
         wire: name
         kind: string
@@ -31,11 +31,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.volatile
-          because: a change of the object may change it too
+          because: an update of the object may change it
         - rule: identity.path_parameter
-          because: '`{name}` of the path is filled from it'
+          because: it fills the path parameter `{name}`
       soil:
         wire: soil
         kind: string
@@ -47,9 +47,9 @@ resources:
         equality: exact
         reasons:
         - rule: attribute.path_parameter
-          because: it is part of the path and of no body
+          because: it is a path parameter and appears in no body
         - rule: parent.path_parameter
-          because: '`{soil}` of the path is filled from it'
+          because: it fills the path parameter `{soil}`
     operations:
       create:
         method: POST
@@ -88,7 +88,7 @@ resources:
     - rule: group.item
       because: '`/beds/{soil}/{name}` is one item of a collection'
     - rule: create.post_item
-      because: '`POST /beds/{soil}/{name}` scores 9: POST on the item (7), returns what the read returns (+2)'
+      because: '`POST /beds/{soil}/{name}` scores 9: POST on the item (7), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /beds/{soil}/{name}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -104,7 +104,7 @@ resources:
     - rule: identity.path_parameter
       because: '`name` fills `{name}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   garden_bed:
     lookup: one
@@ -135,7 +135,7 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
 skipped:
 - subject: POST /beds/{name}
-  reason: no resource needs this POST; the mapping can name it as an operation of one
+  reason: no resource uses this POST; the mapping can assign it to one

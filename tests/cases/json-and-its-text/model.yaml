@@ -19,11 +19,11 @@ resources:
         equality: json_text
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: kind.json
           because: the schema allows any value
         - rule: equality.json_text
-          because: requests take any value, and answers have its text
+          because: requests accept any value, and responses return it as a string
         - rule: mapping.attribute
           because: the mapping says so
       exact:
@@ -36,11 +36,11 @@ resources:
         equality: json
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: kind.json
           because: the schema allows any value
         - rule: equality.json_text
-          because: requests take any value, and answers have its text
+          because: requests accept any value, and responses return it as a string
         - rule: mapping.attribute
           because: the mapping says so
       id:
@@ -53,11 +53,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{noteId}` of the path is filled from it'
+          because: it fills the path parameter `{noteId}`
       plan:
         wire: plan
         kind: json
@@ -68,7 +68,7 @@ resources:
         equality: subset
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: kind.json
           because: the schema allows any value
         - rule: mapping.attribute
@@ -83,7 +83,7 @@ resources:
         equality: subset
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: mapping.attribute
           because: the mapping says so
       source:
@@ -96,7 +96,7 @@ resources:
         equality: subset
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: mapping.attribute
           because: the mapping says so
       title:
@@ -109,11 +109,11 @@ resources:
         equality: json_text
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: kind.json
           because: the schema allows any value
         - rule: equality.json_text
-          because: requests take any value, and answers have its text
+          because: requests accept any value, and responses return it as a string
         - rule: mapping.attribute
           because: the mapping says so
       value:
@@ -127,11 +127,11 @@ resources:
         description: Whatever is to be remembered.
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: kind.json
           because: the schema allows any value
         - rule: equality.json_text
-          because: requests take any value, and answers have its text
+          because: requests accept any value, and responses return it as a string
     operations:
       create:
         method: POST
@@ -163,7 +163,7 @@ resources:
     - rule: group.item
       because: '`/notes/{noteId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /notes` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /notes/{noteId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /notes` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /notes/{noteId}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /notes/{noteId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -177,7 +177,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{noteId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   garden_note:
     lookup: one
@@ -199,4 +199,4 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

@@ -23,7 +23,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.optional_in_answer
-                because: requests may have it, and answers show what the server chose otherwise
+                because: it is optional in requests, and responses return the server's value if it is omitted
             title:
               wire: title
               kind: string
@@ -34,7 +34,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.required
-                because: the request that makes the object requires it
+                because: the create request requires it
         presence: required
         plan: as_configured
         sent: always
@@ -42,7 +42,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       id:
         wire: id
         kind: string
@@ -54,11 +54,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: sent.on_update
-          because: only the request that changes the object takes it, so that follows a create
+          because: only the update request accepts it, so an update follows the create
         - rule: identity.path_parameter
-          because: '`{bookId}` of the path is filled from it'
+          because: it fills the path parameter `{bookId}`
         - rule: request.needs
           because: the update's body requires it
       links:
@@ -75,9 +75,9 @@ resources:
               equality: exact
               reasons:
               - rule: presence.answer_only
-                because: no request takes it
+                because: no request accepts it
               - rule: plan.volatile
-                because: a change of the object may change it too
+                because: an update of the object may change it
         presence: computed
         plan: changes_on_update
         sent: always
@@ -85,9 +85,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.volatile
-          because: a change of the object may change it too
+          because: an update of the object may change it
       type:
         wire: type
         kind: string
@@ -100,7 +100,7 @@ resources:
           string: books
         reasons:
         - rule: presence.constant
-          because: requests must have it, and only one value is allowed
+          because: requests require it, and only one value is allowed
     operations:
       create:
         method: POST
@@ -162,7 +162,7 @@ resources:
     - rule: group.item
       because: '`/books/{bookId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /books` scores 12: POST on the collection (10), returns what the read returns (+2)'
+      because: '`POST /books` scores 12: POST on the collection (10), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /books/{bookId}` scores 10: GET on the item (10); runner-up `GET /books` scores 6: a search of the list (6)'
     - rule: update.covers_create
@@ -186,11 +186,11 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{bookId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.next_url
-      because: the answer has the next page's address at `/links/next`
+      because: the response has the next page's URL at `/links/next`
     - rule: list.resource
-      because: the elements of `GET /books` tell which objects they are
+      because: the elements of `GET /books` contain the ids of their objects
 data_sources:
   library_book:
     lookup: one
@@ -216,7 +216,7 @@ data_sources:
       unwraps: /data
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
   library_books:
     lookup:
       many: books
@@ -236,9 +236,9 @@ data_sources:
               equality: exact
               reasons:
               - rule: presence.answer_only
-                because: no request takes it
+                because: no request accepts it
               - rule: plan.never_updated
-                because: nothing changes the object once it is there
+                because: the object is never updated
             title:
               wire: title
               kind: string
@@ -249,9 +249,9 @@ data_sources:
               equality: exact
               reasons:
               - rule: presence.answer_only
-                because: no request takes it
+                because: no request accepts it
               - rule: plan.never_updated
-                because: nothing changes the object once it is there
+                because: the object is never updated
         presence: computed
         plan: keeps_prior_value
         sent: always
@@ -259,9 +259,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       id:
         wire: id
         kind: string
@@ -272,9 +272,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       links:
         wire: links
         kind:
@@ -289,9 +289,9 @@ data_sources:
               equality: exact
               reasons:
               - rule: presence.answer_only
-                because: no request takes it
+                because: no request accepts it
               - rule: plan.never_updated
-                because: nothing changes the object once it is there
+                because: the object is never updated
         presence: computed
         plan: keeps_prior_value
         sent: always
@@ -299,9 +299,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       type:
         wire: type
         kind: string
@@ -312,9 +312,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /books
@@ -330,4 +330,4 @@ data_sources:
     - rule: data_source.list
       because: the collection can be listed
     - rule: pagination.next_url
-      because: the answer has the next page's address at `/links/next`
+      because: the response has the next page's URL at `/links/next`

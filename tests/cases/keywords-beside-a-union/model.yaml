@@ -20,7 +20,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       crop:
         wire: crop
         kind: string
@@ -31,7 +31,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       depth:
         wire: depth
         kind: integer
@@ -47,7 +47,7 @@ resources:
           - '3'
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       id:
         wire: id
         kind: string
@@ -58,11 +58,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       rows:
         wire: rows
         kind:
@@ -80,7 +80,7 @@ resources:
                   string: kale
                 reasons:
                 - rule: presence.optional_in_answer
-                  because: requests may have it, and answers show what the server chose otherwise
+                  because: it is optional in requests, and responses return the server's value if it is omitted
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -88,7 +88,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       soil:
         wire: soil
         kind: string
@@ -103,7 +103,7 @@ resources:
           - sand
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       spare:
         wire: spare
         kind:
@@ -115,7 +115,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
     operations:
       create:
         method: POST
@@ -147,7 +147,7 @@ resources:
     - rule: group.item
       because: '`/beds/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /beds` scores 12: POST on the collection (10), returns what the read returns (+2)'
+      because: '`POST /beds` scores 12: POST on the collection (10), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /beds/{id}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -161,7 +161,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   garden_bed:
     lookup: one
@@ -183,7 +183,7 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
 objects:
   garden_bed_cover:
     foil:
@@ -200,7 +200,7 @@ objects:
             equality: exact
             reasons:
             - rule: presence.optional_in_answer
-              because: requests may have it, and answers show what the server chose otherwise
+              because: it is optional in requests, and responses return the server's value if it is omitted
           width:
             wire: width
             kind: integer
@@ -211,7 +211,7 @@ objects:
             equality: exact
             reasons:
             - rule: presence.required
-              because: the request that makes the object requires it
+              because: the create request requires it
       presence: optional
       plan: as_configured
       sent: always
@@ -220,9 +220,9 @@ objects:
       equality: exact
       reasons:
       - rule: presence.form
-        because: another form may be given instead
+        because: another variant may be set instead
       - rule: kind.variant
-        because: it is one of several forms that the object may have
+        because: it is one of the object's variants
     net:
       wire: net
       kind:
@@ -237,7 +237,7 @@ objects:
             equality: exact
             reasons:
             - rule: presence.optional_in_answer
-              because: requests may have it, and answers show what the server chose otherwise
+              because: it is optional in requests, and responses return the server's value if it is omitted
           width:
             wire: width
             kind: integer
@@ -248,7 +248,7 @@ objects:
             equality: exact
             reasons:
             - rule: presence.required
-              because: the request that makes the object requires it
+              because: the create request requires it
       presence: optional
       plan: as_configured
       sent: always
@@ -257,6 +257,6 @@ objects:
       equality: exact
       reasons:
       - rule: presence.form
-        because: another form may be given instead
+        because: another variant may be set instead
       - rule: kind.variant
-        because: it is one of several forms that the object may have
+        because: it is one of the object's variants

@@ -20,9 +20,9 @@ resources:
         equality: exact
         reasons:
         - rule: attribute.path_parameter
-          because: it is part of the path and of no body
+          because: it is a path parameter and appears in no body
         - rule: parent.path_parameter
-          because: '`{garden}` of the path is filled from it'
+          because: it fills the path parameter `{garden}`
       id:
         wire: id
         kind: string
@@ -33,11 +33,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{bedId}` of the path is filled from it'
+          because: it fills the path parameter `{bedId}`
       name:
         wire: name
         kind: string
@@ -48,7 +48,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
     operations:
       create:
         method: POST
@@ -92,7 +92,7 @@ resources:
     - rule: group.item
       because: '`/gardens/{garden}/beds/{bedId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /gardens/{garden}/beds` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /gardens/{garden}/beds/{bedId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /gardens/{garden}/beds` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /gardens/{garden}/beds/{bedId}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /gardens/{garden}/beds/{bedId}` scores 10: GET on the item (10); runner-up `GET /gardens/{garden}/beds` scores 6: a search of the list (6)'
     - rule: update.covers_create
@@ -110,11 +110,11 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{bedId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.none
-      because: the list shows no known way to a next page
+      because: the list has no recognized pagination
     - rule: list.resource
-      because: the elements of `GET /gardens/{garden}/beds` tell which objects they are
+      because: the elements of `GET /gardens/{garden}/beds` contain the ids of their objects
 data_sources:
   garden_all_beds:
     lookup:
@@ -131,9 +131,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       name:
         wire: name
         kind: string
@@ -144,9 +144,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /beds
@@ -203,9 +203,9 @@ data_sources:
       - name
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
     - rule: data_source.search.name
-      because: '`GET /gardens/{garden}/beds` shows the `name` of all objects'
+      because: '`GET /gardens/{garden}/beds` returns the `name` of all objects'
   garden_beds:
     lookup:
       many: beds
@@ -229,9 +229,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       name:
         wire: name
         kind: string
@@ -242,9 +242,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /gardens/{garden}/beds
@@ -256,5 +256,5 @@ data_sources:
       because: the collection can be listed
 skipped:
 - subject: /beds
-  reason: 'only a data source of all of them: no operation makes it'
+  reason: 'only a plural data source: no operation creates it'
   deliberate: true

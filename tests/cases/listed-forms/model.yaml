@@ -19,11 +19,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{plantId}` of the path is filled from it'
+          because: it fills the path parameter `{plantId}`
       kind:
         wire: kind
         kind: string
@@ -36,7 +36,7 @@ resources:
           string: herb
         reasons:
         - rule: presence.tells_apart
-          because: its value says which form the object has
+          because: its value selects the object's variant
       name:
         wire: name
         kind: string
@@ -47,7 +47,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       taste:
         wire: taste
         kind: string
@@ -58,7 +58,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
     operations:
       create:
         method: POST
@@ -90,7 +90,7 @@ resources:
     - rule: group.item
       because: '`/plants/{plantId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /plants` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /plants/{plantId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /plants` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /plants/{plantId}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /plants/{plantId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -106,7 +106,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{plantId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
   garden_plant_tree:
     at: /plants
     attributes:
@@ -120,7 +120,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       id:
         wire: id
         kind: string
@@ -131,11 +131,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{plantId}` of the path is filled from it'
+          because: it fills the path parameter `{plantId}`
       kind:
         wire: kind
         kind: string
@@ -148,7 +148,7 @@ resources:
           string: tree
         reasons:
         - rule: presence.tells_apart
-          because: its value says which form the object has
+          because: its value selects the object's variant
       name:
         wire: name
         kind: string
@@ -159,7 +159,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
     operations:
       create:
         method: POST
@@ -191,7 +191,7 @@ resources:
     - rule: group.item
       because: '`/plants/{plantId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /plants` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /plants/{plantId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /plants` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /plants/{plantId}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /plants/{plantId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -207,7 +207,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{plantId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   garden_kitchen_herb:
     lookup: one
@@ -229,7 +229,7 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
   garden_plant_tree:
     lookup: one
     arguments:
@@ -250,17 +250,17 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
 skipped:
 - subject: GET /sheds/{kind}
-  reason: the mapping's `generate` leaves out what would call it
+  reason: the mapping's `generate` excludes the type that would use it
   deliberate: true
 - subject: POST /sheds
-  reason: the mapping's `generate` leaves out what would call it
+  reason: the mapping's `generate` excludes the type that would use it
   deliberate: true
 - subject: garden_shed
-  reason: the mapping's `generate` leaves this data source out
+  reason: the mapping's `generate` excludes this data source
   deliberate: true
 - subject: garden_shed
-  reason: the mapping's `generate` leaves this resource out
+  reason: the mapping's `generate` excludes this resource
   deliberate: true

@@ -19,11 +19,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       kept:
         wire: kept
         kind:
@@ -39,7 +39,7 @@ resources:
                 equality: exact
                 reasons:
                 - rule: presence.required
-                  because: the request that makes the object requires it
+                  because: the create request requires it
         presence: optional
         plan: as_configured
         sent: always
@@ -47,9 +47,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
         - rule: collection.matched
-          because: its elements have a key, by which they are found in answers of another order
+          because: its elements have a key, which matches them when a response reorders them
         - rule: mapping.attribute
           because: the mapping says so
       ports:
@@ -67,7 +67,7 @@ resources:
                 equality: exact
                 reasons:
                 - rule: presence.required
-                  because: the request that makes the object requires it
+                  because: the create request requires it
               title:
                 wire: title
                 kind: string
@@ -78,7 +78,7 @@ resources:
                 equality: exact
                 reasons:
                 - rule: presence.nullable
-                  because: requests may have it, and null stands for nothing
+                  because: it is optional in requests, and null means unset
         presence: optional
         plan: as_configured
         sent: always
@@ -87,9 +87,9 @@ resources:
           keyed_by: port
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
         - rule: collection.extension_key
-          because: a vendor extension says what tells its elements apart
+          because: a vendor extension specifies the key of its elements
       rules:
         wire: rules
         kind:
@@ -105,7 +105,7 @@ resources:
                 equality: exact
                 reasons:
                 - rule: presence.optional_in_answer
-                  because: requests may have it, and answers show what the server chose otherwise
+                  because: it is optional in requests, and responses return the server's value if it is omitted
               name:
                 wire: name
                 kind: string
@@ -116,7 +116,7 @@ resources:
                 equality: exact
                 reasons:
                 - rule: presence.required
-                  because: the request that makes the object requires it
+                  because: the create request requires it
         presence: optional
         plan: as_configured
         sent: always
@@ -125,9 +125,9 @@ resources:
           matched_by: name
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
         - rule: collection.matched
-          because: its elements have a key, by which they are found in answers of another order
+          because: its elements have a key, which matches them when a response reorders them
       seen:
         wire: seen
         kind:
@@ -143,9 +143,9 @@ resources:
                 equality: exact
                 reasons:
                 - rule: presence.answer_only
-                  because: no request takes it
+                  because: no request accepts it
                 - rule: plan.volatile
-                  because: a change of the object may change it too
+                  because: an update of the object may change it
         presence: computed
         plan: changes_on_update
         sent: always
@@ -153,9 +153,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.volatile
-          because: a change of the object may change it too
+          because: an update of the object may change it
       steps:
         wire: steps
         kind:
@@ -171,7 +171,7 @@ resources:
                 equality: exact
                 reasons:
                 - rule: presence.required
-                  because: the request that makes the object requires it
+                  because: the create request requires it
               name:
                 wire: name
                 kind: string
@@ -182,7 +182,7 @@ resources:
                 equality: exact
                 reasons:
                 - rule: presence.nullable
-                  because: requests may have it, and null stands for nothing
+                  because: it is optional in requests, and null means unset
         presence: optional
         plan: as_configured
         sent: always
@@ -190,7 +190,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
       unique:
         wire: unique
         kind:
@@ -206,7 +206,7 @@ resources:
                 equality: exact
                 reasons:
                 - rule: presence.required
-                  because: the request that makes the object requires it
+                  because: the create request requires it
               level:
                 wire: level
                 kind: integer
@@ -217,7 +217,7 @@ resources:
                 equality: exact
                 reasons:
                 - rule: presence.optional_in_answer
-                  because: requests may have it, and answers show what the server chose otherwise
+                  because: it is optional in requests, and responses return the server's value if it is omitted
         presence: optional
         plan: as_configured
         sent: always
@@ -228,9 +228,9 @@ resources:
         - unique
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
         - rule: collection.computed_members
-          because: it has no duplicates, but the API completes its elements, which a set does not allow
+          because: it has no duplicates, but its elements have computed values, which a set does not allow
     operations:
       create:
         method: POST
@@ -262,7 +262,7 @@ resources:
     - rule: group.item
       because: '`/lamps/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /lamps` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /lamps/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /lamps` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /lamps/{id}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /lamps/{id}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -276,7 +276,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   desk_lamp:
     lookup: one
@@ -298,4 +298,4 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

@@ -44,9 +44,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       id:
         wire: id
         kind: integer
@@ -57,9 +57,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /cages/{id}/actions/{action_id}
@@ -100,9 +100,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       id:
         wire: id
         kind: integer
@@ -113,9 +113,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /cages/{id}/actions
@@ -148,9 +148,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       size:
         wire: size
         kind: number
@@ -161,9 +161,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /cages/{id}
@@ -196,9 +196,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       used:
         wire: used
         kind:
@@ -211,16 +211,16 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /cages
       body: by_method
     reasons:
     - rule: data_source.answer
-      because: its answer is no list, so all of it is one object
+      because: its response is not a list, so it is read as one object
   zoo_colour:
     lookup: one
     arguments:
@@ -251,9 +251,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /colours/{id}
@@ -313,9 +313,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       since:
         wire: since
         kind: integer
@@ -326,9 +326,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /keepers/{id}
@@ -364,9 +364,9 @@ data_sources:
                 equality: exact
                 reasons:
                 - rule: presence.answer_only
-                  because: no request takes it
+                  because: no request accepts it
                 - rule: plan.never_updated
-                  because: nothing changes the object once it is there
+                  because: the object is never updated
               since:
                 wire: since
                 kind: integer
@@ -377,9 +377,9 @@ data_sources:
                 equality: exact
                 reasons:
                 - rule: presence.answer_only
-                  because: no request takes it
+                  because: no request accepts it
                 - rule: plan.never_updated
-                  because: nothing changes the object once it is there
+                  because: the object is never updated
         presence: computed
         plan: keeps_prior_value
         sent: never
@@ -389,14 +389,14 @@ data_sources:
         description: The entries of the response, by key.
         reasons:
         - rule: kind.map
-          because: the answer names no property, and tells what each entry is like
+          because: 'the response is a map: it declares a schema for its values and no properties'
     read:
       method: GET
       path: /keepers
       body: by_method
     reasons:
     - rule: data_source.answer
-      because: its answer is no list, so all of it is one object
+      because: its response is not a list, so it is read as one object
   zoo_tags:
     lookup:
       many: items
@@ -421,9 +421,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /tags
@@ -456,9 +456,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /volumes/{name}
@@ -489,9 +489,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /volumes
@@ -512,9 +512,9 @@ objects:
       equality: exact
       reasons:
       - rule: presence.answer_only
-        because: no request takes it
+        because: no request accepts it
       - rule: plan.never_updated
-        because: nothing changes the object once it is there
+        because: the object is never updated
     size:
       wire: size
       kind: number
@@ -525,25 +525,25 @@ objects:
       equality: exact
       reasons:
       - rule: presence.answer_only
-        because: no request takes it
+        because: no request accepts it
       - rule: plan.never_updated
-        because: nothing changes the object once it is there
+        because: the object is never updated
 skipped:
 - subject: /cages/{id}
-  reason: 'only a data source: no operation makes it'
+  reason: 'only a data source: no operation creates it'
   deliberate: true
 - subject: /cages/{id}/actions/{action_id}
-  reason: 'only a data source: no operation makes it'
+  reason: 'only a data source: no operation creates it'
   deliberate: true
 - subject: /colours/{id}
-  reason: 'only a data source: no operation makes it'
+  reason: 'only a data source: no operation creates it'
   deliberate: true
 - subject: /keepers/{id}
-  reason: 'only a data source: no operation makes it'
+  reason: 'only a data source: no operation creates it'
   deliberate: true
 - subject: /tags
-  reason: 'only a data source of all of them: no operation makes it'
+  reason: 'only a plural data source: no operation creates it'
   deliberate: true
 - subject: /volumes/{name}
-  reason: 'only a data source: no operation makes it'
+  reason: 'only a data source: no operation creates it'
   deliberate: true

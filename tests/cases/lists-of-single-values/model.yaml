@@ -35,7 +35,7 @@ data_sources:
     - rule: data_source.list
       because: the collection can be listed
     - rule: pagination.cursor
-      because: '`cursor` takes what the answer has at `/next_cursor`'
+      because: '`cursor` is set from `/next_cursor` in the response'
   town_recovery_codes:
     lookup:
       many: recovery_codes
@@ -83,11 +83,11 @@ data_sources:
       because: the collection can be listed
 skipped:
 - subject: /ports
-  reason: 'only a data source of all of them: no operation makes it'
+  reason: 'only a plural data source: no operation creates it'
   deliberate: true
 - subject: /recovery-codes
-  reason: 'only a data source of all of them: no operation makes it'
+  reason: 'only a plural data source: no operation creates it'
   deliberate: true
 - subject: /regions
-  reason: 'only a data source of all of them: no operation makes it'
+  reason: 'only a plural data source: no operation creates it'
   deliberate: true

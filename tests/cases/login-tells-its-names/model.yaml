@@ -48,9 +48,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /beds
@@ -60,11 +60,11 @@ data_sources:
       because: the collection can be listed
 skipped:
 - subject: /beds
-  reason: 'only a data source of all of them: no operation makes it'
+  reason: 'only a plural data source: no operation creates it'
   deliberate: true
 - subject: POST /login
-  reason: it signs in
+  reason: it is used for authentication
   deliberate: true
 - subject: POST /sessions
-  reason: it signs in
+  reason: it is used for authentication
   deliberate: true

@@ -19,11 +19,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{checkId}` of the path is filled from it'
+          because: it fills the path parameter `{checkId}`
       limit:
         wire: limit
         kind: integer
@@ -36,7 +36,7 @@ resources:
         - form: int64
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       name:
         wire: name
         kind: string
@@ -47,7 +47,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       ratio:
         wire: ratio
         kind: number
@@ -58,7 +58,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
     operations:
       create:
         method: POST
@@ -94,7 +94,7 @@ resources:
     - rule: group.item
       because: '`/checks/{checkId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /checks` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /checks/{checkId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /checks` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /checks/{checkId}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /checks/{checkId}` scores 10: GET on the item (10); runner-up `GET /checks` scores 6: a search of the list (6)'
     - rule: update.covers_create
@@ -110,11 +110,11 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{checkId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.none
-      because: the list shows no known way to a next page
+      because: the list has no recognized pagination
     - rule: list.resource
-      because: the elements of `GET /checks` tell which objects they are
+      because: the elements of `GET /checks` contain the ids of their objects
 data_sources:
   faults_check:
     lookup: one
@@ -154,9 +154,9 @@ data_sources:
       - name
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
     - rule: data_source.search.name
-      because: '`GET /checks` shows the `name` of all objects'
+      because: '`GET /checks` returns the `name` of all objects'
   faults_checks:
     lookup:
       many: checks
@@ -172,9 +172,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       limit:
         wire: limit
         kind: integer
@@ -185,9 +185,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       name:
         wire: name
         kind: string
@@ -198,9 +198,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       ratio:
         wire: ratio
         kind: number
@@ -211,9 +211,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /checks

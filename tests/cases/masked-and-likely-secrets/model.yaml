@@ -1,4 +1,4 @@
-# note[G307]: 6 attributes of `lamp` may be secrets, and Terraform shows them
+# note[G307]: 6 attributes of `lamp` may be secrets, but are not marked sensitive
 #   --> openapi.yaml:30:9
 #    |
 # 30 |         cookie: {type: [string, "null"]}
@@ -24,7 +24,7 @@
 # 24 |         routing_key: {type: [string, "null"]}
 #    |         ----------- `routing_key`
 #    |
-#    = help: write `cookie: {sensitive: true}` in the mapping under `resources: lamp: attributes:` to hide it, or `{sensitive: false}` if it is none; the others are `tokens`
+#    = help: write `cookie: {sensitive: true}` in the mapping under `resources: lamp: attributes:` to hide it, or `{sensitive: false}` if it is not a secret; the others are `tokens`
 name: desk
 registry: acme/desk
 version: 0.1.0
@@ -46,7 +46,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.request_only
-          because: requests may have it and answers never do
+          because: it is optional in requests and never returned
       cookie:
         wire: cookie
         kind: string
@@ -57,7 +57,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
       dsn:
         wire: dsn
         kind: string
@@ -70,9 +70,9 @@ resources:
           string: <redacted>
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
         - rule: returned.masked
-          because: answers show a mask in its place, so what was configured is kept
+          because: responses mask it, so the configured value is kept
       groups:
         wire: groups
         kind:
@@ -84,7 +84,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.request_only
-          because: requests may have it and answers never do
+          because: it is optional in requests and never returned
       hook:
         wire: hook
         kind: string
@@ -96,7 +96,7 @@ resources:
         description: Secret used for signing.
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
       hook_id:
         wire: hook_id
         kind: string
@@ -108,7 +108,7 @@ resources:
         description: The secret to use.
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
       id:
         wire: id
         kind: string
@@ -119,11 +119,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       max_tokens:
         wire: max_tokens
         kind: integer
@@ -134,7 +134,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
       note:
         wire: note
         kind: string
@@ -146,7 +146,7 @@ resources:
         description: Is sensitive to light. Keep it secret.
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
       pass_code:
         wire: pass_code
         kind: string
@@ -158,11 +158,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: returned.masked
-          because: answers show a mask in its place, so what was configured is kept
+          because: responses mask it, so the configured value is kept
         - rule: sensitive.format
-          because: the document calls it a password
+          because: the document marks it as a password
       pin:
         wire: pin
         kind: string
@@ -173,7 +173,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
         - rule: mapping.attribute
           because: the mapping says so
       routing_key:
@@ -186,7 +186,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
       script:
         wire: script
         kind: string
@@ -198,7 +198,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.request_only
-          because: requests may have it and answers never do
+          because: it is optional in requests and never returned
         - rule: sensitive.write_only
           because: the document marks it as write-only
       token_kind:
@@ -215,7 +215,7 @@ resources:
           - b
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
       tokens:
         wire: tokens
         kind:
@@ -227,7 +227,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
     operations:
       create:
         method: POST
@@ -259,7 +259,7 @@ resources:
     - rule: group.item
       because: '`/lamps/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /lamps` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /lamps/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /lamps` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /lamps/{id}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /lamps/{id}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -273,7 +273,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   desk_lamp:
     lookup: one
@@ -295,4 +295,4 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

@@ -1,10 +1,10 @@
-# note[G307]: `smtp_pass` of `bed` may be a secret, and Terraform shows it
+# note[G307]: `smtp_pass` of `bed` may be a secret, but is not marked sensitive
 #   --> openapi.yaml:38:9
 #    |
 # 38 |         smtp_pass: {type: string}
 #    |         ^^^^^^^^^ `smtp_pass`
 #    |
-#    = help: write `smtp_pass: {sensitive: true}` in the mapping under `resources: bed: attributes:` to hide it, or `{sensitive: false}` if it is none
+#    = help: write `smtp_pass: {sensitive: true}` in the mapping under `resources: bed: attributes:` to hide it, or `{sensitive: false}` if it is not a secret
 name: garden
 registry: acme/garden
 version: 0.1.0
@@ -27,9 +27,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: sensitive.name
-          because: secrets are called so
+          because: its name suggests a secret
       bindpassword:
         wire: bindpassword
         kind: string
@@ -41,9 +41,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: sensitive.name
-          because: secrets are called so
+          because: its name suggests a secret
       client_secret:
         wire: client_secret
         kind:
@@ -58,7 +58,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.optional_in_answer
-                because: requests may have it, and answers show what the server chose otherwise
+                because: it is optional in requests, and responses return the server's value if it is omitted
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -67,9 +67,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: sensitive.name
-          because: secrets are called so
+          because: its name suggests a secret
       commit_hash:
         wire: commit_hash
         kind: string
@@ -80,7 +80,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       compass:
         wire: compass
         kind: string
@@ -91,7 +91,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       id:
         wire: id
         kind: string
@@ -102,11 +102,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       password1:
         wire: password1
         kind: string
@@ -118,9 +118,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: sensitive.name
-          because: secrets are called so
+          because: its name suggests a secret
       password_confirmation:
         wire: password_confirmation
         kind: string
@@ -132,9 +132,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: sensitive.name
-          because: secrets are called so
+          because: its name suggests a secret
       password_policy:
         wire: password_policy
         kind: string
@@ -145,7 +145,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       private_key_base64:
         wire: private_key_base64
         kind: string
@@ -157,9 +157,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: sensitive.name
-          because: secrets are called so
+          because: its name suggests a secret
       private_key_pem:
         wire: private_key_pem
         kind: string
@@ -171,9 +171,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: sensitive.name
-          because: secrets are called so
+          because: its name suggests a secret
       psk:
         wire: psk
         kind: string
@@ -185,9 +185,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: sensitive.name
-          because: secrets are called so
+          because: its name suggests a secret
       secret_access_key:
         wire: secret_access_key
         kind: string
@@ -199,9 +199,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: sensitive.name
-          because: secrets are called so
+          because: its name suggests a secret
       secret_name:
         wire: secret_name
         kind: string
@@ -212,7 +212,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       secret_value:
         wire: secret_value
         kind: string
@@ -224,9 +224,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: sensitive.name
-          because: secrets are called so
+          because: its name suggests a secret
       smtp_pass:
         wire: smtp_pass
         kind: string
@@ -237,7 +237,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       token_url:
         wire: token_url
         kind: string
@@ -248,7 +248,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
     operations:
       create:
         method: POST
@@ -280,7 +280,7 @@ resources:
     - rule: group.item
       because: '`/beds/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /beds` scores 12: POST on the collection (10), returns what the read returns (+2)'
+      because: '`POST /beds` scores 12: POST on the collection (10), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /beds/{id}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -294,7 +294,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   garden_bed:
     lookup: one
@@ -316,4 +316,4 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

@@ -1,10 +1,10 @@
-# note[G305]: `box.level1.level2.level3.level4.level5.level6.level7.level8.level9.level10` is nested so deep that it is JSON text from there on
+# note[G305]: `box.level1.level2.level3.level4.level5.level6.level7.level8.level9.level10` is nested too deeply, so it becomes a JSON string
 #   --> openapi.yaml:24:366
 #    |
 # 24 | ...ject, properties: {level9: {type: object, properties: {level10: {type: object, properties: {level11: {type: object, properties: {...
 #    |                                                           ^^^^^^^ this schema
 #    |
-#    = help: write it with jsonencode; nothing is lost
+#    = help: set it with `jsonencode`; no data is lost
 name: garden
 registry: acme/garden
 version: 0.1.0
@@ -66,9 +66,9 @@ resources:
                                                                     equality: json
                                                                     reasons:
                                                                     - rule: presence.optional_in_answer
-                                                                      because: requests may have it, and answers show what the server chose otherwise
+                                                                      because: it is optional in requests, and responses return the server's value if it is omitted
                                                                     - rule: kind.json
-                                                                      because: it is nested too deep
+                                                                      because: it is nested too deeply
                                                               presence: optional_computed
                                                               plan: keeps_prior_value
                                                               sent: always
@@ -76,7 +76,7 @@ resources:
                                                               equality: exact
                                                               reasons:
                                                               - rule: presence.optional_in_answer
-                                                                because: requests may have it, and answers show what the server chose otherwise
+                                                                because: it is optional in requests, and responses return the server's value if it is omitted
                                                         presence: optional_computed
                                                         plan: keeps_prior_value
                                                         sent: always
@@ -84,7 +84,7 @@ resources:
                                                         equality: exact
                                                         reasons:
                                                         - rule: presence.optional_in_answer
-                                                          because: requests may have it, and answers show what the server chose otherwise
+                                                          because: it is optional in requests, and responses return the server's value if it is omitted
                                                   presence: optional_computed
                                                   plan: keeps_prior_value
                                                   sent: always
@@ -92,7 +92,7 @@ resources:
                                                   equality: exact
                                                   reasons:
                                                   - rule: presence.optional_in_answer
-                                                    because: requests may have it, and answers show what the server chose otherwise
+                                                    because: it is optional in requests, and responses return the server's value if it is omitted
                                             presence: optional_computed
                                             plan: keeps_prior_value
                                             sent: always
@@ -100,7 +100,7 @@ resources:
                                             equality: exact
                                             reasons:
                                             - rule: presence.optional_in_answer
-                                              because: requests may have it, and answers show what the server chose otherwise
+                                              because: it is optional in requests, and responses return the server's value if it is omitted
                                       presence: optional_computed
                                       plan: keeps_prior_value
                                       sent: always
@@ -108,7 +108,7 @@ resources:
                                       equality: exact
                                       reasons:
                                       - rule: presence.optional_in_answer
-                                        because: requests may have it, and answers show what the server chose otherwise
+                                        because: it is optional in requests, and responses return the server's value if it is omitted
                                 presence: optional_computed
                                 plan: keeps_prior_value
                                 sent: always
@@ -116,7 +116,7 @@ resources:
                                 equality: exact
                                 reasons:
                                 - rule: presence.optional_in_answer
-                                  because: requests may have it, and answers show what the server chose otherwise
+                                  because: it is optional in requests, and responses return the server's value if it is omitted
                           presence: optional_computed
                           plan: keeps_prior_value
                           sent: always
@@ -124,7 +124,7 @@ resources:
                           equality: exact
                           reasons:
                           - rule: presence.optional_in_answer
-                            because: requests may have it, and answers show what the server chose otherwise
+                            because: it is optional in requests, and responses return the server's value if it is omitted
                     presence: optional_computed
                     plan: keeps_prior_value
                     sent: always
@@ -132,7 +132,7 @@ resources:
                     equality: exact
                     reasons:
                     - rule: presence.optional_in_answer
-                      because: requests may have it, and answers show what the server chose otherwise
+                      because: it is optional in requests, and responses return the server's value if it is omitted
               presence: optional_computed
               plan: keeps_prior_value
               sent: always
@@ -140,7 +140,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.optional_in_answer
-                because: requests may have it, and answers show what the server chose otherwise
+                because: it is optional in requests, and responses return the server's value if it is omitted
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -148,7 +148,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       id:
         wire: id
         kind: string
@@ -159,11 +159,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{bedId}` of the path is filled from it'
+          because: it fills the path parameter `{bedId}`
       name:
         wire: name
         kind: string
@@ -174,7 +174,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
     operations:
       create:
         method: POST
@@ -206,7 +206,7 @@ resources:
     - rule: group.item
       because: '`/beds/{bedId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /beds` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /beds/{bedId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /beds` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /beds/{bedId}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /beds/{bedId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -220,7 +220,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{bedId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   garden_bed:
     lookup: one
@@ -242,4 +242,4 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

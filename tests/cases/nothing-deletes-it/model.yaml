@@ -19,11 +19,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       name:
         wire: name
         kind: string
@@ -34,7 +34,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
     operations:
       create:
         method: POST
@@ -64,7 +64,7 @@ resources:
     - rule: group.item
       because: '`/ledgers/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /ledgers` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /ledgers/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /ledgers` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /ledgers/{id}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /ledgers/{id}` scores 10: GET on the item (10); runner-up `GET /ledgers` scores 6: a search of the list (6)'
     - rule: update.covers_create
@@ -78,11 +78,11 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.none
-      because: the list shows no known way to a next page
+      because: the list has no recognized pagination
     - rule: list.resource
-      because: the elements of `GET /ledgers` tell which objects they are
+      because: the elements of `GET /ledgers` contain the ids of their objects
 data_sources:
   faults_ledger:
     lookup: one
@@ -122,9 +122,9 @@ data_sources:
       - name
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
     - rule: data_source.search.name
-      because: '`GET /ledgers` shows the `name` of all objects'
+      because: '`GET /ledgers` returns the `name` of all objects'
   faults_ledgers:
     lookup:
       many: ledgers
@@ -140,9 +140,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       name:
         wire: name
         kind: string
@@ -153,9 +153,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /ledgers

@@ -19,11 +19,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       name:
         wire: name
         kind: string
@@ -34,7 +34,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
     operations:
       create:
         method: POST
@@ -70,7 +70,7 @@ resources:
     - rule: group.item
       because: '`/addresses/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /addresses` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /addresses/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /addresses` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /addresses/{id}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /addresses/{id}` scores 10: GET on the item (10); runner-up `GET /addresses` scores 6: a search of the list (6)'
     - rule: update.covers_create
@@ -86,11 +86,11 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.none
-      because: the list shows no known way to a next page
+      because: the list has no recognized pagination
     - rule: list.resource
-      because: the elements of `GET /addresses` tell which objects they are
+      because: the elements of `GET /addresses` contain the ids of their objects
   garden_analysis:
     at: /analyses
     attributes:
@@ -104,11 +104,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       name:
         wire: name
         kind: string
@@ -119,7 +119,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
     operations:
       create:
         method: POST
@@ -155,7 +155,7 @@ resources:
     - rule: group.item
       because: '`/analyses/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /analyses` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /analyses/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /analyses` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /analyses/{id}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /analyses/{id}` scores 10: GET on the item (10); runner-up `GET /analyses` scores 6: a search of the list (6)'
     - rule: update.covers_create
@@ -171,11 +171,11 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.none
-      because: the list shows no known way to a next page
+      because: the list has no recognized pagination
     - rule: list.resource
-      because: the elements of `GET /analyses` tell which objects they are
+      because: the elements of `GET /analyses` contain the ids of their objects
   garden_cache:
     at: /caches
     attributes:
@@ -189,11 +189,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       name:
         wire: name
         kind: string
@@ -204,7 +204,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
     operations:
       create:
         method: POST
@@ -240,7 +240,7 @@ resources:
     - rule: group.item
       because: '`/caches/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /caches` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /caches/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /caches` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /caches/{id}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /caches/{id}` scores 10: GET on the item (10); runner-up `GET /caches` scores 6: a search of the list (6)'
     - rule: update.covers_create
@@ -256,11 +256,11 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.none
-      because: the list shows no known way to a next page
+      because: the list has no recognized pagination
     - rule: list.resource
-      because: the elements of `GET /caches` tell which objects they are
+      because: the elements of `GET /caches` contain the ids of their objects
   garden_child:
     at: /children
     attributes:
@@ -274,11 +274,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       name:
         wire: name
         kind: string
@@ -289,7 +289,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
     operations:
       create:
         method: POST
@@ -325,7 +325,7 @@ resources:
     - rule: group.item
       because: '`/children/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /children` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /children/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /children` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /children/{id}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /children/{id}` scores 10: GET on the item (10); runner-up `GET /children` scores 6: a search of the list (6)'
     - rule: update.covers_create
@@ -341,11 +341,11 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.none
-      because: the list shows no known way to a next page
+      because: the list has no recognized pagination
     - rule: list.resource
-      because: the elements of `GET /children` tell which objects they are
+      because: the elements of `GET /children` contain the ids of their objects
   garden_dns_zone:
     at: /DNSZones
     attributes:
@@ -359,11 +359,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       name:
         wire: name
         kind: string
@@ -374,7 +374,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
     operations:
       create:
         method: POST
@@ -410,7 +410,7 @@ resources:
     - rule: group.item
       because: '`/DNSZones/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /DNSZones` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /DNSZones/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /DNSZones` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /DNSZones/{id}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /DNSZones/{id}` scores 10: GET on the item (10); runner-up `GET /DNSZones` scores 6: a search of the list (6)'
     - rule: update.covers_create
@@ -426,11 +426,11 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.none
-      because: the list shows no known way to a next page
+      because: the list has no recognized pagination
     - rule: list.resource
-      because: the elements of `GET /DNSZones` tell which objects they are
+      because: the elements of `GET /DNSZones` contain the ids of their objects
   garden_index:
     at: /indices
     attributes:
@@ -444,11 +444,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       name:
         wire: name
         kind: string
@@ -459,7 +459,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
     operations:
       create:
         method: POST
@@ -495,7 +495,7 @@ resources:
     - rule: group.item
       because: '`/indices/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /indices` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /indices/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /indices` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /indices/{id}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /indices/{id}` scores 10: GET on the item (10); runner-up `GET /indices` scores 6: a search of the list (6)'
     - rule: update.covers_create
@@ -511,11 +511,11 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.none
-      because: the list shows no known way to a next page
+      because: the list has no recognized pagination
     - rule: list.resource
-      because: the elements of `GET /indices` tell which objects they are
+      because: the elements of `GET /indices` contain the ids of their objects
   garden_person:
     at: /people
     attributes:
@@ -529,11 +529,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       name:
         wire: name
         kind: string
@@ -544,7 +544,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
     operations:
       create:
         method: POST
@@ -580,7 +580,7 @@ resources:
     - rule: group.item
       because: '`/people/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /people` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /people/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /people` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /people/{id}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /people/{id}` scores 10: GET on the item (10); runner-up `GET /people` scores 6: a search of the list (6)'
     - rule: update.covers_create
@@ -596,11 +596,11 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.none
-      because: the list shows no known way to a next page
+      because: the list has no recognized pagination
     - rule: list.resource
-      because: the elements of `GET /people` tell which objects they are
+      because: the elements of `GET /people` contain the ids of their objects
   garden_policy:
     at: /policies
     attributes:
@@ -614,11 +614,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       name:
         wire: name
         kind: string
@@ -629,7 +629,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
     operations:
       create:
         method: POST
@@ -665,7 +665,7 @@ resources:
     - rule: group.item
       because: '`/policies/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /policies` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /policies/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /policies` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /policies/{id}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /policies/{id}` scores 10: GET on the item (10); runner-up `GET /policies` scores 6: a search of the list (6)'
     - rule: update.covers_create
@@ -681,11 +681,11 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.none
-      because: the list shows no known way to a next page
+      because: the list has no recognized pagination
     - rule: list.resource
-      because: the elements of `GET /policies` tell which objects they are
+      because: the elements of `GET /policies` contain the ids of their objects
   garden_series:
     at: /series
     attributes:
@@ -699,11 +699,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       name:
         wire: name
         kind: string
@@ -714,7 +714,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
     operations:
       create:
         method: POST
@@ -750,7 +750,7 @@ resources:
     - rule: group.item
       because: '`/series/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /series` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /series/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /series` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /series/{id}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /series/{id}` scores 10: GET on the item (10); runner-up `GET /series` scores 6: a search of the list (6)'
     - rule: update.covers_create
@@ -766,11 +766,11 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.none
-      because: the list shows no known way to a next page
+      because: the list has no recognized pagination
     - rule: list.resource
-      because: the elements of `GET /series` tell which objects they are
+      because: the elements of `GET /series` contain the ids of their objects
   garden_ssh_key:
     at: /ssh-keys
     attributes:
@@ -784,11 +784,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       name:
         wire: name
         kind: string
@@ -799,7 +799,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
     operations:
       create:
         method: POST
@@ -835,7 +835,7 @@ resources:
     - rule: group.item
       because: '`/ssh-keys/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /ssh-keys` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /ssh-keys/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /ssh-keys` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /ssh-keys/{id}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /ssh-keys/{id}` scores 10: GET on the item (10); runner-up `GET /ssh-keys` scores 6: a search of the list (6)'
     - rule: update.covers_create
@@ -851,11 +851,11 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.none
-      because: the list shows no known way to a next page
+      because: the list has no recognized pagination
     - rule: list.resource
-      because: the elements of `GET /ssh-keys` tell which objects they are
+      because: the elements of `GET /ssh-keys` contain the ids of their objects
   garden_status:
     at: /statuses
     attributes:
@@ -869,11 +869,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       name:
         wire: name
         kind: string
@@ -884,7 +884,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
     operations:
       create:
         method: POST
@@ -920,7 +920,7 @@ resources:
     - rule: group.item
       because: '`/statuses/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /statuses` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /statuses/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /statuses` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /statuses/{id}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /statuses/{id}` scores 10: GET on the item (10); runner-up `GET /statuses` scores 6: a search of the list (6)'
     - rule: update.covers_create
@@ -936,11 +936,11 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.none
-      because: the list shows no known way to a next page
+      because: the list has no recognized pagination
     - rule: list.resource
-      because: the elements of `GET /statuses` tell which objects they are
+      because: the elements of `GET /statuses` contain the ids of their objects
 data_sources:
   garden_address:
     lookup: one
@@ -980,9 +980,9 @@ data_sources:
       - name
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
     - rule: data_source.search.name
-      because: '`GET /addresses` shows the `name` of all objects'
+      because: '`GET /addresses` returns the `name` of all objects'
   garden_addresses:
     lookup:
       many: addresses
@@ -998,9 +998,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       name:
         wire: name
         kind: string
@@ -1011,9 +1011,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /addresses
@@ -1036,9 +1036,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       name:
         wire: name
         kind: string
@@ -1049,9 +1049,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /analyses
@@ -1097,9 +1097,9 @@ data_sources:
       - name
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
     - rule: data_source.search.name
-      because: '`GET /analyses` shows the `name` of all objects'
+      because: '`GET /analyses` returns the `name` of all objects'
   garden_cache:
     lookup: one
     arguments:
@@ -1138,9 +1138,9 @@ data_sources:
       - name
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
     - rule: data_source.search.name
-      because: '`GET /caches` shows the `name` of all objects'
+      because: '`GET /caches` returns the `name` of all objects'
   garden_caches:
     lookup:
       many: caches
@@ -1156,9 +1156,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       name:
         wire: name
         kind: string
@@ -1169,9 +1169,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /caches
@@ -1217,9 +1217,9 @@ data_sources:
       - name
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
     - rule: data_source.search.name
-      because: '`GET /children` shows the `name` of all objects'
+      because: '`GET /children` returns the `name` of all objects'
   garden_children:
     lookup:
       many: children
@@ -1235,9 +1235,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       name:
         wire: name
         kind: string
@@ -1248,9 +1248,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /children
@@ -1296,9 +1296,9 @@ data_sources:
       - name
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
     - rule: data_source.search.name
-      because: '`GET /DNSZones` shows the `name` of all objects'
+      because: '`GET /DNSZones` returns the `name` of all objects'
   garden_dns_zones:
     lookup:
       many: dns_zones
@@ -1314,9 +1314,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       name:
         wire: name
         kind: string
@@ -1327,9 +1327,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /DNSZones
@@ -1375,9 +1375,9 @@ data_sources:
       - name
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
     - rule: data_source.search.name
-      because: '`GET /indices` shows the `name` of all objects'
+      because: '`GET /indices` returns the `name` of all objects'
   garden_indices:
     lookup:
       many: indices
@@ -1393,9 +1393,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       name:
         wire: name
         kind: string
@@ -1406,9 +1406,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /indices
@@ -1431,9 +1431,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       name:
         wire: name
         kind: string
@@ -1444,9 +1444,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /people
@@ -1492,9 +1492,9 @@ data_sources:
       - name
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
     - rule: data_source.search.name
-      because: '`GET /people` shows the `name` of all objects'
+      because: '`GET /people` returns the `name` of all objects'
   garden_policies:
     lookup:
       many: policies
@@ -1510,9 +1510,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       name:
         wire: name
         kind: string
@@ -1523,9 +1523,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /policies
@@ -1571,9 +1571,9 @@ data_sources:
       - name
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
     - rule: data_source.search.name
-      because: '`GET /policies` shows the `name` of all objects'
+      because: '`GET /policies` returns the `name` of all objects'
   garden_series:
     lookup: one
     arguments:
@@ -1612,9 +1612,9 @@ data_sources:
       - name
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
     - rule: data_source.search.name
-      because: '`GET /series` shows the `name` of all objects'
+      because: '`GET /series` returns the `name` of all objects'
   garden_series_list:
     lookup:
       many: series
@@ -1630,9 +1630,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       name:
         wire: name
         kind: string
@@ -1643,9 +1643,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /series
@@ -1691,9 +1691,9 @@ data_sources:
       - name
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
     - rule: data_source.search.name
-      because: '`GET /ssh-keys` shows the `name` of all objects'
+      because: '`GET /ssh-keys` returns the `name` of all objects'
   garden_ssh_keys:
     lookup:
       many: ssh_keys
@@ -1709,9 +1709,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       name:
         wire: name
         kind: string
@@ -1722,9 +1722,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /ssh-keys
@@ -1770,9 +1770,9 @@ data_sources:
       - name
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
     - rule: data_source.search.name
-      because: '`GET /statuses` shows the `name` of all objects'
+      because: '`GET /statuses` returns the `name` of all objects'
   garden_statuses:
     lookup:
       many: statuses
@@ -1788,9 +1788,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       name:
         wire: name
         kind: string
@@ -1801,9 +1801,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /statuses

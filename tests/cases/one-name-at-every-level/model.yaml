@@ -19,11 +19,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{bedId}` of the path is filled from it'
+          because: it fills the path parameter `{bedId}`
       name:
         wire: name
         kind: string
@@ -34,7 +34,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       owner:
         wire: owner
         kind:
@@ -53,7 +53,7 @@ resources:
                     equality: exact
                     reasons:
                     - rule: presence.optional_in_answer
-                      because: requests may have it, and answers show what the server chose otherwise
+                      because: it is optional in requests, and responses return the server's value if it is omitted
                   owner:
                     wire: owner
                     kind: string
@@ -64,7 +64,7 @@ resources:
                     equality: exact
                     reasons:
                     - rule: presence.optional_in_answer
-                      because: requests may have it, and answers show what the server chose otherwise
+                      because: it is optional in requests, and responses return the server's value if it is omitted
               presence: required
               plan: as_configured
               sent: always
@@ -72,7 +72,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.required
-                because: the request that makes the object requires it
+                because: the create request requires it
         presence: required
         plan: as_configured
         sent: always
@@ -80,7 +80,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       plants:
         wire: plants
         kind:
@@ -100,7 +100,7 @@ resources:
                       equality: exact
                       reasons:
                       - rule: presence.optional_in_answer
-                        because: requests may have it, and answers show what the server chose otherwise
+                        because: it is optional in requests, and responses return the server's value if it is omitted
                 presence: optional_computed
                 plan: keeps_prior_value
                 sent: always
@@ -108,7 +108,7 @@ resources:
                 equality: exact
                 reasons:
                 - rule: presence.optional_in_answer
-                  because: requests may have it, and answers show what the server chose otherwise
+                  because: it is optional in requests, and responses return the server's value if it is omitted
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -116,7 +116,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
     operations:
       create:
         method: POST
@@ -152,7 +152,7 @@ resources:
     - rule: group.item
       because: '`/beds/{bedId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /beds` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /beds/{bedId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /beds` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /beds/{bedId}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /beds/{bedId}` scores 10: GET on the item (10); runner-up `GET /beds` scores 6: a search of the list (6)'
     - rule: update.covers_create
@@ -168,11 +168,11 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{bedId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.none
-      because: the list shows no known way to a next page
+      because: the list has no recognized pagination
     - rule: list.resource
-      because: the elements of `GET /beds` tell which objects they are
+      because: the elements of `GET /beds` contain the ids of their objects
   garden_owner:
     at: /owners
     attributes:
@@ -186,11 +186,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{ownerId}` of the path is filled from it'
+          because: it fills the path parameter `{ownerId}`
       owner:
         wire: owner
         kind:
@@ -205,7 +205,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.optional_in_answer
-                because: requests may have it, and answers show what the server chose otherwise
+                because: it is optional in requests, and responses return the server's value if it is omitted
         presence: required
         plan: as_configured
         sent: always
@@ -213,7 +213,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
     operations:
       create:
         method: POST
@@ -249,7 +249,7 @@ resources:
     - rule: group.item
       because: '`/owners/{ownerId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /owners` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /owners/{ownerId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /owners` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /owners/{ownerId}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /owners/{ownerId}` scores 10: GET on the item (10); runner-up `GET /owners` scores 6: a search of the list (6)'
     - rule: update.covers_create
@@ -265,11 +265,11 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{ownerId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.none
-      because: the list shows no known way to a next page
+      because: the list has no recognized pagination
     - rule: list.resource
-      because: the elements of `GET /owners` tell which objects they are
+      because: the elements of `GET /owners` contain the ids of their objects
 data_sources:
   garden_bed:
     lookup: one
@@ -309,9 +309,9 @@ data_sources:
       - name
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
     - rule: data_source.search.name
-      because: '`GET /beds` shows the `name` of all objects'
+      because: '`GET /beds` returns the `name` of all objects'
   garden_beds:
     lookup:
       many: beds
@@ -327,9 +327,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       name:
         wire: name
         kind: string
@@ -340,9 +340,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       owner:
         wire: owner
         kind:
@@ -361,9 +361,9 @@ data_sources:
                     equality: exact
                     reasons:
                     - rule: presence.answer_only
-                      because: no request takes it
+                      because: no request accepts it
                     - rule: plan.never_updated
-                      because: nothing changes the object once it is there
+                      because: the object is never updated
                   owner:
                     wire: owner
                     kind: string
@@ -374,9 +374,9 @@ data_sources:
                     equality: exact
                     reasons:
                     - rule: presence.answer_only
-                      because: no request takes it
+                      because: no request accepts it
                     - rule: plan.never_updated
-                      because: nothing changes the object once it is there
+                      because: the object is never updated
               presence: computed
               plan: keeps_prior_value
               sent: always
@@ -384,9 +384,9 @@ data_sources:
               equality: exact
               reasons:
               - rule: presence.answer_only
-                because: no request takes it
+                because: no request accepts it
               - rule: plan.never_updated
-                because: nothing changes the object once it is there
+                because: the object is never updated
         presence: computed
         plan: keeps_prior_value
         sent: always
@@ -394,9 +394,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       plants:
         wire: plants
         kind:
@@ -416,9 +416,9 @@ data_sources:
                       equality: exact
                       reasons:
                       - rule: presence.answer_only
-                        because: no request takes it
+                        because: no request accepts it
                       - rule: plan.never_updated
-                        because: nothing changes the object once it is there
+                        because: the object is never updated
                 presence: computed
                 plan: keeps_prior_value
                 sent: always
@@ -426,9 +426,9 @@ data_sources:
                 equality: exact
                 reasons:
                 - rule: presence.answer_only
-                  because: no request takes it
+                  because: no request accepts it
                 - rule: plan.never_updated
-                  because: nothing changes the object once it is there
+                  because: the object is never updated
         presence: computed
         plan: keeps_prior_value
         sent: always
@@ -436,9 +436,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /beds
@@ -466,7 +466,7 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
   garden_owners:
     lookup:
       many: owners
@@ -482,9 +482,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       owner:
         wire: owner
         kind:
@@ -499,9 +499,9 @@ data_sources:
               equality: exact
               reasons:
               - rule: presence.answer_only
-                because: no request takes it
+                because: no request accepts it
               - rule: plan.never_updated
-                because: nothing changes the object once it is there
+                because: the object is never updated
         presence: computed
         plan: keeps_prior_value
         sent: always
@@ -509,9 +509,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /owners

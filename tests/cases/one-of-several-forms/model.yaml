@@ -27,7 +27,7 @@ resources:
                     equality: exact
                     reasons:
                     - rule: presence.required
-                      because: the request that makes the object requires it
+                      because: the create request requires it
               presence: optional
               plan: as_configured
               sent: always
@@ -36,9 +36,9 @@ resources:
               equality: exact
               reasons:
               - rule: presence.form
-                because: another form may be given instead
+                because: another variant may be set instead
               - rule: kind.variant
-                because: it is one of several forms that the object may have
+                because: it is one of the object's variants
             user:
               wire: user
               kind:
@@ -53,7 +53,7 @@ resources:
                     equality: exact
                     reasons:
                     - rule: presence.optional_in_answer
-                      because: requests may have it, and answers show what the server chose otherwise
+                      because: it is optional in requests, and responses return the server's value if it is omitted
                   user:
                     wire: user
                     kind: string
@@ -64,7 +64,7 @@ resources:
                     equality: exact
                     reasons:
                     - rule: presence.required
-                      because: the request that makes the object requires it
+                      because: the create request requires it
               presence: optional
               plan: as_configured
               sent: always
@@ -73,9 +73,9 @@ resources:
               equality: exact
               reasons:
               - rule: presence.form
-                because: another form may be given instead
+                because: another variant may be set instead
               - rule: kind.variant
-                because: it is one of several forms that the object may have
+                because: it is one of the object's variants
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -83,7 +83,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       fences:
         wire: fences
         kind:
@@ -103,7 +103,7 @@ resources:
                       equality: exact
                       reasons:
                       - rule: presence.optional_in_answer
-                        because: requests may have it, and answers show what the server chose otherwise
+                        because: it is optional in requests, and responses return the server's value if it is omitted
                     type:
                       wire: type
                       kind: string
@@ -116,7 +116,7 @@ resources:
                         string: hedge
                       reasons:
                       - rule: presence.tells_apart
-                        because: its value says which form the object has
+                        because: its value selects the object's variant
                 presence: optional
                 plan: as_configured
                 sent: always
@@ -125,9 +125,9 @@ resources:
                 equality: exact
                 reasons:
                 - rule: presence.form
-                  because: another form may be given instead
+                  because: another variant may be set instead
                 - rule: kind.variant
-                  because: it is one of several forms that the object may have
+                  because: it is one of the object's variants
               wall:
                 wire: wall
                 kind:
@@ -142,7 +142,7 @@ resources:
                       equality: exact
                       reasons:
                       - rule: presence.optional_in_answer
-                        because: requests may have it, and answers show what the server chose otherwise
+                        because: it is optional in requests, and responses return the server's value if it is omitted
                     type:
                       wire: type
                       kind: string
@@ -155,7 +155,7 @@ resources:
                         string: wall
                       reasons:
                       - rule: presence.tells_apart
-                        because: its value says which form the object has
+                        because: its value selects the object's variant
                 presence: optional
                 plan: as_configured
                 sent: always
@@ -164,9 +164,9 @@ resources:
                 equality: exact
                 reasons:
                 - rule: presence.form
-                  because: another form may be given instead
+                  because: another variant may be set instead
                 - rule: kind.variant
-                  because: it is one of several forms that the object may have
+                  because: it is one of the object's variants
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -174,7 +174,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       id:
         wire: id
         kind: string
@@ -185,11 +185,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{bedId}` of the path is filled from it'
+          because: it fills the path parameter `{bedId}`
       name:
         wire: name
         kind: string
@@ -200,7 +200,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       watering:
         wire: watering
         kind:
@@ -221,7 +221,7 @@ resources:
                       string: can
                     reasons:
                     - rule: presence.tells_apart
-                      because: its value says which form the object has
+                      because: its value selects the object's variant
                   litres:
                     wire: litres
                     kind: number
@@ -232,7 +232,7 @@ resources:
                     equality: exact
                     reasons:
                     - rule: presence.optional_in_answer
-                      because: requests may have it, and answers show what the server chose otherwise
+                      because: it is optional in requests, and responses return the server's value if it is omitted
               presence: optional
               plan: as_configured
               sent: always
@@ -241,9 +241,9 @@ resources:
               equality: exact
               reasons:
               - rule: presence.form
-                because: another form may be given instead
+                because: another variant may be set instead
               - rule: kind.variant
-                because: it is one of several forms that the object may have
+                because: it is one of the object's variants
             drip:
               wire: drip
               kind:
@@ -260,7 +260,7 @@ resources:
                       string: drip
                     reasons:
                     - rule: presence.tells_apart
-                      because: its value says which form the object has
+                      because: its value selects the object's variant
                   rate:
                     wire: rate
                     kind: integer
@@ -271,7 +271,7 @@ resources:
                     equality: exact
                     reasons:
                     - rule: presence.required
-                      because: the request that makes the object requires it
+                      because: the create request requires it
               presence: optional
               plan: as_configured
               sent: always
@@ -280,9 +280,9 @@ resources:
               equality: exact
               reasons:
               - rule: presence.form
-                because: another form may be given instead
+                because: another variant may be set instead
               - rule: kind.variant
-                because: it is one of several forms that the object may have
+                because: it is one of the object's variants
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -290,7 +290,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
     operations:
       create:
         method: POST
@@ -322,7 +322,7 @@ resources:
     - rule: group.item
       because: '`/beds/{bedId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /beds` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /beds/{bedId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /beds` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /beds/{bedId}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /beds/{bedId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -336,7 +336,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{bedId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   garden_bed:
     lookup: one
@@ -358,4 +358,4 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

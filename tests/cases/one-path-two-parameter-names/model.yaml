@@ -20,9 +20,9 @@ resources:
         equality: exact
         reasons:
         - rule: attribute.path_parameter
-          because: it is part of the path and of no body
+          because: it is a path parameter and appears in no body
         - rule: parent.path_parameter
-          because: '`{garden_id}` of the path is filled from it'
+          because: it fills the path parameter `{garden_id}`
       id:
         wire: id
         kind: string
@@ -33,11 +33,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{bed_id}` of the path is filled from it'
+          because: it fills the path parameter `{bed_id}`
       name:
         wire: name
         kind: string
@@ -48,7 +48,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
     operations:
       create:
         method: POST
@@ -88,7 +88,7 @@ resources:
     - rule: group.item
       because: '`/gardens/{garden_id}/beds/{bed_id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /gardens/{garden}/beds` scores 12: POST on the collection (10), returns what the read returns (+2)'
+      because: '`POST /gardens/{garden}/beds` scores 12: POST on the collection (10), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /gardens/{garden_id}/beds/{bed_id}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -104,7 +104,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{bed_id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   garden_bed:
     lookup: one
@@ -135,4 +135,4 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

@@ -1,18 +1,18 @@
-# note[G304]: `gate.path.gate` contains itself, so it is JSON text from there on
+# note[G304]: `gate.path.gate` is recursive, so it becomes a JSON string where it repeats
 #   --> openapi.yaml:31:5
 #    |
 # 31 |     Gate: {type: object, properties: {path: {$ref: "#/components/schemas/Path"}}}
 #    |     ^^^^ this schema
 #    |
-#    = help: write it with jsonencode; nothing is lost
-# note[G304]: `path.gate.path` contains itself, so it is JSON text from there on
+#    = help: set it with `jsonencode`; no data is lost
+# note[G304]: `path.gate.path` is recursive, so it becomes a JSON string where it repeats
 #   --> openapi.yaml:32:5
 #    |
 # 32 |     Path: {type: object, properties: {gate: {$ref: "#/components/schemas/Gate"}}}
 #    |     ^^^^ this schema
 #    |
-#    = help: write it with jsonencode; nothing is lost
-# note[G307]: 4 attributes of `bed` may be secrets, and Terraform shows them
+#    = help: set it with `jsonencode`; no data is lost
+# note[G307]: 4 attributes of `bed` may be secrets, but are not marked sensitive
 #   --> openapi.yaml:30:65
 #    |
 # 30 |     Fence: {type: object, properties: {height: {type: integer}, pin: {type: string}}}
@@ -33,7 +33,7 @@
 # 30 |     Fence: {type: object, properties: {height: {type: integer}, pin: {type: string}}}
 #    |                                                                 --- `west.pin`
 #    |
-#    = help: write `east.pin: {sensitive: true}` in the mapping under `resources: bed: attributes:` to hide it, or `{sensitive: false}` if it is none
+#    = help: write `east.pin: {sensitive: true}` in the mapping under `resources: bed: attributes:` to hide it, or `{sensitive: false}` if it is not a secret
 name: garden
 registry: acme/garden
 version: 0.1.0
@@ -56,7 +56,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       gate:
         wire: gate
         kind:
@@ -75,9 +75,9 @@ resources:
                     equality: json
                     reasons:
                     - rule: presence.optional_in_answer
-                      because: requests may have it, and answers show what the server chose otherwise
+                      because: it is optional in requests, and responses return the server's value if it is omitted
                     - rule: kind.json
-                      because: the schema contains itself
+                      because: the schema is recursive
               presence: optional_computed
               plan: keeps_prior_value
               sent: always
@@ -85,7 +85,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.optional_in_answer
-                because: requests may have it, and answers show what the server chose otherwise
+                because: it is optional in requests, and responses return the server's value if it is omitted
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -93,7 +93,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       id:
         wire: id
         kind: string
@@ -104,11 +104,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       north:
         wire: north
         kind:
@@ -120,7 +120,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       path:
         wire: path
         kind:
@@ -139,9 +139,9 @@ resources:
                     equality: json
                     reasons:
                     - rule: presence.optional_in_answer
-                      because: requests may have it, and answers show what the server chose otherwise
+                      because: it is optional in requests, and responses return the server's value if it is omitted
                     - rule: kind.json
-                      because: the schema contains itself
+                      because: the schema is recursive
               presence: optional_computed
               plan: keeps_prior_value
               sent: always
@@ -149,7 +149,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.optional_in_answer
-                because: requests may have it, and answers show what the server chose otherwise
+                because: it is optional in requests, and responses return the server's value if it is omitted
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -157,7 +157,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       south:
         wire: south
         kind:
@@ -172,7 +172,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.required
-                because: the request that makes the object requires it
+                because: the create request requires it
             pin:
               wire: pin
               kind: string
@@ -183,7 +183,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.optional_in_answer
-                because: requests may have it, and answers show what the server chose otherwise
+                because: it is optional in requests, and responses return the server's value if it is omitted
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -191,7 +191,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       west:
         wire: west
         kind:
@@ -206,9 +206,9 @@ resources:
               equality: exact
               reasons:
               - rule: presence.answer_only
-                because: no request takes it
+                because: no request accepts it
               - rule: plan.volatile
-                because: a change of the object may change it too
+                because: an update of the object may change it
             pin:
               wire: pin
               kind: string
@@ -219,9 +219,9 @@ resources:
               equality: exact
               reasons:
               - rule: presence.answer_only
-                because: no request takes it
+                because: no request accepts it
               - rule: plan.volatile
-                because: a change of the object may change it too
+                because: an update of the object may change it
         presence: computed
         plan: changes_on_update
         sent: always
@@ -229,9 +229,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.volatile
-          because: a change of the object may change it too
+          because: an update of the object may change it
     operations:
       create:
         method: POST
@@ -263,7 +263,7 @@ resources:
     - rule: group.item
       because: '`/beds/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /beds` scores 12: POST on the collection (10), returns what the read returns (+2)'
+      because: '`POST /beds` scores 12: POST on the collection (10), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /beds/{id}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -277,7 +277,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   garden_bed:
     lookup: one
@@ -299,7 +299,7 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
 objects:
   fence:
     height:
@@ -312,7 +312,7 @@ objects:
       equality: exact
       reasons:
       - rule: presence.optional_in_answer
-        because: requests may have it, and answers show what the server chose otherwise
+        because: it is optional in requests, and responses return the server's value if it is omitted
     pin:
       wire: pin
       kind: string
@@ -323,4 +323,4 @@ objects:
       equality: exact
       reasons:
       - rule: presence.optional_in_answer
-        because: requests may have it, and answers show what the server chose otherwise
+        because: it is optional in requests, and responses return the server's value if it is omitted

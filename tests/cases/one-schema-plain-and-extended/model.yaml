@@ -19,11 +19,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{bedId}` of the path is filled from it'
+          because: it fills the path parameter `{bedId}`
       name:
         wire: name
         kind: string
@@ -34,7 +34,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       soil:
         wire: soil
         kind:
@@ -46,7 +46,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
     operations:
       create:
         method: POST
@@ -82,7 +82,7 @@ resources:
     - rule: group.item
       because: '`/beds/{bedId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /beds` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /beds/{bedId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /beds` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /beds/{bedId}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /beds/{bedId}` scores 10: GET on the item (10); runner-up `GET /beds` scores 6: a search of the list (6)'
     - rule: update.covers_create
@@ -98,11 +98,11 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{bedId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.none
-      because: the list shows no known way to a next page
+      because: the list has no recognized pagination
     - rule: list.resource
-      because: the elements of `GET /beds` tell which objects they are
+      because: the elements of `GET /beds` contain the ids of their objects
   garden_tub:
     at: /tubs
     attributes:
@@ -116,11 +116,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{tubId}` of the path is filled from it'
+          because: it fills the path parameter `{tubId}`
       litres:
         wire: litres
         kind: integer
@@ -131,7 +131,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       name:
         wire: name
         kind: string
@@ -142,7 +142,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       soil:
         wire: soil
         kind:
@@ -154,7 +154,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
     operations:
       create:
         method: POST
@@ -190,7 +190,7 @@ resources:
     - rule: group.item
       because: '`/tubs/{tubId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /tubs` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /tubs/{tubId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /tubs` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /tubs/{tubId}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /tubs/{tubId}` scores 10: GET on the item (10); runner-up `GET /tubs` scores 6: a search of the list (6)'
     - rule: update.covers_create
@@ -206,11 +206,11 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{tubId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.none
-      because: the list shows no known way to a next page
+      because: the list has no recognized pagination
     - rule: list.resource
-      because: the elements of `GET /tubs` tell which objects they are
+      because: the elements of `GET /tubs` contain the ids of their objects
 data_sources:
   garden_bed:
     lookup: one
@@ -250,9 +250,9 @@ data_sources:
       - name
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
     - rule: data_source.search.name
-      because: '`GET /beds` shows the `name` of all objects'
+      because: '`GET /beds` returns the `name` of all objects'
   garden_beds:
     lookup:
       many: beds
@@ -268,9 +268,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       name:
         wire: name
         kind: string
@@ -281,9 +281,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       soil:
         wire: soil
         kind:
@@ -295,9 +295,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /beds
@@ -343,9 +343,9 @@ data_sources:
       - name
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
     - rule: data_source.search.name
-      because: '`GET /tubs` shows the `name` of all objects'
+      because: '`GET /tubs` returns the `name` of all objects'
   garden_tubs:
     lookup:
       many: tubs
@@ -361,9 +361,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       litres:
         wire: litres
         kind: integer
@@ -374,9 +374,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       name:
         wire: name
         kind: string
@@ -387,9 +387,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       soil:
         wire: soil
         kind:
@@ -401,9 +401,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /tubs
@@ -423,7 +423,7 @@ objects:
       equality: exact
       reasons:
       - rule: presence.optional_in_answer
-        because: requests may have it, and answers show what the server chose otherwise
+        because: it is optional in requests, and responses return the server's value if it is omitted
     kind:
       wire: kind
       kind: string
@@ -434,7 +434,7 @@ objects:
       equality: exact
       reasons:
       - rule: presence.optional_in_answer
-        because: requests may have it, and answers show what the server chose otherwise
+        because: it is optional in requests, and responses return the server's value if it is omitted
   soil_answer:
     acid:
       wire: acid
@@ -446,9 +446,9 @@ objects:
       equality: exact
       reasons:
       - rule: presence.answer_only
-        because: no request takes it
+        because: no request accepts it
       - rule: plan.never_updated
-        because: nothing changes the object once it is there
+        because: the object is never updated
     kind:
       wire: kind
       kind: string
@@ -459,6 +459,6 @@ objects:
       equality: exact
       reasons:
       - rule: presence.answer_only
-        because: no request takes it
+        because: no request accepts it
       - rule: plan.never_updated
-        because: nothing changes the object once it is there
+        because: the object is never updated

@@ -1,24 +1,24 @@
-# note[G106]: two documents mean different things by the security scheme `basic`
+# note[G106]: two documents define the security scheme `basic` differently
 #   --> second.yaml:13:5
 #    |
 # 13 |     basic: {type: http, scheme: basic}
-#    |     ^^^^^ this one is `basic_2`
+#    |     ^^^^^ this one is renamed to `basic_2`
 #    |
-#    = help: a mapping names it so: `scheme: basic_2`
-# note[G106]: two documents mean different things by the security scheme `key`
+#    = help: refer to it in the mapping as `scheme: basic_2`
+# note[G106]: two documents define the security scheme `key` differently
 #   --> second.yaml:12:5
 #    |
 # 12 |     key: {type: apiKey, in: header, name: X-Key}
-#    |     ^^^ this one is `key_2`
+#    |     ^^^ this one is renamed to `key_2`
 #    |
-#    = help: a mapping names it so: `scheme: key_2`
-# note[G106]: two documents mean different things by the security scheme `oauth`
+#    = help: refer to it in the mapping as `scheme: key_2`
+# note[G106]: two documents define the security scheme `oauth` differently
 #   --> second.yaml:11:5
 #    |
 # 11 |     oauth: {type: oauth2, flows: {clientCredentials: {tokenUrl: /token, scopes: {}}}}
-#    |     ^^^^^ this one is `oauth_2`
+#    |     ^^^^^ this one is renamed to `oauth_2`
 #    |
-#    = help: a mapping names it so: `scheme: oauth_2`
+#    = help: refer to it in the mapping as `scheme: oauth_2`
 name: town
 registry: acme/town
 version: 0.1.0
@@ -105,9 +105,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /bench
@@ -137,9 +137,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /lamp
@@ -151,8 +151,8 @@ data_sources:
       because: '`lamp` is the last noun of its path'
 skipped:
 - subject: /bench
-  reason: 'only a data source: no operation makes it'
+  reason: 'only a data source: no operation creates it'
   deliberate: true
 - subject: /lamp
-  reason: 'only a data source: no operation makes it'
+  reason: 'only a data source: no operation creates it'
   deliberate: true

@@ -24,9 +24,9 @@ resources:
           - sso
         reasons:
         - rule: presence.request_only
-          because: requests may have it and answers never do
+          because: it is optional in requests and never returned
         - rule: replace.create_only
-          because: the request that makes the object takes it, and the one that changes it does not
+          because: the create request accepts it, and the update request does not
       id:
         wire: id
         kind: string
@@ -37,11 +37,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       name:
         wire: name
         kind: string
@@ -52,7 +52,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
     operations:
       create:
         method: POST
@@ -88,7 +88,7 @@ resources:
     - rule: group.item
       because: '`/portals/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /portals` scores 12: POST on the collection (10), returns what the read returns (+2)'
+      because: '`POST /portals` scores 12: POST on the collection (10), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /portals/{id}` scores 10: GET on the item (10); runner-up `GET /portals` scores 6: a search of the list (6)'
     - rule: update.covers_create
@@ -104,11 +104,11 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.none
-      because: the list shows no known way to a next page
+      because: the list has no recognized pagination
     - rule: list.resource
-      because: the elements of `GET /portals` tell which objects they are
+      because: the elements of `GET /portals` contain the ids of their objects
 data_sources:
   faults_portal:
     lookup: one
@@ -148,9 +148,9 @@ data_sources:
       - name
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
     - rule: data_source.search.name
-      because: '`GET /portals` shows the `name` of all objects'
+      because: '`GET /portals` returns the `name` of all objects'
   faults_portals:
     lookup:
       many: portals
@@ -166,9 +166,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       name:
         wire: name
         kind: string
@@ -179,9 +179,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /portals

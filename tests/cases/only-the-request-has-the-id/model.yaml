@@ -20,13 +20,13 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: replace.create_only
-          because: the request that makes the object takes it, and the one that changes it does not
+          because: the create request accepts it, and the update request does not
         - rule: identity.path_parameter
-          because: '`{name}` of the path is filled from it'
+          because: it fills the path parameter `{name}`
         - rule: identity.only_configured
-          because: nothing would tell which object was made without it
+          because: a new object cannot be identified without it
       size:
         wire: size
         kind: integer
@@ -38,9 +38,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: replace.create_only
-          because: the request that makes the object takes it, and the one that changes it does not
+          because: the create request accepts it, and the update request does not
     operations:
       create:
         method: POST
@@ -80,7 +80,7 @@ resources:
     - rule: identity.path_parameter
       because: '`name` fills `{name}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   garden_shed:
     lookup: one
@@ -102,4 +102,4 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

@@ -19,11 +19,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
         - rule: identity.path_parameter
-          because: '`{lampId}` of the path is filled from it'
+          because: it fills the path parameter `{lampId}`
       name:
         wire: name
         kind: string
@@ -35,9 +35,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: replace.create_only
-          because: the request that makes the object takes it, and the one that changes it does not
+          because: the create request accepts it, and the update request does not
     operations:
       create:
         method: POST
@@ -63,7 +63,7 @@ resources:
     - rule: group.item
       because: '`/lamps/{lampId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /lamps` scores 12: POST on the collection (10), returns what the read returns (+2)'
+      because: '`POST /lamps` scores 12: POST on the collection (10), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /lamps/{lampId}` scores 10: GET on the item (10)'
     - rule: delete.item
@@ -77,7 +77,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{lampId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   lampshop_lamp:
     lookup: one
@@ -99,20 +99,20 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
 skipped:
 - subject: GET /shelves/{shelfId}
-  reason: the mapping's `generate` leaves out what would call it
+  reason: the mapping's `generate` excludes the type that would use it
   deliberate: true
 - subject: POST /lamps/{lampId}/blink
-  reason: '`blink` is an action: nothing below its path is one object that it makes'
+  reason: '`blink` is an action: it creates no object below its path'
   deliberate: true
 - subject: POST /shelves
-  reason: the mapping's `generate` leaves out what would call it
+  reason: the mapping's `generate` excludes the type that would use it
   deliberate: true
 - subject: lampshop_shelf
-  reason: the mapping's `generate` leaves this data source out
+  reason: the mapping's `generate` excludes this data source
   deliberate: true
 - subject: lampshop_shelf
-  reason: the mapping's `generate` leaves this resource out
+  reason: the mapping's `generate` excludes this resource
   deliberate: true

@@ -52,9 +52,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /bench
@@ -80,9 +80,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /lamp
@@ -94,8 +94,8 @@ data_sources:
       because: '`lamp` is the last noun of its path'
 skipped:
 - subject: /bench
-  reason: 'only a data source: no operation makes it'
+  reason: 'only a data source: no operation creates it'
   deliberate: true
 - subject: /lamp
-  reason: 'only a data source: no operation makes it'
+  reason: 'only a data source: no operation creates it'
   deliberate: true

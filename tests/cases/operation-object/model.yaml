@@ -19,11 +19,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       name:
         wire: name
         kind: string
@@ -35,9 +35,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: replace.create_only
-          because: the request that makes the object takes it, and the one that changes it does not
+          because: the create request accepts it, and the update request does not
     operations:
       create:
         method: POST
@@ -87,11 +87,11 @@ resources:
     - rule: group.item
       because: '`/wells/{id}` is one item of a collection'
     - rule: create.verb
-      because: '`POST /wells.create` scores 10: POST at a verb of the collection (10)'
+      because: '`POST /wells.create` scores 10: POST on an action path of the collection (10)'
     - rule: read.get_item
       because: '`GET /wells/{id}` scores 10: GET on the item (10)'
     - rule: delete.verb
-      because: '`POST /wells/{wellId}.delete` scores 5: POST at a verb of the item (5)'
+      because: '`POST /wells/{wellId}.delete` scores 5: POST on an action path of the item (5)'
     - rule: name.noun
       because: '`well` is the last noun of its path'
     - rule: wait.operation
@@ -127,9 +127,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       status:
         wire: status
         kind: string
@@ -140,9 +140,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /actions/{id}
@@ -177,8 +177,8 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
 skipped:
 - subject: /actions/{id}
-  reason: 'only a data source: no operation makes it'
+  reason: 'only a data source: no operation creates it'
   deliberate: true

@@ -20,7 +20,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: mapping.attribute
           because: the mapping says so
       devices:
@@ -38,7 +38,7 @@ resources:
                 equality: exact
                 reasons:
                 - rule: presence.required
-                  because: the request that makes the object requires it
+                  because: the create request requires it
               path:
                 wire: path
                 kind: string
@@ -49,7 +49,7 @@ resources:
                 equality: exact
                 reasons:
                 - rule: presence.optional_in_answer
-                  because: requests may have it, and answers show what the server chose otherwise
+                  because: it is optional in requests, and responses return the server's value if it is omitted
         presence: optional
         plan: as_configured
         sent: always
@@ -58,9 +58,9 @@ resources:
           matched_by: name
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: collection.matched
-          because: its elements have a key, by which they are found in answers of another order
+          because: its elements have a key, which matches them when a response reorders them
         - rule: mapping.attribute
           because: the mapping says so
       id:
@@ -73,11 +73,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{instanceId}` of the path is filled from it'
+          because: it fills the path parameter `{instanceId}`
       labels:
         wire: tags
         kind:
@@ -89,7 +89,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: mapping.attribute
           because: the mapping says so
       title:
@@ -102,7 +102,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
     operations:
       create:
         method: POST
@@ -138,7 +138,7 @@ resources:
     - rule: group.item
       because: '`/instances/{instanceId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /instances` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /instances/{instanceId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /instances` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /instances/{instanceId}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /instances/{instanceId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -152,7 +152,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{instanceId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   box_instance:
     lookup: one
@@ -174,4 +174,4 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

@@ -19,11 +19,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       name:
         wire: name
         kind: string
@@ -35,9 +35,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: replace.create_only
-          because: the request that makes the object takes it, and the one that changes it does not
+          because: the create request accepts it, and the update request does not
     operations:
       create:
         method: POST
@@ -77,7 +77,7 @@ resources:
     - rule: group.item
       because: '`/deers/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /deers` scores 12: POST on the collection (10), returns what the read returns (+2)'
+      because: '`POST /deers` scores 12: POST on the collection (10), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /deers/{id}` scores 10: GET on the item (10)'
     - rule: delete.item
@@ -93,11 +93,11 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.mapping
-      because: the mapping says how the list goes on
+      because: the mapping specifies the pagination
     - rule: list.resource
-      because: the elements of `POST /deers/search` tell which objects they are
+      because: the elements of `POST /deers/search` contain the ids of their objects
 data_sources:
   garden_ants:
     lookup:
@@ -114,9 +114,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       name:
         wire: name
         kind: string
@@ -127,9 +127,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /ants
@@ -146,7 +146,7 @@ data_sources:
     - rule: data_source.list
       because: the collection can be listed
     - rule: pagination.cursor
-      because: '`cursor` takes what the header `X-Next-Cursor` has'
+      because: '`cursor` is set from the response header `X-Next-Cursor`'
   garden_bees:
     lookup:
       many: bees
@@ -162,9 +162,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       name:
         wire: name
         kind: string
@@ -175,9 +175,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /bees
@@ -191,7 +191,7 @@ data_sources:
     - rule: data_source.list
       because: the collection can be listed
     - rule: pagination.cursor
-      because: '`page` takes what the header `X-Next-Page` has'
+      because: '`page` is set from the response header `X-Next-Page`'
   garden_crows:
     lookup:
       many: crows
@@ -207,9 +207,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       name:
         wire: name
         kind: string
@@ -220,9 +220,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /crows
@@ -241,7 +241,7 @@ data_sources:
     - rule: data_source.list
       because: the collection can be listed
     - rule: pagination.offset
-      because: '`startIndex` is the number of the page''s first object, and counting begins at 1'
+      because: '`startIndex` is the 1-based index of the page''s first object'
   garden_deer:
     lookup: one
     arguments:
@@ -290,9 +290,9 @@ data_sources:
       - name
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
     - rule: data_source.search.name
-      because: '`GET /deers/search` shows the `name` of all objects'
+      because: '`GET /deers/search` returns the `name` of all objects'
   garden_deers:
     lookup:
       many: deers
@@ -308,9 +308,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       name:
         wire: name
         kind: string
@@ -321,9 +321,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: POST
       path: /deers/search
@@ -342,14 +342,14 @@ data_sources:
     - rule: data_source.list
       because: the collection can be listed
     - rule: pagination.mapping
-      because: the mapping says how the list goes on
+      because: the mapping specifies the pagination
 skipped:
 - subject: /ants
-  reason: 'only a data source of all of them: no operation makes it'
+  reason: 'only a plural data source: no operation creates it'
   deliberate: true
 - subject: /bees
-  reason: 'only a data source of all of them: no operation makes it'
+  reason: 'only a plural data source: no operation creates it'
   deliberate: true
 - subject: /crows
-  reason: 'only a data source of all of them: no operation makes it'
+  reason: 'only a plural data source: no operation creates it'
   deliberate: true

@@ -19,11 +19,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
         - rule: identity.path_parameter
-          because: '`{seedId}` of the path is filled from it'
+          because: it fills the path parameter `{seedId}`
       name:
         wire: name
         kind: string
@@ -35,9 +35,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: replace.create_only
-          because: the request that makes the object takes it, and the one that changes it does not
+          because: the create request accepts it, and the update request does not
       photo:
         wire: photo
         kind: string
@@ -50,9 +50,9 @@ resources:
         description: In base 64, as `filebase64("path")` gives it.
         reasons:
         - rule: presence.request_only
-          because: requests may have it and answers never do
+          because: it is optional in requests and never returned
         - rule: replace.create_only
-          because: the request that makes the object takes it, and the one that changes it does not
+          because: the create request accepts it, and the update request does not
     operations:
       create:
         method: POST
@@ -82,7 +82,7 @@ resources:
     - rule: group.item
       because: '`/seeds/{seedId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /seeds` scores 12: POST on the collection (10), returns what the read returns (+2)'
+      because: '`POST /seeds` scores 12: POST on the collection (10), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /seeds/{seedId}` scores 10: GET on the item (10); runner-up `GET /seeds` scores 6: a search of the list (6)'
     - rule: delete.item
@@ -98,9 +98,9 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{seedId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.none
-      because: the list shows no known way to a next page
+      because: the list has no recognized pagination
 data_sources:
   garden_seed:
     lookup: one
@@ -122,7 +122,7 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
   garden_seeds:
     lookup:
       many: seeds
@@ -204,9 +204,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       name:
         wire: name
         kind: string
@@ -217,9 +217,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /seeds

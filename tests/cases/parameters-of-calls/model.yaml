@@ -25,7 +25,7 @@ resources:
         equality: exact
         reasons:
         - rule: parameter.mapping
-          because: the mapping wants this parameter
+          because: the mapping selects this parameter
       id:
         wire: id
         kind: string
@@ -36,11 +36,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{bedId}` of the path is filled from it'
+          because: it fills the path parameter `{bedId}`
       name:
         wire: name
         kind: string
@@ -51,7 +51,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       notify:
         wire: notify
         kind:
@@ -63,7 +63,7 @@ resources:
         equality: exact
         reasons:
         - rule: parameter.mapping
-          because: the mapping wants this parameter
+          because: the mapping selects this parameter
       plan:
         wire: plan
         kind:
@@ -78,7 +78,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.request_only
-                because: requests may have it and answers never do
+                because: it is optional in requests and never returned
             deep:
               wire: deep
               kind: boolean
@@ -89,7 +89,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.request_only
-                because: requests may have it and answers never do
+                because: it is optional in requests and never returned
         presence: required
         plan: as_configured
         replaces: true
@@ -191,7 +191,7 @@ resources:
     - rule: group.item
       because: '`/beds/{bedId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /beds` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /beds/{bedId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /beds` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /beds/{bedId}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /beds/{bedId}` scores 10: GET on the item (10); runner-up `GET /beds` scores 6: a search of the list (6)'
     - rule: update.covers_create
@@ -207,9 +207,9 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{bedId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.page_number
-      because: '`page` is the number of the page'
+      because: '`page` is the page number'
 data_sources:
   garden_bed:
     lookup: one
@@ -243,7 +243,7 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
   garden_beds:
     lookup:
       many: beds
@@ -313,9 +313,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       name:
         wire: name
         kind: string
@@ -326,9 +326,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /beds
@@ -359,4 +359,4 @@ data_sources:
     - rule: data_source.list
       because: the collection can be listed
     - rule: pagination.page_number
-      because: '`page` is the number of the page'
+      because: '`page` is the page number'

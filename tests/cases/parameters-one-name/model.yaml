@@ -9,8 +9,8 @@
 # 18 |         - {name: on_shelf, in: header, required: true, schema: {type: string}}
 #    |           - keeps the name `on_shelf`
 #    |
-#    = help: give it a name that says what it is: `on_shelf_in_query: {rename: NAME}` in the mapping, among the `attributes` of the resource
-# warning[G301]: `hall` is a parameter of the path and of the query, and both would be the attribute `hall`
+#    = help: give it a descriptive name: `on_shelf_in_query: {rename: NAME}` in the mapping, under the resource's `attributes`
+# warning[G301]: `hall` is both a path parameter and a query parameter, and both would be the attribute `hall`
 #  --> openapi.yaml:8:11
 #   |
 # 8 |         - {name: hall, in: query, schema: {type: string}}
@@ -21,7 +21,7 @@
 # 7 |         - {name: hall, in: path, required: true, schema: {type: string}}
 #   |           - keeps the name `hall`
 #   |
-#   = help: leave it, or give one of the two another name in the document
+#   = help: keep the generated name, or rename one of the two in the document
 # warning[G301]: the parameters `of_kind` and `of-kind` would both be the attribute `of_kind`
 #   --> openapi.yaml:9:11
 #    |
@@ -33,7 +33,7 @@
 # 10 |         - {name: of_kind, in: query, schema: {type: integer}}
 #    |           - keeps the name `of_kind`
 #    |
-#    = help: leave it, or give one of the two another name in the document
+#    = help: keep the generated name, or rename one of the two in the document
 name: lampshop
 registry: acme/lampshop
 version: 0.1.0
@@ -56,9 +56,9 @@ resources:
         equality: exact
         reasons:
         - rule: attribute.path_parameter
-          because: it is part of the path and of no body
+          because: it is a path parameter and appears in no body
         - rule: parent.path_parameter
-          because: '`{hall}` of the path is filled from it'
+          because: it fills the path parameter `{hall}`
       id:
         wire: id
         kind: string
@@ -69,11 +69,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       name:
         wire: name
         kind: string
@@ -85,9 +85,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: replace.create_only
-          because: the request that makes the object takes it, and the one that changes it does not
+          because: the create request accepts it, and the update request does not
       on_shelf:
         wire: on_shelf
         kind: string
@@ -156,7 +156,7 @@ resources:
     - rule: group.item
       because: '`/halls/{hall}/lamps/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /halls/{hall}/lamps` scores 12: POST on the collection (10), returns what the read returns (+2)'
+      because: '`POST /halls/{hall}/lamps` scores 12: POST on the collection (10), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /halls/{hall}/lamps/{id}` scores 10: GET on the item (10); runner-up `GET /halls/{hall}/lamps` scores 6: a search of the list (6)'
     - rule: delete.item
@@ -174,11 +174,11 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.none
-      because: the list shows no known way to a next page
+      because: the list has no recognized pagination
     - rule: list.resource
-      because: the elements of `GET /halls/{hall}/lamps` tell which objects they are
+      because: the elements of `GET /halls/{hall}/lamps` contain the ids of their objects
 data_sources:
   lampshop_lamp:
     lookup: one
@@ -229,9 +229,9 @@ data_sources:
       - name
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
     - rule: data_source.search.name
-      because: '`GET /halls/{hall}/lamps` shows the `name` of all objects'
+      because: '`GET /halls/{hall}/lamps` returns the `name` of all objects'
   lampshop_lamps:
     lookup:
       many: lamps
@@ -279,9 +279,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       name:
         wire: name
         kind: string
@@ -292,9 +292,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /halls/{hall}/lamps

@@ -20,9 +20,9 @@ resources:
         equality: exact
         reasons:
         - rule: attribute.path_parameter
-          because: it is part of the path and of no body
+          because: it is a path parameter and appears in no body
         - rule: parent.path_parameter
-          because: '`{bed}` of the path is filled from it'
+          because: it fills the path parameter `{bed}`
       deletion_protection:
         wire: deletion_protection
         kind: boolean
@@ -36,7 +36,7 @@ resources:
         description: Prevents Terraform from destroying or replacing the resource. It is not sent to the API.
         reasons:
         - rule: mapping.protect
-          because: the mapping says so
+          because: the mapping sets it
       helper:
         wire: helper
         kind: string
@@ -48,9 +48,9 @@ resources:
         equality: exact
         reasons:
         - rule: attribute.path_parameter
-          because: it is part of the path and of no body
+          because: it is a path parameter and appears in no body
         - rule: identity.path_parameter
-          because: '`{helper}` of the path is filled from it'
+          because: it fills the path parameter `{helper}`
       role:
         wire: role
         kind: string
@@ -121,7 +121,7 @@ resources:
     - rule: group.item
       because: '`/beds/{bed}/helpers/{helper}` is one item of a collection'
     - rule: create.association
-      because: '`PUT /beds/{bed}/helpers/{helper}` scores 4: a request without a body that a DELETE undoes (4)'
+      because: '`PUT /beds/{bed}/helpers/{helper}` scores 4: a request without a body that a DELETE reverses (4)'
     - rule: read.get_item
       because: '`GET /beds/{bed}/helpers/{helper}` scores 10: GET on the item (10)'
     - rule: delete.item
@@ -137,7 +137,7 @@ resources:
     - rule: identity.path_parameter
       because: '`helper` fills `{helper}`'
     - rule: wait.mapping
-      because: the mapping says what to wait for
+      because: the mapping specifies what to wait for
   garden_label:
     attributes:
       bed:
@@ -151,9 +151,9 @@ resources:
         equality: exact
         reasons:
         - rule: attribute.path_parameter
-          because: it is part of the path and of no body
+          because: it is a path parameter and appears in no body
         - rule: parent.path_parameter
-          because: '`{bed}` of the path is filled from it'
+          because: it fills the path parameter `{bed}`
       name:
         wire: name
         kind: string
@@ -166,7 +166,7 @@ resources:
         description: The key of the entry.
         reasons:
         - rule: element.key
-          because: the mapping says that it tells the elements apart
+          because: the mapping makes it the key of the elements
       value:
         wire: value
         kind: string
@@ -177,7 +177,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
     operations:
       create:
         method: PATCH
@@ -219,13 +219,13 @@ resources:
     schema_version: 0
     reasons:
     - rule: element.mapping
-      because: the mapping says that it is part of what `GET /beds/{bed}` reads and `PATCH /beds/{bed}` writes
+      because: the mapping makes it an element of the object that `GET /beds/{bed}` reads and `PATCH /beds/{bed}` writes
     - rule: read.unwrap
       because: the response is an envelope around `/labels`
     - rule: parent.path_parameter
       because: '`bed` fills `{bed}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
   garden_tap:
     attributes:
       bed:
@@ -239,9 +239,9 @@ resources:
         equality: exact
         reasons:
         - rule: attribute.path_parameter
-          because: it is part of the path and of no body
+          because: it is a path parameter and appears in no body
         - rule: parent.path_parameter
-          because: '`{bed}` of the path is filled from it'
+          because: it fills the path parameter `{bed}`
       deletion_protection:
         wire: deletion_protection
         kind: boolean
@@ -255,7 +255,7 @@ resources:
         description: Prevents Terraform from destroying or replacing the resource. It is not sent to the API.
         reasons:
         - rule: mapping.protect
-          because: the mapping says so
+          because: the mapping sets it
       litres:
         wire: litres
         kind: integer
@@ -266,7 +266,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
       name:
         wire: name
         kind: string
@@ -279,7 +279,7 @@ resources:
         description: The key of the entry.
         reasons:
         - rule: element.key
-          because: the mapping says that it tells the elements apart
+          because: the mapping makes it the key of the elements
       state:
         wire: state
         kind: string
@@ -290,9 +290,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.volatile
-          because: a change of the object may change it too
+          because: an update of the object may change it
     operations:
       create:
         method: PUT
@@ -348,13 +348,13 @@ resources:
     schema_version: 0
     reasons:
     - rule: element.mapping
-      because: the mapping says that it is part of what `GET /beds/{bed}` reads and `PUT /beds/{bed}` writes
+      because: the mapping makes it an element of the object that `GET /beds/{bed}` reads and `PUT /beds/{bed}` writes
     - rule: read.unwrap
       because: the response is an envelope around `/taps`
     - rule: parent.path_parameter
       because: '`bed` fills `{bed}`'
     - rule: wait.mapping
-      because: the mapping says what to wait for
+      because: the mapping specifies what to wait for
 data_sources:
   garden_helper:
     lookup: one
@@ -387,7 +387,7 @@ data_sources:
       - status: 400
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
   garden_job:
     lookup: one
     arguments:
@@ -410,9 +410,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       state:
         wire: state
         kind: string
@@ -423,9 +423,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /jobs/{job}
@@ -472,7 +472,7 @@ data_sources:
       entries: value
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
   garden_tap:
     lookup: one
     arguments:
@@ -506,8 +506,8 @@ data_sources:
       entries: ''
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
 skipped:
 - subject: /jobs/{job}
-  reason: 'only a data source: no operation makes it'
+  reason: 'only a data source: no operation creates it'
   deliberate: true

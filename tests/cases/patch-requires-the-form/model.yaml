@@ -19,11 +19,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       name:
         wire: name
         kind: string
@@ -34,7 +34,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       raised:
         wire: raised
         kind:
@@ -49,7 +49,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.optional_in_answer
-                because: requests may have it, and answers show what the server chose otherwise
+                because: it is optional in requests, and responses return the server's value if it is omitted
             type:
               wire: type
               kind: string
@@ -62,7 +62,7 @@ resources:
                 string: raised
               reasons:
               - rule: presence.tells_apart
-                because: its value says which form the object has
+                because: its value selects the object's variant
         presence: optional
         plan: as_configured
         sent: always
@@ -71,9 +71,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.form
-          because: another form may be given instead
+          because: another variant may be set instead
         - rule: kind.variant
-          because: it is one of several forms that the object may have
+          because: it is one of the object's variants
       sunken:
         wire: sunken
         kind:
@@ -88,7 +88,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.optional_in_answer
-                because: requests may have it, and answers show what the server chose otherwise
+                because: it is optional in requests, and responses return the server's value if it is omitted
             type:
               wire: type
               kind: string
@@ -101,7 +101,7 @@ resources:
                 string: sunken
               reasons:
               - rule: presence.tells_apart
-                because: its value says which form the object has
+                because: its value selects the object's variant
         presence: optional
         plan: as_configured
         sent: always
@@ -110,9 +110,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.form
-          because: another form may be given instead
+          because: another variant may be set instead
         - rule: kind.variant
-          because: it is one of several forms that the object may have
+          because: it is one of the object's variants
     operations:
       create:
         method: POST
@@ -147,7 +147,7 @@ resources:
     - rule: group.item
       because: '`/beds/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /beds` scores 12: POST on the collection (10), returns what the read returns (+2)'
+      because: '`POST /beds` scores 12: POST on the collection (10), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /beds/{id}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -161,7 +161,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   garden_bed:
     lookup: one
@@ -183,4 +183,4 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

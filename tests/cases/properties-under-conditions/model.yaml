@@ -1,10 +1,10 @@
-# note[G111]: these keywords of schemas are not checked in configurations: `dependentSchemas`, `if` (2 times)
+# note[G111]: the provider does not validate these schema keywords: `dependentSchemas`, `if` (2 times)
 #   --> openapi.yaml:37:7
 #    |
 # 37 |       dependentSchemas:
-#    |       ^^^^^^^^^^^^^^^^ the first of them
+#    |       ^^^^^^^^^^^^^^^^ first used here
 #    |
-#    = help: everything else of the schemas is; the API refuses what these exclude
+#    = help: the API checks them during apply; to check earlier, add `validate` or `relations` to the mapping
 name: garden
 registry: acme/garden
 version: 0.1.0
@@ -30,7 +30,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.required
-                because: the request that makes the object requires it
+                because: the create request requires it
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -38,7 +38,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       depth:
         wire: depth
         kind: number
@@ -49,7 +49,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       id:
         wire: id
         kind: string
@@ -60,11 +60,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{bedId}` of the path is filled from it'
+          because: it fills the path parameter `{bedId}`
       kind:
         wire: kind
         kind: string
@@ -79,7 +79,7 @@ resources:
           - sunken
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       labels:
         wire: labels
         kind:
@@ -97,9 +97,9 @@ resources:
               description: Properties that have no attribute of their own.
               reasons:
               - rule: presence.optional_in_answer
-                because: requests may have it, and answers show what the server chose otherwise
+                because: it is optional in requests, and responses return the server's value if it is omitted
               - rule: kind.additional
-                because: the object may have more properties than it names
+                because: the schema allows additional properties
             colour:
               wire: colour
               kind: string
@@ -110,7 +110,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.optional_in_answer
-                because: requests may have it, and answers show what the server chose otherwise
+                because: it is optional in requests, and responses return the server's value if it is omitted
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -118,7 +118,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       legs:
         wire: legs
         kind: integer
@@ -129,7 +129,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       name:
         wire: name
         kind: string
@@ -140,7 +140,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       sign:
         wire: sign
         kind: string
@@ -151,7 +151,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       sizes:
         wire: sizes
         kind:
@@ -163,7 +163,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
     operations:
       create:
         method: POST
@@ -195,7 +195,7 @@ resources:
     - rule: group.item
       because: '`/beds/{bedId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /beds` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /beds/{bedId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /beds` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /beds/{bedId}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /beds/{bedId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -209,7 +209,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{bedId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   garden_bed:
     lookup: one
@@ -231,4 +231,4 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

@@ -19,9 +19,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
       name:
         wire: name
         kind: string
@@ -33,9 +33,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: identity.path_parameter
-          because: '`{name}` of the path is filled from it'
+          because: it fills the path parameter `{name}`
     operations:
       create:
         method: PUT
@@ -69,7 +69,7 @@ resources:
     - rule: group.item
       because: '`/beds/{name}` is one item of a collection'
     - rule: create.put_item
-      because: '`PUT /beds/{name}` scores 10: PUT on the item (8), returns what the read returns (+2); runner-up `POST /beds/{name}` scores 9: POST on the item (7), returns what the read returns (+2)'
+      because: '`PUT /beds/{name}` scores 10: PUT on the item (8), has the same response as the read (+2); runner-up `POST /beds/{name}` scores 9: POST on the item (7), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /beds/{name}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -83,7 +83,7 @@ resources:
     - rule: identity.path_parameter
       because: '`name` fills `{name}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   garden_bed:
     lookup: one
@@ -105,7 +105,7 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
 skipped:
 - subject: POST /beds/{name}
-  reason: no resource needs this POST; the mapping can name it as an operation of one
+  reason: no resource uses this POST; the mapping can assign it to one

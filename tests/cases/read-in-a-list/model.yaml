@@ -20,9 +20,9 @@ resources:
         equality: exact
         reasons:
         - rule: attribute.path_parameter
-          because: it is part of the path and of no body
+          because: it is a path parameter and appears in no body
         - rule: parent.path_parameter
-          because: '`{bedId}` of the path is filled from it'
+          because: it fills the path parameter `{bedId}`
       colour:
         wire: colour
         kind: string
@@ -33,7 +33,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
       id:
         wire: id
         kind: integer
@@ -44,11 +44,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{labelId}` of the path is filled from it'
+          because: it fills the path parameter `{labelId}`
       name:
         wire: name
         kind: string
@@ -59,7 +59,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
     operations:
       create:
         method: POST
@@ -131,9 +131,9 @@ resources:
     - rule: name.noun
       because: '`label` is the last noun of its path'
     - rule: read.list
-      because: no call reads one, and `GET /beds/{bedId}/labels` lists all of them
+      because: no operation reads a single object, and `GET /beds/{bedId}/labels` lists all of them
     - rule: identity.find
-      because: the answer to a create need not tell the id, and `GET /beds/{bedId}/labels` lists objects with their `name`
+      because: the create response may lack the id, and `GET /beds/{bedId}/labels` lists objects with their `name`
     - rule: read.unwrap
       because: the response is an envelope around `/labels`
     - rule: parent.path_parameter
@@ -141,11 +141,11 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{labelId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.none
-      because: the list shows no known way to a next page
+      because: the list has no recognized pagination
     - rule: list.resource
-      because: the elements of `GET /beds/{bedId}/labels` tell which objects they are
+      because: the elements of `GET /beds/{bedId}/labels` contain the ids of their objects
 data_sources:
   garden_labels:
     lookup:
@@ -170,9 +170,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       id:
         wire: id
         kind: integer
@@ -183,9 +183,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       name:
         wire: name
         kind: string
@@ -196,9 +196,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /beds/{bedId}/labels

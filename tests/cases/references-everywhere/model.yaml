@@ -19,11 +19,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{bed~id}` of the path is filled from it'
+          because: it fills the path parameter `{bed~id}`
       plain:
         wire: plain
         kind: string
@@ -37,7 +37,7 @@ resources:
         description: Said at the schema.
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       shape:
         wire: shape
         kind: string
@@ -52,7 +52,7 @@ resources:
           - square
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       soil:
         wire: soil
         kind: string
@@ -67,9 +67,9 @@ resources:
         description: Said beside the reference.
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
         - rule: clear.required_nullable
-          because: requests must have it and it may be null, which a required attribute cannot be
+          because: it is required but nullable, and a required Terraform attribute cannot be null
         - rule: request.needs
           because: the update's body requires it
     operations:
@@ -105,7 +105,7 @@ resources:
     - rule: group.item
       because: '`/beds/{bed~id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /beds` scores 12: POST on the collection (10), returns what the read returns (+2)'
+      because: '`POST /beds` scores 12: POST on the collection (10), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /beds/{bed~id}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -119,7 +119,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{bed~id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   garden_bed:
     lookup: one
@@ -141,4 +141,4 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

@@ -24,9 +24,9 @@ resources:
               equality: exact
               reasons:
               - rule: presence.request_only
-                because: requests may have it and answers never do
+                because: it is optional in requests and never returned
               - rule: replace.create_only
-                because: the request that makes the object takes it, and the one that changes it does not
+                because: the create request accepts it, and the update request does not
         presence: optional
         plan: as_configured
         replaces: true
@@ -35,9 +35,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.request_only
-          because: requests may have it and answers never do
+          because: it is optional in requests and never returned
         - rule: replace.create_only
-          because: the request that makes the object takes it, and the one that changes it does not
+          because: the create request accepts it, and the update request does not
       name:
         wire: name
         kind: string
@@ -48,11 +48,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: replace.create_only
-          because: the request that makes the object takes it, and the one that changes it does not
+          because: the create request accepts it, and the update request does not
         - rule: identity.path_parameter
-          because: '`{name}` of the path is filled from it'
+          because: it fills the path parameter `{name}`
       plot:
         wire: plot
         kind: string
@@ -64,7 +64,7 @@ resources:
         equality: exact
         reasons:
         - rule: parameter.mapping
-          because: the mapping wants this parameter
+          because: the mapping selects this parameter
         - rule: mapping.attribute
           because: the mapping says so
       type:
@@ -77,7 +77,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
     operations:
       create:
         method: POST
@@ -176,8 +176,8 @@ resources:
     - rule: identity.path_parameter
       because: '`name` fills `{name}`'
     - rule: wait.mapping
-      because: the mapping says what to wait for
+      because: the mapping specifies what to wait for
 skipped:
 - subject: garden_shed
-  reason: the mapping's `generate` leaves this data source out
+  reason: the mapping's `generate` excludes this data source
   deliberate: true

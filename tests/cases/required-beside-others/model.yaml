@@ -19,7 +19,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       id:
         wire: id
         kind: string
@@ -30,11 +30,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       label:
         wire: label
         kind: string
@@ -45,7 +45,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       ring:
         wire: ring
         kind:
@@ -60,7 +60,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.optional_in_answer
-                because: requests may have it, and answers show what the server chose otherwise
+                because: it is optional in requests, and responses return the server's value if it is omitted
             size:
               wire: size
               kind: integer
@@ -71,7 +71,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.optional_in_answer
-                because: requests may have it, and answers show what the server chose otherwise
+                because: it is optional in requests, and responses return the server's value if it is omitted
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -79,7 +79,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       teeth:
         wire: teeth
         kind: integer
@@ -90,7 +90,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
     operations:
       create:
         method: POST
@@ -122,7 +122,7 @@ resources:
     - rule: group.item
       because: '`/keys/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /keys` scores 12: POST on the collection (10), returns what the read returns (+2)'
+      because: '`POST /keys` scores 12: POST on the collection (10), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /keys/{id}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -136,7 +136,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
   locksmith_lock:
     at: /locks
     attributes:
@@ -152,7 +152,7 @@ resources:
         - length_at_least: 4
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       door:
         wire: door
         kind: string
@@ -163,7 +163,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       id:
         wire: id
         kind: string
@@ -174,11 +174,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       ring:
         wire: ring
         kind:
@@ -193,7 +193,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.optional_in_answer
-                because: requests may have it, and answers show what the server chose otherwise
+                because: it is optional in requests, and responses return the server's value if it is omitted
             size:
               wire: size
               kind: integer
@@ -204,7 +204,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.required
-                because: the request that makes the object requires it
+                because: the create request requires it
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -212,7 +212,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
     operations:
       create:
         method: POST
@@ -244,7 +244,7 @@ resources:
     - rule: group.item
       because: '`/locks/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /locks` scores 12: POST on the collection (10), returns what the read returns (+2)'
+      because: '`POST /locks` scores 12: POST on the collection (10), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /locks/{id}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -258,7 +258,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   locksmith_key:
     lookup: one
@@ -280,7 +280,7 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
   locksmith_lock:
     lookup: one
     arguments:
@@ -301,4 +301,4 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

@@ -19,7 +19,7 @@ resources:
         equality: json_text
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: kind.json
           because: the schema allows any value
         - rule: mapping.attribute
@@ -34,11 +34,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{bedId}` of the path is filled from it'
+          because: it fills the path parameter `{bedId}`
       name:
         wire: name
         kind: string
@@ -49,7 +49,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       note:
         wire: note
         kind: string
@@ -60,7 +60,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
     operations:
       create:
         method: POST
@@ -95,7 +95,7 @@ resources:
     - rule: group.item
       because: '`/beds/{bedId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /beds` scores 12: POST on the collection (10), returns what the read returns (+2)'
+      because: '`POST /beds` scores 12: POST on the collection (10), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /beds/{bedId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -109,7 +109,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{bedId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   garden_bed:
     lookup: one
@@ -131,4 +131,4 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

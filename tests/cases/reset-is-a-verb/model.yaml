@@ -19,7 +19,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       garden_id:
         wire: gardenId
         kind: string
@@ -31,9 +31,9 @@ resources:
         equality: exact
         reasons:
         - rule: attribute.path_parameter
-          because: it is part of the path and of no body
+          because: it is a path parameter and appears in no body
         - rule: parent.path_parameter
-          because: '`{gardenId}` of the path is filled from it'
+          because: it fills the path parameter `{gardenId}`
       visitors:
         wire: visitors
         kind: integer
@@ -44,7 +44,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
     operations:
       create:
         method: PATCH
@@ -92,7 +92,7 @@ resources:
     - rule: parent.path_parameter
       because: '`garden_id` fills `{gardenId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   garden_limit:
     lookup: one
@@ -114,7 +114,7 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
 skipped:
 - subject: POST /gardens/{gardenId}/limits:reset
-  reason: '`limits:reset` is an action: nothing below its path is one object that it makes'
+  reason: '`limits:reset` is an action: it creates no object below its path'

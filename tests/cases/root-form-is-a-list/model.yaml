@@ -20,9 +20,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: replace.create_only
-          because: the request that makes the object takes it, and the one that changes it does not
+          because: the create request accepts it, and the update request does not
       id:
         wire: id
         kind: string
@@ -33,11 +33,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       roses:
         wire: roses
         kind: integer
@@ -49,11 +49,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: replace.create_only
-          because: the request that makes the object takes it, and the one that changes it does not
+          because: the create request accepts it, and the update request does not
         - rule: request.needs
-          because: the first form of the create's body requires it
+          because: the first variant of the create request requires it
     operations:
       create:
         method: POST
@@ -79,7 +79,7 @@ resources:
     - rule: group.item
       because: '`/beds/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /beds` scores 12: POST on the collection (10), returns what the read returns (+2)'
+      because: '`POST /beds` scores 12: POST on the collection (10), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /beds/{id}` scores 10: GET on the item (10)'
     - rule: delete.item
@@ -87,7 +87,7 @@ resources:
     - rule: name.noun
       because: '`bed` is the last noun of its path'
     - rule: attribute.dropped
-      because: '`POST /beds` also takes a list, which is left out: the other forms are objects'
+      because: '`POST /beds` also takes a list, which is left out: the other variants are objects'
     - rule: update.none
       because: no operation is used to update it
     - rule: unwrap.none
@@ -95,7 +95,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   garden_bed:
     lookup: one
@@ -117,7 +117,7 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
 skipped:
 - subject: garden_bed
-  reason: '`POST /beds` also takes a list, which is left out: the other forms are objects'
+  reason: '`POST /beds` also takes a list, which is left out: the other variants are objects'

@@ -19,11 +19,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{bedId}` of the path is filled from it'
+          because: it fills the path parameter `{bedId}`
       label:
         wire: label
         kind: string
@@ -34,7 +34,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       name:
         wire: name
         kind: string
@@ -45,7 +45,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       raised:
         wire: raised
         kind:
@@ -60,7 +60,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.required
-                because: the request that makes the object requires it
+                because: the create request requires it
             kind:
               wire: kind
               kind: string
@@ -73,7 +73,7 @@ resources:
                 string: raised
               reasons:
               - rule: presence.tells_apart
-                because: its value says which form the object has
+                because: its value selects the object's variant
         presence: optional
         plan: as_configured
         sent: always
@@ -82,9 +82,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.form
-          because: another form may be given instead
+          because: another variant may be set instead
         - rule: kind.variant
-          because: it is one of several forms that the object may have
+          because: it is one of the object's variants
       sunken:
         wire: sunken
         kind:
@@ -99,7 +99,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.optional_in_answer
-                because: requests may have it, and answers show what the server chose otherwise
+                because: it is optional in requests, and responses return the server's value if it is omitted
             drain:
               wire: drain
               kind: boolean
@@ -110,7 +110,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.optional_in_answer
-                because: requests may have it, and answers show what the server chose otherwise
+                because: it is optional in requests, and responses return the server's value if it is omitted
             kind:
               wire: kind
               kind: string
@@ -123,7 +123,7 @@ resources:
                 string: sunken
               reasons:
               - rule: presence.tells_apart
-                because: its value says which form the object has
+                because: its value selects the object's variant
         presence: optional
         plan: as_configured
         sent: always
@@ -132,9 +132,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.form
-          because: another form may be given instead
+          because: another variant may be set instead
         - rule: kind.variant
-          because: it is one of several forms that the object may have
+          because: it is one of the object's variants
     operations:
       create:
         method: POST
@@ -166,7 +166,7 @@ resources:
     - rule: group.item
       because: '`/beds/{bedId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /beds` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /beds/{bedId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /beds` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /beds/{bedId}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /beds/{bedId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -180,7 +180,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{bedId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   garden_bed:
     lookup: one
@@ -202,4 +202,4 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

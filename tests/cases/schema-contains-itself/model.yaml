@@ -1,17 +1,17 @@
-# note[G304]: `parts` contains itself, so it is JSON text from there on
+# note[G304]: `parts` is recursive, so it becomes a JSON string where it repeats
 #   --> openapi.yaml:26:9
 #    |
 # 26 |         parts: {type: array, items: {$ref: "#/components/schemas/Bed"}}
 #    |         ^^^^^ this schema
 #    |
-#    = help: write it with jsonencode; nothing is lost
-# note[G304]: `soil.below.soil` contains itself, so it is JSON text from there on
+#    = help: set it with `jsonencode`; no data is lost
+# note[G304]: `soil.below.soil` is recursive, so it becomes a JSON string where it repeats
 #   --> openapi.yaml:28:5
 #    |
 # 28 |     Soil:
 #    |     ^^^^ this schema
 #    |
-#    = help: write it with jsonencode; nothing is lost
+#    = help: set it with `jsonencode`; no data is lost
 name: garden
 registry: acme/garden
 version: 0.1.0
@@ -33,11 +33,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{bedId}` of the path is filled from it'
+          because: it fills the path parameter `{bedId}`
       name:
         wire: name
         kind: string
@@ -48,7 +48,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       parts:
         wire: parts
         kind:
@@ -60,9 +60,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: kind.json
-          because: the schema contains itself
+          because: the schema is recursive
       soil:
         wire: soil
         kind:
@@ -81,7 +81,7 @@ resources:
                     equality: exact
                     reasons:
                     - rule: presence.optional_in_answer
-                      because: requests may have it, and answers show what the server chose otherwise
+                      because: it is optional in requests, and responses return the server's value if it is omitted
                   soil:
                     wire: soil
                     kind: json
@@ -92,9 +92,9 @@ resources:
                     equality: json
                     reasons:
                     - rule: presence.optional_in_answer
-                      because: requests may have it, and answers show what the server chose otherwise
+                      because: it is optional in requests, and responses return the server's value if it is omitted
                     - rule: kind.json
-                      because: the schema contains itself
+                      because: the schema is recursive
               presence: optional_computed
               plan: keeps_prior_value
               sent: always
@@ -102,7 +102,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.optional_in_answer
-                because: requests may have it, and answers show what the server chose otherwise
+                because: it is optional in requests, and responses return the server's value if it is omitted
             kind:
               wire: kind
               kind: string
@@ -113,7 +113,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.optional_in_answer
-                because: requests may have it, and answers show what the server chose otherwise
+                because: it is optional in requests, and responses return the server's value if it is omitted
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -121,7 +121,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
     operations:
       create:
         method: POST
@@ -157,7 +157,7 @@ resources:
     - rule: group.item
       because: '`/beds/{bedId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /beds` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /beds/{bedId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /beds` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /beds/{bedId}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /beds/{bedId}` scores 10: GET on the item (10); runner-up `GET /beds` scores 6: a search of the list (6)'
     - rule: update.covers_create
@@ -173,11 +173,11 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{bedId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.none
-      because: the list shows no known way to a next page
+      because: the list has no recognized pagination
     - rule: list.resource
-      because: the elements of `GET /beds` tell which objects they are
+      because: the elements of `GET /beds` contain the ids of their objects
 data_sources:
   garden_bed:
     lookup: one
@@ -217,9 +217,9 @@ data_sources:
       - name
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
     - rule: data_source.search.name
-      because: '`GET /beds` shows the `name` of all objects'
+      because: '`GET /beds` returns the `name` of all objects'
   garden_beds:
     lookup:
       many: beds
@@ -235,9 +235,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       name:
         wire: name
         kind: string
@@ -248,9 +248,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       parts:
         wire: parts
         kind:
@@ -262,11 +262,11 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
         - rule: kind.json
-          because: the schema contains itself
+          because: the schema is recursive
       soil:
         wire: soil
         kind:
@@ -285,9 +285,9 @@ data_sources:
                     equality: exact
                     reasons:
                     - rule: presence.answer_only
-                      because: no request takes it
+                      because: no request accepts it
                     - rule: plan.never_updated
-                      because: nothing changes the object once it is there
+                      because: the object is never updated
                   soil:
                     wire: soil
                     kind: json
@@ -298,11 +298,11 @@ data_sources:
                     equality: json
                     reasons:
                     - rule: presence.answer_only
-                      because: no request takes it
+                      because: no request accepts it
                     - rule: plan.never_updated
-                      because: nothing changes the object once it is there
+                      because: the object is never updated
                     - rule: kind.json
-                      because: the schema contains itself
+                      because: the schema is recursive
               presence: computed
               plan: keeps_prior_value
               sent: always
@@ -310,9 +310,9 @@ data_sources:
               equality: exact
               reasons:
               - rule: presence.answer_only
-                because: no request takes it
+                because: no request accepts it
               - rule: plan.never_updated
-                because: nothing changes the object once it is there
+                because: the object is never updated
             kind:
               wire: kind
               kind: string
@@ -323,9 +323,9 @@ data_sources:
               equality: exact
               reasons:
               - rule: presence.answer_only
-                because: no request takes it
+                because: no request accepts it
               - rule: plan.never_updated
-                because: nothing changes the object once it is there
+                because: the object is never updated
         presence: computed
         plan: keeps_prior_value
         sent: always
@@ -333,9 +333,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /beds

@@ -1,17 +1,17 @@
-# note[G304]: `border.encloses` contains itself, so it is JSON text from there on
+# note[G304]: `border.encloses` is recursive, so it becomes a JSON string where it repeats
 #   --> openapi.yaml:20:5
 #    |
 # 20 |     Bed:
 #    |     ^^^ this schema
 #    |
-#    = help: write it with jsonencode; nothing is lost
-# note[G304]: `corners.next` contains itself, so it is JSON text from there on
+#    = help: set it with `jsonencode`; no data is lost
+# note[G304]: `corners.next` is recursive, so it becomes a JSON string where it repeats
 #   --> openapi.yaml:37:9
 #    |
 # 37 |         next: {type: object, additionalProperties: {$ref: "#/components/schemas/Corner"}}
 #    |         ^^^^ this schema
 #    |
-#    = help: write it with jsonencode; nothing is lost
+#    = help: set it with `jsonencode`; no data is lost
 name: garden
 registry: acme/garden
 version: 0.1.0
@@ -37,9 +37,9 @@ resources:
               equality: json
               reasons:
               - rule: presence.optional_in_answer
-                because: requests may have it, and answers show what the server chose otherwise
+                because: it is optional in requests, and responses return the server's value if it is omitted
               - rule: kind.json
-                because: the schema contains itself
+                because: the schema is recursive
             stone:
               wire: stone
               kind: string
@@ -50,7 +50,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.optional_in_answer
-                because: requests may have it, and answers show what the server chose otherwise
+                because: it is optional in requests, and responses return the server's value if it is omitted
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -58,7 +58,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       corners:
         wire: corners
         kind:
@@ -74,7 +74,7 @@ resources:
                 equality: exact
                 reasons:
                 - rule: presence.optional_in_answer
-                  because: requests may have it, and answers show what the server chose otherwise
+                  because: it is optional in requests, and responses return the server's value if it is omitted
               next:
                 wire: next
                 kind:
@@ -86,9 +86,9 @@ resources:
                 equality: exact
                 reasons:
                 - rule: presence.optional_in_answer
-                  because: requests may have it, and answers show what the server chose otherwise
+                  because: it is optional in requests, and responses return the server's value if it is omitted
                 - rule: kind.json
-                  because: the schema contains itself
+                  because: the schema is recursive
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -96,7 +96,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       id:
         wire: id
         kind: string
@@ -107,11 +107,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{bedId}` of the path is filled from it'
+          because: it fills the path parameter `{bedId}`
       name:
         wire: name
         kind: string
@@ -122,7 +122,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
     operations:
       create:
         method: POST
@@ -158,7 +158,7 @@ resources:
     - rule: group.item
       because: '`/beds/{bedId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /beds` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /beds/{bedId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /beds` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /beds/{bedId}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /beds/{bedId}` scores 10: GET on the item (10); runner-up `GET /beds` scores 6: a search of the list (6)'
     - rule: update.covers_create
@@ -174,11 +174,11 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{bedId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.none
-      because: the list shows no known way to a next page
+      because: the list has no recognized pagination
     - rule: list.resource
-      because: the elements of `GET /beds` tell which objects they are
+      because: the elements of `GET /beds` contain the ids of their objects
 data_sources:
   garden_bed:
     lookup: one
@@ -218,9 +218,9 @@ data_sources:
       - name
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
     - rule: data_source.search.name
-      because: '`GET /beds` shows the `name` of all objects'
+      because: '`GET /beds` returns the `name` of all objects'
   garden_beds:
     lookup:
       many: beds
@@ -240,11 +240,11 @@ data_sources:
               equality: json
               reasons:
               - rule: presence.answer_only
-                because: no request takes it
+                because: no request accepts it
               - rule: plan.never_updated
-                because: nothing changes the object once it is there
+                because: the object is never updated
               - rule: kind.json
-                because: the schema contains itself
+                because: the schema is recursive
             stone:
               wire: stone
               kind: string
@@ -255,9 +255,9 @@ data_sources:
               equality: exact
               reasons:
               - rule: presence.answer_only
-                because: no request takes it
+                because: no request accepts it
               - rule: plan.never_updated
-                because: nothing changes the object once it is there
+                because: the object is never updated
         presence: computed
         plan: keeps_prior_value
         sent: always
@@ -265,9 +265,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       corners:
         wire: corners
         kind:
@@ -283,9 +283,9 @@ data_sources:
                 equality: exact
                 reasons:
                 - rule: presence.answer_only
-                  because: no request takes it
+                  because: no request accepts it
                 - rule: plan.never_updated
-                  because: nothing changes the object once it is there
+                  because: the object is never updated
               next:
                 wire: next
                 kind:
@@ -297,11 +297,11 @@ data_sources:
                 equality: exact
                 reasons:
                 - rule: presence.answer_only
-                  because: no request takes it
+                  because: no request accepts it
                 - rule: plan.never_updated
-                  because: nothing changes the object once it is there
+                  because: the object is never updated
                 - rule: kind.json
-                  because: the schema contains itself
+                  because: the schema is recursive
         presence: computed
         plan: keeps_prior_value
         sent: always
@@ -309,9 +309,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       id:
         wire: id
         kind: string
@@ -322,9 +322,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       name:
         wire: name
         kind: string
@@ -335,9 +335,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /beds

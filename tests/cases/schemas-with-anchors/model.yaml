@@ -1,10 +1,10 @@
-# warning[G106]: `secret` is read-only and write-only at once, so neither counts
+# warning[G106]: `secret` is both read-only and write-only, so both keywords are ignored
 #   --> openapi.yaml:27:9
 #    |
 # 27 |         secret: {type: string, readOnly: true, writeOnly: true}
 #    |         ^^^^^^ both `readOnly` and `writeOnly`
 #    |
-#    = help: remove one of them from the document, or say in the mapping who sets it
+#    = help: remove one of them from the document, or set `computed`, `optional` or `required` in the mapping
 name: lamp
 registry: acme/lamp
 version: 0.1.0
@@ -30,7 +30,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.optional_in_answer
-                because: requests may have it, and answers show what the server chose otherwise
+                because: it is optional in requests, and responses return the server's value if it is omitted
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -38,7 +38,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       id:
         wire: id
         kind: string
@@ -49,11 +49,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       name:
         wire: name
         kind: string
@@ -64,7 +64,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       row:
         wire: row
         kind:
@@ -79,7 +79,7 @@ resources:
         - size_at_most: 4
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       secret:
         wire: secret
         kind: string
@@ -91,7 +91,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: sensitive.write_only
           because: the document marks it as write-only
     operations:
@@ -125,7 +125,7 @@ resources:
     - rule: group.item
       because: '`/lamps/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /lamps` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /lamps/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /lamps` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /lamps/{id}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /lamps/{id}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -139,7 +139,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   lamp_lamp:
     lookup: one
@@ -161,4 +161,4 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

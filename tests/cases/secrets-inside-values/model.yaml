@@ -1,10 +1,10 @@
-# note[G304]: `gate.next` contains itself, so it is JSON text from there on
+# note[G304]: `gate.next` is recursive, so it becomes a JSON string where it repeats
 #   --> openapi.yaml:32:5
 #    |
 # 32 |     Gate:
 #    |     ^^^^ this schema
 #    |
-#    = help: write it with jsonencode; nothing is lost
+#    = help: set it with `jsonencode`; no data is lost
 name: garden
 registry: acme/garden
 version: 0.1.0
@@ -30,11 +30,11 @@ resources:
         description: Properties that have no attribute of their own.
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: sensitive.inside
-          because: a secret is part of its value
+          because: its value contains a secret
         - rule: kind.additional
-          because: the object may have more properties than it names
+          because: the schema allows additional properties
       codes:
         wire: codes
         kind:
@@ -47,9 +47,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: sensitive.inside
-          because: a secret is part of its value
+          because: its value contains a secret
       gate:
         wire: gate
         kind:
@@ -65,9 +65,9 @@ resources:
               equality: exact
               reasons:
               - rule: presence.optional_in_answer
-                because: requests may have it, and answers show what the server chose otherwise
+                because: it is optional in requests, and responses return the server's value if it is omitted
               - rule: sensitive.name
-                because: secrets are called so
+                because: its name suggests a secret
             next:
               wire: next
               kind: json
@@ -79,11 +79,11 @@ resources:
               equality: json
               reasons:
               - rule: presence.optional_in_answer
-                because: requests may have it, and answers show what the server chose otherwise
+                because: it is optional in requests, and responses return the server's value if it is omitted
               - rule: sensitive.inside
-                because: a secret is part of its value
+                because: its value contains a secret
               - rule: kind.json
-                because: the schema contains itself
+                because: the schema is recursive
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -91,7 +91,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       id:
         wire: id
         kind: string
@@ -102,11 +102,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       keeper:
         wire: keeper
         kind: json
@@ -117,11 +117,11 @@ resources:
         equality: json
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.volatile
-          because: a change of the object may change it too
+          because: an update of the object may change it
         - rule: kind.json
-          because: the schema allows several shapes
+          because: the schema allows several types
       lock:
         wire: lock
         kind:
@@ -134,9 +134,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: sensitive.format
-          because: the document calls it a password
+          because: the document marks it as a password
       names:
         wire: names
         kind:
@@ -148,7 +148,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       password:
         wire: password
         kind:
@@ -165,9 +165,9 @@ resources:
               equality: exact
               reasons:
               - rule: presence.form
-                because: another form may be given instead
+                because: another variant may be set instead
               - rule: kind.variant
-                because: it is one of several forms that the value may have
+                because: it is one of the value's variants
             vault:
               wire: vault
               kind:
@@ -182,7 +182,7 @@ resources:
                     equality: exact
                     reasons:
                     - rule: presence.optional_in_answer
-                      because: requests may have it, and answers show what the server chose otherwise
+                      because: it is optional in requests, and responses return the server's value if it is omitted
               presence: optional
               plan: as_configured
               sent: always
@@ -191,9 +191,9 @@ resources:
               equality: exact
               reasons:
               - rule: presence.form
-                because: another form may be given instead
+                because: another variant may be set instead
               - rule: kind.variant
-                because: it is one of several forms that the object may have
+                because: it is one of the object's variants
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -202,9 +202,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: sensitive.name
-          because: secrets are called so
+          because: its name suggests a secret
       words:
         wire: words
         kind:
@@ -217,9 +217,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: sensitive.inside
-          because: a secret is part of its value
+          because: its value contains a secret
     operations:
       create:
         method: POST
@@ -251,7 +251,7 @@ resources:
     - rule: group.item
       because: '`/beds/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /beds` scores 12: POST on the collection (10), returns what the read returns (+2)'
+      because: '`POST /beds` scores 12: POST on the collection (10), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /beds/{id}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -265,7 +265,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   garden_bed:
     lookup: one
@@ -287,4 +287,4 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

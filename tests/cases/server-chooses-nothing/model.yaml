@@ -20,7 +20,7 @@ resources:
         description: The API's default is `3`.
         reasons:
         - rule: presence.server_default
-          because: the document names a default, which the server fills in
+          because: the document specifies a default, which the server fills in
       hint:
         wire: hint
         kind: string
@@ -32,7 +32,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.request_only
-          because: requests may have it and answers never do
+          because: it is optional in requests and never returned
         - rule: sensitive.write_only
           because: the document marks it as write-only
       id:
@@ -45,11 +45,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{bedId}` of the path is filled from it'
+          because: it fills the path parameter `{bedId}`
       name:
         wire: name
         kind: string
@@ -60,7 +60,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       note:
         wire: note
         kind: string
@@ -71,7 +71,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
       soil:
         wire: soil
         kind:
@@ -86,7 +86,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.no_server_default
-                because: the mapping says that the server chooses nothing
+                because: the mapping specifies that the server fills in no defaults
             ph:
               wire: ph
               kind: number
@@ -97,7 +97,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.nullable
-                because: requests may have it, and null stands for nothing
+                because: it is optional in requests, and null means unset
         presence: optional
         plan: as_configured
         sent: always
@@ -105,7 +105,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.no_server_default
-          because: the mapping says that the server chooses nothing
+          because: the mapping specifies that the server fills in no defaults
       width:
         wire: width
         kind: integer
@@ -116,7 +116,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.no_server_default
-          because: the mapping says that the server chooses nothing
+          because: the mapping specifies that the server fills in no defaults
     operations:
       create:
         method: POST
@@ -160,7 +160,7 @@ resources:
     - rule: group.item
       because: '`/beds/{bedId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /beds` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /beds/{bedId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /beds` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /beds/{bedId}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /beds/{bedId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -174,7 +174,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{bedId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   garden_bed:
     lookup: one
@@ -200,4 +200,4 @@ data_sources:
         body: '{"code":"NO_BED"}'
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

@@ -20,7 +20,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: collection.set
           because: the document forbids duplicates
       guests:
@@ -34,7 +34,7 @@ resources:
         equality: unordered
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: mapping.attribute
           because: the mapping says so
       id:
@@ -47,11 +47,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       name:
         wire: name
         kind: string
@@ -62,7 +62,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       policies:
         wire: policies
         kind:
@@ -78,7 +78,7 @@ resources:
                 equality: exact
                 reasons:
                 - rule: presence.required
-                  because: the request that makes the object requires it
+                  because: the create request requires it
               level:
                 wire: level
                 kind: integer
@@ -89,7 +89,7 @@ resources:
                 equality: exact
                 reasons:
                 - rule: presence.optional_in_answer
-                  because: requests may have it, and answers show what the server chose otherwise
+                  because: it is optional in requests, and responses return the server's value if it is omitted
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -98,9 +98,9 @@ resources:
           keyed_by: key
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: collection.matched
-          because: its elements have a key, by which they are found in answers of another order
+          because: its elements have a key, which matches them when a response reorders them
         - rule: mapping.attribute
           because: the mapping says so
       stones:
@@ -118,9 +118,9 @@ resources:
                 equality: exact
                 reasons:
                 - rule: presence.answer_only
-                  because: no request takes it
+                  because: no request accepts it
                 - rule: plan.volatile
-                  because: a change of the object may change it too
+                  because: an update of the object may change it
               size:
                 wire: size
                 kind: integer
@@ -131,7 +131,7 @@ resources:
                 equality: exact
                 reasons:
                 - rule: presence.required
-                  because: the request that makes the object requires it
+                  because: the create request requires it
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -141,9 +141,9 @@ resources:
         - unique
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: collection.computed_members
-          because: it has no duplicates, but the API completes its elements, which a set does not allow
+          because: it has no duplicates, but its elements have computed values, which a set does not allow
     operations:
       create:
         method: POST
@@ -179,7 +179,7 @@ resources:
     - rule: group.item
       because: '`/rules/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /rules` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /rules/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /rules` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /rules/{id}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /rules/{id}` scores 10: GET on the item (10); runner-up `GET /rules` scores 6: a search of the list (6)'
     - rule: update.covers_create
@@ -195,11 +195,11 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.none
-      because: the list shows no known way to a next page
+      because: the list has no recognized pagination
     - rule: list.resource
-      because: the elements of `GET /rules` tell which objects they are
+      because: the elements of `GET /rules` contain the ids of their objects
 data_sources:
   faults_rule:
     lookup: one
@@ -239,9 +239,9 @@ data_sources:
       - name
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
     - rule: data_source.search.name
-      because: '`GET /rules` shows the `name` of all objects'
+      because: '`GET /rules` returns the `name` of all objects'
   faults_rules:
     lookup:
       many: rules
@@ -258,9 +258,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
         - rule: collection.set
           because: the document forbids duplicates
       guests:
@@ -274,9 +274,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
         - rule: mapping.attribute
           because: the mapping says so
       id:
@@ -289,9 +289,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       name:
         wire: name
         kind: string
@@ -302,9 +302,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       policies:
         wire: policies
         kind:
@@ -320,9 +320,9 @@ data_sources:
                 equality: exact
                 reasons:
                 - rule: presence.answer_only
-                  because: no request takes it
+                  because: no request accepts it
                 - rule: plan.never_updated
-                  because: nothing changes the object once it is there
+                  because: the object is never updated
               level:
                 wire: level
                 kind: integer
@@ -333,9 +333,9 @@ data_sources:
                 equality: exact
                 reasons:
                 - rule: presence.answer_only
-                  because: no request takes it
+                  because: no request accepts it
                 - rule: plan.never_updated
-                  because: nothing changes the object once it is there
+                  because: the object is never updated
         presence: computed
         plan: keeps_prior_value
         sent: always
@@ -343,9 +343,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
         - rule: mapping.attribute
           because: the mapping says so
       stones:
@@ -363,9 +363,9 @@ data_sources:
                 equality: exact
                 reasons:
                 - rule: presence.answer_only
-                  because: no request takes it
+                  because: no request accepts it
                 - rule: plan.never_updated
-                  because: nothing changes the object once it is there
+                  because: the object is never updated
               size:
                 wire: size
                 kind: integer
@@ -376,9 +376,9 @@ data_sources:
                 equality: exact
                 reasons:
                 - rule: presence.answer_only
-                  because: no request takes it
+                  because: no request accepts it
                 - rule: plan.never_updated
-                  because: nothing changes the object once it is there
+                  because: the object is never updated
         presence: computed
         plan: keeps_prior_value
         sent: always
@@ -386,11 +386,11 @@ data_sources:
         equality: unordered
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
         - rule: collection.computed_members
-          because: it has no duplicates, but the API completes its elements, which a set does not allow
+          because: it has no duplicates, but its elements have computed values, which a set does not allow
     read:
       method: GET
       path: /rules

@@ -18,7 +18,7 @@ ephemeral:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
       lamp_id:
         wire: lampId
         kind: string
@@ -38,9 +38,9 @@ ephemeral:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: sensitive.name
-          because: secrets are called so
+          because: its name suggests a secret
     open:
       method: POST
       path: /lamps/{lampId}/tokens
@@ -51,9 +51,9 @@ ephemeral:
       at: expires_at
     reasons:
     - rule: expires.name
-      because: '`expires_at` of the answer can only tell the end'
+      because: '`expires_at` in the response is named like an expiry time'
     - rule: ephemeral.session
-      because: a POST answers a secret that ends or can be given back
+      because: a POST returns a secret that expires or can be revoked
   town_session:
     attributes:
       id:
@@ -66,7 +66,7 @@ ephemeral:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
       token:
         wire: token
         kind: string
@@ -78,9 +78,9 @@ ephemeral:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: sensitive.name
-          because: secrets are called so
+          because: its name suggests a secret
     open:
       method: POST
       path: /sessions
@@ -93,11 +93,11 @@ ephemeral:
       body: by_method
     reasons:
     - rule: ephemeral.session
-      because: a POST answers a secret that ends or can be given back
+      because: a POST returns a secret that expires or can be revoked
 skipped:
 - subject: POST /credentials
-  reason: '`credentials` is an action: nothing below its path is one object that it makes'
+  reason: '`credentials` is an action: it creates no object below its path'
 - subject: POST /lamps/{lampId}/rotate-token
-  reason: '`rotate-token` is an action: nothing below its path is one object that it makes'
+  reason: '`rotate-token` is an action: it creates no object below its path'
 - subject: POST /tickets
-  reason: '`tickets` is an action: nothing below its path is one object that it makes'
+  reason: '`tickets` is an action: it creates no object below its path'

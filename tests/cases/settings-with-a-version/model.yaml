@@ -19,7 +19,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       version:
         wire: version
         kind: integer
@@ -30,9 +30,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.volatile
-          because: a change of the object may change it too
+          because: an update of the object may change it
       window:
         wire: window
         kind: boolean
@@ -43,7 +43,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
     operations:
       create:
         method: PUT
@@ -82,7 +82,7 @@ resources:
     - rule: unwrap.none
       because: requests and responses have no envelope
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   faults_house:
     lookup: one
@@ -94,4 +94,4 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

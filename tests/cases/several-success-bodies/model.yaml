@@ -19,11 +19,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       item:
         wire: item
         kind: string
@@ -34,7 +34,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       price:
         wire: price
         kind: number
@@ -45,9 +45,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.volatile
-          because: a change of the object may change it too
+          because: an update of the object may change it
     operations:
       create:
         method: POST
@@ -83,7 +83,7 @@ resources:
     - rule: group.item
       because: '`/orders/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /orders` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /orders/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /orders` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /orders/{id}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /orders/{id}` scores 10: GET on the item (10); runner-up `GET /orders` scores 6: a search of the list (6)'
     - rule: update.covers_create
@@ -99,11 +99,11 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.none
-      because: the list shows no known way to a next page
+      because: the list has no recognized pagination
     - rule: list.resource
-      because: the elements of `GET /orders` tell which objects they are
+      because: the elements of `GET /orders` contain the ids of their objects
 data_sources:
   faults_order:
     lookup: one
@@ -125,7 +125,7 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
   faults_orders:
     lookup:
       many: orders
@@ -141,9 +141,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       item:
         wire: item
         kind: string
@@ -154,9 +154,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       price:
         wire: price
         kind: number
@@ -167,9 +167,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /orders

@@ -21,7 +21,7 @@ resources:
         description: What the owner is given.
         reasons:
         - rule: presence.shown_once
-          because: only the answer to the create has it, so Terraform keeps it from there
+          because: only the create response has it, so Terraform keeps that value
         - rule: mapping.attribute
           because: the mapping says so
       id:
@@ -34,11 +34,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       name:
         wire: name
         kind: string
@@ -49,7 +49,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       secret:
         wire: secret
         kind: string
@@ -62,9 +62,9 @@ resources:
         description: Shown once.
         reasons:
         - rule: presence.shown_once
-          because: only the answer to the create has it, so Terraform keeps it from there
+          because: only the create response has it, so Terraform keeps that value
         - rule: sensitive.name
-          because: secrets are called so
+          because: its name suggests a secret
     operations:
       create:
         method: POST
@@ -96,7 +96,7 @@ resources:
     - rule: group.item
       because: '`/keys/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /keys` scores 10: POST on the collection (10); runner-up `PUT /keys/{id}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /keys` scores 10: POST on the collection (10); runner-up `PUT /keys/{id}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /keys/{id}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -110,7 +110,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   gate_key:
     lookup: one
@@ -132,4 +132,4 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

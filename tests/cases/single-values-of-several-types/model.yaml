@@ -21,7 +21,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       id:
         wire: id
         kind: string
@@ -32,11 +32,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{bedId}` of the path is filled from it'
+          because: it fills the path parameter `{bedId}`
       kind:
         wire: kind
         kind: string
@@ -47,7 +47,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       label:
         wire: label
         kind:
@@ -59,7 +59,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       limits:
         wire: limits
         kind:
@@ -72,7 +72,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       mixed:
         wire: mixed
         kind:
@@ -90,7 +90,7 @@ resources:
           - 'true'
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       name:
         wire: name
         kind: string
@@ -101,7 +101,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       port:
         wire: port
         kind:
@@ -113,7 +113,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
       rows:
         wire: rows
         kind: integer
@@ -129,7 +129,7 @@ resources:
           - '4'
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       season:
         wire: season
         kind: string
@@ -145,7 +145,7 @@ resources:
           - autumn
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
       shade:
         wire: shade
         kind:
@@ -157,7 +157,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       state:
         wire: state
         kind: string
@@ -172,7 +172,7 @@ resources:
           - closed
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
       told:
         wire: told
         kind: string
@@ -183,9 +183,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.volatile
-          because: a change of the object may change it too
+          because: an update of the object may change it
     operations:
       create:
         method: POST
@@ -217,7 +217,7 @@ resources:
     - rule: group.item
       because: '`/beds/{bedId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /beds` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /beds/{bedId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /beds` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /beds/{bedId}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /beds/{bedId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -231,7 +231,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{bedId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   garden_bed:
     lookup: one
@@ -253,4 +253,4 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

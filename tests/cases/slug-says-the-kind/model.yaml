@@ -19,11 +19,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       kind:
         wire: kind
         kind: string
@@ -35,9 +35,9 @@ resources:
         equality: exact
         reasons:
         - rule: attribute.path_parameter
-          because: it is part of the path and of no body
+          because: it is a path parameter and appears in no body
         - rule: parent.path_parameter
-          because: '`{kind}` of the path is filled from it'
+          because: it fills the path parameter `{kind}`
       title:
         wire: title
         kind: string
@@ -48,7 +48,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
     operations:
       create:
         method: POST
@@ -88,7 +88,7 @@ resources:
     - rule: group.item
       because: '`/things/{kind}/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /things/{kind}` scores 12: POST on the collection (10), returns what the read returns (+2)'
+      because: '`POST /things/{kind}` scores 12: POST on the collection (10), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /things/{kind}/{id}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -104,7 +104,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   garden_thing:
     lookup: one
@@ -135,4 +135,4 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

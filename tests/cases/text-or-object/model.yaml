@@ -19,11 +19,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{bedId}` of the path is filled from it'
+          because: it fills the path parameter `{bedId}`
       marks:
         wire: marks
         kind:
@@ -41,9 +41,9 @@ resources:
                 equality: exact
                 reasons:
                 - rule: presence.form
-                  because: another form may be given instead
+                  because: another variant may be set instead
                 - rule: kind.variant
-                  because: it is one of several forms that the object may have
+                  because: it is one of the object's variants
               number:
                 wire: number
                 kind: number
@@ -56,9 +56,9 @@ resources:
                 equality: exact
                 reasons:
                 - rule: presence.form
-                  because: another form may be given instead
+                  because: another variant may be set instead
                 - rule: kind.variant
-                  because: it is one of several forms that the value may have
+                  because: it is one of the value's variants
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -66,7 +66,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       name:
         wire: name
         kind: string
@@ -77,7 +77,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       owner:
         wire: owner
         kind: json
@@ -88,11 +88,11 @@ resources:
         equality: json
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.volatile
-          because: a change of the object may change it too
+          because: an update of the object may change it
         - rule: kind.json
-          because: the schema allows several shapes
+          because: the schema allows several types
       paths:
         wire: paths
         kind: json
@@ -103,9 +103,9 @@ resources:
         equality: json
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: kind.json
-          because: the schema allows several shapes
+          because: the schema allows several types
       size:
         wire: size
         kind:
@@ -122,9 +122,9 @@ resources:
               equality: exact
               reasons:
               - rule: presence.form
-                because: another form may be given instead
+                because: another variant may be set instead
               - rule: kind.variant
-                because: it is one of several forms that the object may have
+                because: it is one of the object's variants
             text:
               wire: text
               kind: string
@@ -139,9 +139,9 @@ resources:
               - length_at_most: 9
               reasons:
               - rule: presence.form
-                because: another form may be given instead
+                because: another variant may be set instead
               - rule: kind.variant
-                because: it is one of several forms that the value may have
+                because: it is one of the value's variants
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -149,7 +149,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       soil:
         wire: soil
         kind:
@@ -167,9 +167,9 @@ resources:
               equality: exact
               reasons:
               - rule: presence.form
-                because: another form may be given instead
+                because: another variant may be set instead
               - rule: kind.variant
-                because: it is one of several forms that the value may have
+                because: it is one of the value's variants
             value:
               wire: value
               kind:
@@ -183,9 +183,9 @@ resources:
               equality: exact
               reasons:
               - rule: presence.form
-                because: another form may be given instead
+                because: another variant may be set instead
               - rule: kind.variant
-                because: it is one of several forms that the value may have
+                because: it is one of the value's variants
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -193,7 +193,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
     operations:
       create:
         method: POST
@@ -225,7 +225,7 @@ resources:
     - rule: group.item
       because: '`/beds/{bedId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /beds` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /beds/{bedId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /beds` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /beds/{bedId}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /beds/{bedId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -239,7 +239,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{bedId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   garden_bed:
     lookup: one
@@ -261,7 +261,7 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
 objects:
   area:
     height:
@@ -274,7 +274,7 @@ objects:
       equality: exact
       reasons:
       - rule: presence.optional_in_answer
-        because: requests may have it, and answers show what the server chose otherwise
+        because: it is optional in requests, and responses return the server's value if it is omitted
     width:
       wire: width
       kind: integer
@@ -285,4 +285,4 @@ objects:
       equality: exact
       reasons:
       - rule: presence.required
-        because: the request that makes the object requires it
+        because: the create request requires it

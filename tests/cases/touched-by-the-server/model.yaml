@@ -20,7 +20,7 @@ resources:
         description: Who sees the change.
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       created_at:
         wire: created_at
         kind: string
@@ -31,7 +31,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       deploy:
         wire: deploy
         kind:
@@ -46,7 +46,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.optional_in_answer
-                because: requests may have it, and answers show what the server chose otherwise
+                because: it is optional in requests, and responses return the server's value if it is omitted
             last_modified:
               wire: last_modified
               kind: string
@@ -58,11 +58,11 @@ resources:
                 form: timestamp
               reasons:
               - rule: presence.optional_in_answer
-                because: requests may have it, and answers show what the server chose otherwise
+                because: it is optional in requests, and responses return the server's value if it is omitted
               - rule: plan.touched_name
-                because: a server sets what is called so with each change, although requests list it
+                because: servers set properties of this name on every update, although requests list it
               - rule: format.date-time
-                because: many servers also take times without a zone or with a space, so only instants are compared
+                because: many servers also accept times without a zone or with a space, so values are only compared as instants
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -70,7 +70,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       etag:
         wire: etag
         kind: string
@@ -81,9 +81,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: plan.touched_name
-          because: a server sets what is called so with each change, although requests list it
+          because: servers set properties of this name on every update, although requests list it
       id:
         wire: id
         kind: string
@@ -95,9 +95,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       modified:
         wire: modified
         kind: string
@@ -109,11 +109,11 @@ resources:
           form: timestamp
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: plan.touched_name
-          because: a server sets what is called so with each change, although requests list it
+          because: servers set properties of this name on every update, although requests list it
         - rule: format.date-time
-          because: many servers also take times without a zone or with a space, so only instants are compared
+          because: many servers also accept times without a zone or with a space, so values are only compared as instants
       name:
         wire: name
         kind: string
@@ -124,7 +124,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       updated_at:
         wire: updatedAt
         kind: string
@@ -135,9 +135,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: plan.touched_name
-          because: a server sets what is called so with each change, although requests list it
+          because: servers set properties of this name on every update, although requests list it
     operations:
       create:
         method: POST
@@ -171,7 +171,7 @@ resources:
     - rule: group.item
       because: '`/sites/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /sites` scores 12: POST on the collection (10), returns what the read returns (+2)'
+      because: '`POST /sites` scores 12: POST on the collection (10), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /sites/{id}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -185,7 +185,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   garden_site:
     lookup: one
@@ -207,4 +207,4 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

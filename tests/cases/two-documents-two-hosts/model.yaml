@@ -1,10 +1,10 @@
-# note[G106]: two documents mean different things by the security scheme `key`
+# note[G106]: two documents define the security scheme `key` differently
 #   --> second.yaml:26:5
 #    |
 # 26 |     key: {type: apiKey, in: query, name: key}
-#    |     ^^^ this one is `key_2`
+#    |     ^^^ this one is renamed to `key_2`
 #    |
-#    = help: a mapping names it so: `scheme: key_2`
+#    = help: refer to it in the mapping as `scheme: key_2`
 name: lampshop
 registry: acme/lampshop
 version: 0.1.0
@@ -46,11 +46,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       name:
         wire: name
         kind: string
@@ -61,7 +61,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
     operations:
       create:
         method: POST
@@ -107,7 +107,7 @@ resources:
     - rule: group.item
       because: '`/benches/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /benches` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /benches/{id}` scores 8: PUT on the item (8)'
+      because: '`POST /benches` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /benches/{id}` scores 8: PUT on the item (8)'
     - rule: read.get_item
       because: '`GET /benches/{id}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -121,7 +121,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
   lampshop_lamp:
     at: /lamps
     attributes:
@@ -135,11 +135,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       name:
         wire: name
         kind: string
@@ -150,7 +150,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
     operations:
       create:
         method: POST
@@ -182,7 +182,7 @@ resources:
     - rule: group.item
       because: '`/lamps/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /lamps` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /lamps/{id}` scores 8: PUT on the item (8)'
+      because: '`POST /lamps` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /lamps/{id}` scores 8: PUT on the item (8)'
     - rule: read.get_item
       because: '`GET /lamps/{id}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -196,7 +196,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   lampshop_bench:
     lookup: one
@@ -220,7 +220,7 @@ data_sources:
       anonymous: true
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
   lampshop_lamp:
     lookup: one
     arguments:
@@ -241,4 +241,4 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

@@ -26,9 +26,9 @@ resources:
               equality: exact
               reasons:
               - rule: presence.form
-                because: another form may be given instead
+                because: another variant may be set instead
               - rule: kind.variant
-                because: it is one of several forms that the value may have
+                because: it is one of the value's variants
             text:
               wire: text
               kind: string
@@ -41,9 +41,9 @@ resources:
               equality: exact
               reasons:
               - rule: presence.form
-                because: another form may be given instead
+                because: another variant may be set instead
               - rule: kind.variant
-                because: it is one of several forms that the value may have
+                because: it is one of the value's variants
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -51,7 +51,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       edge:
         wire: edge
         kind:
@@ -70,7 +70,7 @@ resources:
                     equality: exact
                     reasons:
                     - rule: presence.optional_in_answer
-                      because: requests may have it, and answers show what the server chose otherwise
+                      because: it is optional in requests, and responses return the server's value if it is omitted
                   kind:
                     wire: kind
                     kind: string
@@ -83,7 +83,7 @@ resources:
                       string: box
                     reasons:
                     - rule: presence.tells_apart
-                      because: its value says which form the object has
+                      because: its value selects the object's variant
               presence: optional
               plan: as_configured
               sent: always
@@ -92,9 +92,9 @@ resources:
               equality: exact
               reasons:
               - rule: presence.form
-                because: another form may be given instead
+                because: another variant may be set instead
               - rule: kind.variant
-                because: it is one of several forms that the object may have
+                because: it is one of the object's variants
             brick:
               wire: brick
               kind:
@@ -111,7 +111,7 @@ resources:
                       string: brick
                     reasons:
                     - rule: presence.tells_apart
-                      because: its value says which form the object has
+                      because: its value selects the object's variant
                   rows:
                     wire: rows
                     kind: integer
@@ -122,7 +122,7 @@ resources:
                     equality: exact
                     reasons:
                     - rule: presence.optional_in_answer
-                      because: requests may have it, and answers show what the server chose otherwise
+                      because: it is optional in requests, and responses return the server's value if it is omitted
               presence: optional
               plan: as_configured
               sent: always
@@ -131,9 +131,9 @@ resources:
               equality: exact
               reasons:
               - rule: presence.form
-                because: another form may be given instead
+                because: another variant may be set instead
               - rule: kind.variant
-                because: it is one of several forms that the object may have
+                because: it is one of the object's variants
             stone:
               wire: stone
               kind:
@@ -150,7 +150,7 @@ resources:
                       string: stone
                     reasons:
                     - rule: presence.tells_apart
-                      because: its value says which form the object has
+                      because: its value selects the object's variant
                   rows:
                     wire: rows
                     kind: integer
@@ -161,7 +161,7 @@ resources:
                     equality: exact
                     reasons:
                     - rule: presence.optional_in_answer
-                      because: requests may have it, and answers show what the server chose otherwise
+                      because: it is optional in requests, and responses return the server's value if it is omitted
               presence: optional
               plan: as_configured
               sent: always
@@ -170,9 +170,9 @@ resources:
               equality: exact
               reasons:
               - rule: presence.form
-                because: another form may be given instead
+                because: another variant may be set instead
               - rule: kind.variant
-                because: it is one of several forms that the object may have
+                because: it is one of the object's variants
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -180,7 +180,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       id:
         wire: id
         kind: string
@@ -191,11 +191,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       net:
         wire: net
         kind: string
@@ -209,9 +209,9 @@ resources:
         - pattern: ^[0-9.]+/[0-9]+$
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: format.ipv4
-          because: an address has a fixed grammar
+          because: an IP address has a fixed syntax
       parent:
         wire: parent
         kind: string
@@ -223,9 +223,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
         - rule: clear.required_nullable
-          because: requests must have it and it may be null, which a required attribute cannot be
+          because: it is required but nullable, and a required Terraform attribute cannot be null
         - rule: request.needs
           because: the update's body requires it
       soil:
@@ -242,7 +242,7 @@ resources:
           - sand
         reasons:
         - rule: presence.nullable
-          because: requests may have it, and null stands for nothing
+          because: it is optional in requests, and null means unset
       tool:
         wire: tool
         kind:
@@ -263,7 +263,7 @@ resources:
                       string: Hose
                     reasons:
                     - rule: presence.tells_apart
-                      because: its value says which form the object has
+                      because: its value selects the object's variant
                   metres:
                     wire: metres
                     kind: integer
@@ -274,7 +274,7 @@ resources:
                     equality: exact
                     reasons:
                     - rule: presence.optional_in_answer
-                      because: requests may have it, and answers show what the server chose otherwise
+                      because: it is optional in requests, and responses return the server's value if it is omitted
               presence: optional
               plan: as_configured
               sent: always
@@ -283,9 +283,9 @@ resources:
               equality: exact
               reasons:
               - rule: presence.form
-                because: another form may be given instead
+                because: another variant may be set instead
               - rule: kind.variant
-                because: it is one of several forms that the object may have
+                because: it is one of the object's variants
             rake:
               wire: rake
               kind:
@@ -302,7 +302,7 @@ resources:
                       string: Rake
                     reasons:
                     - rule: presence.tells_apart
-                      because: its value says which form the object has
+                      because: its value selects the object's variant
                   teeth:
                     wire: teeth
                     kind: integer
@@ -313,7 +313,7 @@ resources:
                     equality: exact
                     reasons:
                     - rule: presence.optional_in_answer
-                      because: requests may have it, and answers show what the server chose otherwise
+                      because: it is optional in requests, and responses return the server's value if it is omitted
               presence: optional
               plan: as_configured
               sent: always
@@ -322,9 +322,9 @@ resources:
               equality: exact
               reasons:
               - rule: presence.form
-                because: another form may be given instead
+                because: another variant may be set instead
               - rule: kind.variant
-                because: it is one of several forms that the object may have
+                because: it is one of the object's variants
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -332,7 +332,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       width:
         wire: width
         kind:
@@ -344,7 +344,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
     operations:
       create:
         method: POST
@@ -378,7 +378,7 @@ resources:
     - rule: group.item
       because: '`/beds/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /beds` scores 12: POST on the collection (10), returns what the read returns (+2)'
+      because: '`POST /beds` scores 12: POST on the collection (10), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /beds/{id}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -392,7 +392,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   garden_bed:
     lookup: one
@@ -414,4 +414,4 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

@@ -1,24 +1,24 @@
-# note[G304]: `beside` contains itself, so it is JSON text from there on
+# note[G304]: `beside` is recursive, so it becomes a JSON string where it repeats
 #   --> openapi.yaml:18:5
 #    |
 # 18 |     Bed:
 #    |     ^^^ this schema
 #    |
-#    = help: write it with jsonencode; nothing is lost
-# note[G304]: `parts.parts.parts.parts` contains itself, so it is JSON text from there on
+#    = help: set it with `jsonencode`; no data is lost
+# note[G304]: `parts.parts.parts.parts` is recursive, so it becomes a JSON string where it repeats
 #   --> openapi.yaml:27:62
 #    |
 # 27 |     Part: {type: object, properties: {label: {type: string}, parts: {type: array, items: {$ref: "#/components/schemas/Part"}}}}
 #    |                                                              ^^^^^ this schema
 #    |
-#    = help: write it with jsonencode; nothing is lost
-# note[G304]: `soil.below.soil.below.soil` contains itself, so it is JSON text from there on
+#    = help: set it with `jsonencode`; no data is lost
+# note[G304]: `soil.below.soil.below.soil` is recursive, so it becomes a JSON string where it repeats
 #   --> openapi.yaml:28:5
 #    |
 # 28 |     Soil: {type: object, properties: {kind: {type: string}, below: {$ref: "#/components/schemas/Layer"}}}
 #    |     ^^^^ this schema
 #    |
-#    = help: write it with jsonencode; nothing is lost
+#    = help: set it with `jsonencode`; no data is lost
 name: garden
 registry: acme/garden
 version: 0.1.0
@@ -40,11 +40,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{bedId}` of the path is filled from it'
+          because: it fills the path parameter `{bedId}`
       name:
         wire: name
         kind: string
@@ -55,7 +55,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       parts:
         wire: parts
         kind:
@@ -71,7 +71,7 @@ resources:
                 equality: exact
                 reasons:
                 - rule: presence.optional_in_answer
-                  because: requests may have it, and answers show what the server chose otherwise
+                  because: it is optional in requests, and responses return the server's value if it is omitted
               parts:
                 wire: parts
                 kind:
@@ -87,7 +87,7 @@ resources:
                         equality: exact
                         reasons:
                         - rule: presence.optional_in_answer
-                          because: requests may have it, and answers show what the server chose otherwise
+                          because: it is optional in requests, and responses return the server's value if it is omitted
                       parts:
                         wire: parts
                         kind:
@@ -103,7 +103,7 @@ resources:
                                 equality: exact
                                 reasons:
                                 - rule: presence.optional_in_answer
-                                  because: requests may have it, and answers show what the server chose otherwise
+                                  because: it is optional in requests, and responses return the server's value if it is omitted
                               parts:
                                 wire: parts
                                 kind:
@@ -115,9 +115,9 @@ resources:
                                 equality: exact
                                 reasons:
                                 - rule: presence.optional_in_answer
-                                  because: requests may have it, and answers show what the server chose otherwise
+                                  because: it is optional in requests, and responses return the server's value if it is omitted
                                 - rule: kind.json
-                                  because: the schema contains itself
+                                  because: the schema is recursive
                         presence: optional_computed
                         plan: keeps_prior_value
                         sent: always
@@ -125,7 +125,7 @@ resources:
                         equality: exact
                         reasons:
                         - rule: presence.optional_in_answer
-                          because: requests may have it, and answers show what the server chose otherwise
+                          because: it is optional in requests, and responses return the server's value if it is omitted
                 presence: optional_computed
                 plan: keeps_prior_value
                 sent: always
@@ -133,7 +133,7 @@ resources:
                 equality: exact
                 reasons:
                 - rule: presence.optional_in_answer
-                  because: requests may have it, and answers show what the server chose otherwise
+                  because: it is optional in requests, and responses return the server's value if it is omitted
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -141,7 +141,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: mapping.attribute
           because: the mapping says so
       soil:
@@ -162,7 +162,7 @@ resources:
                     equality: exact
                     reasons:
                     - rule: presence.optional_in_answer
-                      because: requests may have it, and answers show what the server chose otherwise
+                      because: it is optional in requests, and responses return the server's value if it is omitted
                   soil:
                     wire: soil
                     kind:
@@ -181,7 +181,7 @@ resources:
                                 equality: exact
                                 reasons:
                                 - rule: presence.optional_in_answer
-                                  because: requests may have it, and answers show what the server chose otherwise
+                                  because: it is optional in requests, and responses return the server's value if it is omitted
                               soil:
                                 wire: soil
                                 kind: json
@@ -192,9 +192,9 @@ resources:
                                 equality: json
                                 reasons:
                                 - rule: presence.optional_in_answer
-                                  because: requests may have it, and answers show what the server chose otherwise
+                                  because: it is optional in requests, and responses return the server's value if it is omitted
                                 - rule: kind.json
-                                  because: the schema contains itself
+                                  because: the schema is recursive
                           presence: optional_computed
                           plan: keeps_prior_value
                           sent: always
@@ -202,7 +202,7 @@ resources:
                           equality: exact
                           reasons:
                           - rule: presence.optional_in_answer
-                            because: requests may have it, and answers show what the server chose otherwise
+                            because: it is optional in requests, and responses return the server's value if it is omitted
                         kind:
                           wire: kind
                           kind: string
@@ -213,7 +213,7 @@ resources:
                           equality: exact
                           reasons:
                           - rule: presence.optional_in_answer
-                            because: requests may have it, and answers show what the server chose otherwise
+                            because: it is optional in requests, and responses return the server's value if it is omitted
                     presence: optional_computed
                     plan: keeps_prior_value
                     sent: always
@@ -221,7 +221,7 @@ resources:
                     equality: exact
                     reasons:
                     - rule: presence.optional_in_answer
-                      because: requests may have it, and answers show what the server chose otherwise
+                      because: it is optional in requests, and responses return the server's value if it is omitted
               presence: optional_computed
               plan: keeps_prior_value
               sent: always
@@ -229,7 +229,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.optional_in_answer
-                because: requests may have it, and answers show what the server chose otherwise
+                because: it is optional in requests, and responses return the server's value if it is omitted
             kind:
               wire: kind
               kind: string
@@ -240,7 +240,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.optional_in_answer
-                because: requests may have it, and answers show what the server chose otherwise
+                because: it is optional in requests, and responses return the server's value if it is omitted
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -248,7 +248,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: mapping.attribute
           because: the mapping says so
     operations:
@@ -282,7 +282,7 @@ resources:
     - rule: group.item
       because: '`/beds/{bedId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /beds` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /beds/{bedId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /beds` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /beds/{bedId}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /beds/{bedId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -296,7 +296,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{bedId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   garden_bed:
     lookup: one
@@ -318,4 +318,4 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

@@ -1,38 +1,38 @@
-# warning[G106]: this schema excludes everything, so there can be no value
+# warning[G106]: this schema excludes everything, so no value is valid
 #   --> openapi.yaml:29:9
 #    |
 # 29 |         excluded: {not: {}}
-#    |         ^^^^^^^^ this one
+#    |         ^^^^^^^^ this schema
 #    |
-#    = help: let it allow some value, or remove it from the document; until then `excluded` is left out
-# warning[G106]: this schema is `false`, so there can be no value
+#    = help: allow at least one value, or remove the schema from the document; until then `excluded` is left out
+# warning[G106]: this schema is `false`, so no value is valid
 #   --> openapi.yaml:39:46
 #    |
 # 39 |           properties: {side: {type: string}, never: false}
-#    |                                              ^^^^^ this one
+#    |                                              ^^^^^ this schema
 #    |
-#    = help: let it allow some value, or remove it from the document; until then `hinge.never` is left out
-# warning[G106]: this schema is `false`, so there can be no value
+#    = help: allow at least one value, or remove the schema from the document; until then `hinge.never` is left out
+# warning[G106]: this schema is `false`, so no value is valid
 #   --> openapi.yaml:28:9
 #    |
 # 28 |         never: false
-#    |         ^^^^^ this one
+#    |         ^^^^^ this schema
 #    |
-#    = help: let it allow some value, or remove it from the document; until then `never` is left out
-# warning[G106]: this `enum` lists nothing, so there can be no value
+#    = help: allow at least one value, or remove the schema from the document; until then `never` is left out
+# warning[G106]: this `enum` is empty, so no value is valid
 #   --> openapi.yaml:30:9
 #    |
 # 30 |         unlisted: {type: string, enum: []}
-#    |         ^^^^^^^^ this one
+#    |         ^^^^^^^^ this schema
 #    |
-#    = help: let it allow some value, or remove it from the document; until then `unlisted` is left out
-# note[G111]: these keywords of schemas are not checked in configurations: `contains`, `if`, `not`
+#    = help: allow at least one value, or remove the schema from the document; until then `unlisted` is left out
+# note[G111]: the provider does not validate these schema keywords: `contains`, `if`, `not`
 #   --> openapi.yaml:40:11
 #    |
 # 40 |           if: {properties: {side: {const: left}}}
-#    |           ^^ the first of them
+#    |           ^^ first used here
 #    |
-#    = help: everything else of the schemas is; the API refuses what these exclude
+#    = help: the API checks them during apply; to check earlier, add `validate` or `relations` to the mapping
 name: vault
 registry: acme/vault
 version: 0.1.0
@@ -58,7 +58,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.optional_in_answer
-                because: requests may have it, and answers show what the server chose otherwise
+                because: it is optional in requests, and responses return the server's value if it is omitted
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -66,7 +66,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       id:
         wire: id
         kind: string
@@ -77,11 +77,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       locked:
         wire: locked
         kind: boolean
@@ -95,7 +95,7 @@ resources:
           - 'true'
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       name:
         wire: name
         kind: string
@@ -106,7 +106,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       open:
         wire: open
         kind: boolean
@@ -117,7 +117,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       shelves:
         wire: shelves
         kind:
@@ -129,7 +129,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       size:
         wire: size
         kind: integer
@@ -140,7 +140,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
     operations:
       create:
         method: POST
@@ -178,7 +178,7 @@ resources:
     - rule: group.item
       because: '`/boxes/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /boxes` scores 12: POST on the collection (10), returns what the read returns (+2)'
+      because: '`POST /boxes` scores 12: POST on the collection (10), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /boxes/{id}` scores 10: GET on the item (10); runner-up `GET /boxes` scores 6: a search of the list (6)'
     - rule: update.covers_create
@@ -190,23 +190,23 @@ resources:
     - rule: name.noun
       because: '`box` is the last noun of its path'
     - rule: attribute.dropped
-      because: '`excluded` is left out: no value of it is allowed'
+      because: '`excluded` is left out: its schema allows no value'
     - rule: attribute.dropped
-      because: '`hinge.never` is left out: no value of it is allowed'
+      because: '`hinge.never` is left out: its schema allows no value'
     - rule: attribute.dropped
-      because: '`never` is left out: no value of it is allowed'
+      because: '`never` is left out: its schema allows no value'
     - rule: attribute.dropped
-      because: '`unlisted` is left out: no value of it is allowed'
+      because: '`unlisted` is left out: its schema allows no value'
     - rule: unwrap.none
       because: requests and responses have no envelope
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.none
-      because: the list shows no known way to a next page
+      because: the list has no recognized pagination
     - rule: list.resource
-      because: the elements of `GET /boxes` tell which objects they are
+      because: the elements of `GET /boxes` contain the ids of their objects
 data_sources:
   vault_box:
     lookup: one
@@ -246,9 +246,9 @@ data_sources:
       - name
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
     - rule: data_source.search.name
-      because: '`GET /boxes` shows the `name` of all objects'
+      because: '`GET /boxes` returns the `name` of all objects'
   vault_boxes:
     lookup:
       many: boxes
@@ -268,9 +268,9 @@ data_sources:
               equality: exact
               reasons:
               - rule: presence.answer_only
-                because: no request takes it
+                because: no request accepts it
               - rule: plan.never_updated
-                because: nothing changes the object once it is there
+                because: the object is never updated
         presence: computed
         plan: keeps_prior_value
         sent: always
@@ -278,9 +278,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       id:
         wire: id
         kind: string
@@ -291,9 +291,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       locked:
         wire: locked
         kind: boolean
@@ -304,9 +304,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       name:
         wire: name
         kind: string
@@ -317,9 +317,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       open:
         wire: open
         kind: boolean
@@ -330,9 +330,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       shelves:
         wire: shelves
         kind:
@@ -344,9 +344,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       size:
         wire: size
         kind: integer
@@ -357,9 +357,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /boxes
@@ -369,10 +369,10 @@ data_sources:
       because: the collection can be listed
 skipped:
 - subject: vault_box
-  reason: '`excluded` is left out: no value of it is allowed'
+  reason: '`excluded` is left out: its schema allows no value'
 - subject: vault_box
-  reason: '`hinge.never` is left out: no value of it is allowed'
+  reason: '`hinge.never` is left out: its schema allows no value'
 - subject: vault_box
-  reason: '`never` is left out: no value of it is allowed'
+  reason: '`never` is left out: its schema allows no value'
 - subject: vault_box
-  reason: '`unlisted` is left out: no value of it is allowed'
+  reason: '`unlisted` is left out: its schema allows no value'

@@ -20,11 +20,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: sensitive.format
-          because: the document calls it a password
+          because: the document marks it as a password
         - rule: extension
-          because: '`x-ms-secret` says so'
+          because: '`x-ms-secret` specifies it'
       id:
         wire: id
         kind: string
@@ -35,11 +35,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{bedId}` of the path is filled from it'
+          because: it fills the path parameter `{bedId}`
       key:
         wire: key
         kind: string
@@ -51,11 +51,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: sensitive.format
-          because: the document calls it a password
+          because: the document marks it as a password
         - rule: extension
-          because: '`x-speakeasy-param-sensitive` says so'
+          because: '`x-speakeasy-param-sensitive` specifies it'
       kind:
         wire: kind
         kind: string
@@ -70,9 +70,9 @@ resources:
           - `low`: On the ground.
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: extension
-          because: '`x-ms-enum` says so'
+          because: '`x-ms-enum` specifies it'
       name:
         wire: name
         kind: string
@@ -84,11 +84,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: replace.extension
-          because: a vendor extension says that it cannot be changed
+          because: a vendor extension marks it as immutable
         - rule: extension
-          because: '`x-ms-mutability` says so'
+          because: '`x-ms-mutability` specifies it'
       other:
         wire: other
         kind: string
@@ -99,7 +99,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       place:
         wire: place
         kind: string
@@ -111,11 +111,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: replace.extension
-          because: a vendor extension says that it cannot be changed
+          because: a vendor extension marks it as immutable
         - rule: extension
-          because: '`x-terraform-force-new` says so'
+          because: '`x-terraform-force-new` specifies it'
       planted:
         wire: planted
         kind: string
@@ -126,11 +126,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.volatile
-          because: a change of the object may change it too
+          because: an update of the object may change it
         - rule: extension
-          because: '`x-ms-mutability` says so'
+          because: '`x-ms-mutability` specifies it'
       port:
         wire: port
         kind:
@@ -142,9 +142,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: extension
-          because: '`x-kubernetes-int-or-string` says so'
+          because: '`x-kubernetes-int-or-string` specifies it'
       seed:
         wire: seed
         kind: string
@@ -156,11 +156,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.request_only
-          because: requests may have it and answers never do
+          because: it is optional in requests and never returned
         - rule: sensitive.write_only
           because: the document marks it as write-only
         - rule: extension
-          because: '`x-ms-mutability` says so'
+          because: '`x-ms-mutability` specifies it'
       shade:
         wire: shade
         kind: string
@@ -178,7 +178,7 @@ resources:
           - `half`: Sun until noon.
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
     operations:
       create:
         method: POST
@@ -210,7 +210,7 @@ resources:
     - rule: group.item
       because: '`/beds/{bedId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /beds` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /beds/{bedId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /beds` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /beds/{bedId}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /beds/{bedId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -224,7 +224,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{bedId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   garden_bed:
     lookup: one
@@ -246,4 +246,4 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

@@ -19,11 +19,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{bedId}` of the path is filled from it'
+          because: it fills the path parameter `{bedId}`
       lock_version:
         wire: lockVersion
         kind: integer
@@ -34,9 +34,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: sent.on_update
-          because: only the request that changes the object takes it, so that follows a create
+          because: only the update request accepts it, so an update follows the create
         - rule: request.needs
           because: the update's body requires it
       name:
@@ -49,7 +49,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
     operations:
       create:
         method: POST
@@ -83,7 +83,7 @@ resources:
     - rule: group.item
       because: '`/beds/{bedId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /beds` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /beds/{bedId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /beds` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /beds/{bedId}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /beds/{bedId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -93,13 +93,13 @@ resources:
     - rule: name.noun
       because: '`bed` is the last noun of its path'
     - rule: update.version_field
-      because: each update requires it, no create takes it, and answers have it
+      because: updates require it, the create does not accept it, and responses return it
     - rule: unwrap.none
       because: requests and responses have no envelope
     - rule: identity.path_parameter
       because: '`id` fills `{bedId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
   garden_pot:
     at: /pots
     attributes:
@@ -113,11 +113,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{potId}` of the path is filled from it'
+          because: it fills the path parameter `{potId}`
       meta:
         wire: meta
         kind:
@@ -132,9 +132,9 @@ resources:
               equality: exact
               reasons:
               - rule: presence.answer_only
-                because: no request takes it
+                because: no request accepts it
               - rule: plan.volatile
-                because: a change of the object may change it too
+                because: an update of the object may change it
         presence: computed
         plan: changes_on_update
         sent: always
@@ -142,9 +142,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.volatile
-          because: a change of the object may change it too
+          because: an update of the object may change it
       name:
         wire: name
         kind: string
@@ -155,7 +155,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
     operations:
       create:
         method: POST
@@ -192,7 +192,7 @@ resources:
     - rule: group.item
       because: '`/pots/{potId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /pots` scores 12: POST on the collection (10), returns what the read returns (+2)'
+      because: '`POST /pots` scores 12: POST on the collection (10), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /pots/{potId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -202,7 +202,7 @@ resources:
     - rule: name.noun
       because: '`pot` is the last noun of its path'
     - rule: update.version_field
-      because: the mapping says so
+      because: the mapping sets it
     - rule: call.if_match
       because: '`DELETE /pots/{potId}` takes `If-Match`'
     - rule: unwrap.none
@@ -210,7 +210,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{potId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
   garden_tool:
     at: /tools
     attributes:
@@ -224,11 +224,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{toolId}` of the path is filled from it'
+          because: it fills the path parameter `{toolId}`
       name:
         wire: name
         kind: string
@@ -239,7 +239,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       version:
         wire: version
         kind: string
@@ -251,7 +251,7 @@ resources:
         description: That of the tool.
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
     operations:
       create:
         method: POST
@@ -283,7 +283,7 @@ resources:
     - rule: group.item
       because: '`/tools/{toolId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /tools` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /tools/{toolId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /tools` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /tools/{toolId}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /tools/{toolId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -297,7 +297,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{toolId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   garden_bed:
     lookup: one
@@ -319,7 +319,7 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
   garden_pot:
     lookup: one
     arguments:
@@ -340,7 +340,7 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
   garden_tool:
     lookup: one
     arguments:
@@ -361,4 +361,4 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

@@ -24,7 +24,7 @@ resources:
               description: The version of `combination`, which Terraform does not store. It increases automatically when that value changes. If you set it, change it to send a new value.
               reasons:
               - rule: mapping.version
-                because: the mapping says so
+                because: the mapping sets it
             colour:
               wire: colour
               kind: string
@@ -35,7 +35,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.optional_in_answer
-                because: requests may have it, and answers show what the server chose otherwise
+                because: it is optional in requests, and responses return the server's value if it is omitted
             combination:
               wire: code
               kind: string
@@ -48,7 +48,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.request_only
-                because: requests may have it and answers never do
+                because: it is optional in requests and never returned
               - rule: sensitive.write_only
                 because: the document marks it as write-only
               - rule: mapping.attribute
@@ -60,7 +60,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: mapping.attribute
           because: the mapping says so
       id:
@@ -73,11 +73,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{doorId}` of the path is filled from it'
+          because: it fills the path parameter `{doorId}`
       name:
         wire: name
         kind: string
@@ -88,7 +88,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       pin:
         wire: pin
         kind: string
@@ -101,7 +101,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.request_only
-          because: requests may have it and answers never do
+          because: it is optional in requests and never returned
         - rule: sensitive.write_only
           because: the document marks it as write-only
         - rule: mapping.attribute
@@ -117,7 +117,7 @@ resources:
         description: The version of `pin`, which Terraform does not store. It increases automatically when that value changes. If you set it, change it to send a new value.
         reasons:
         - rule: mapping.version
-          because: the mapping says so
+          because: the mapping sets it
       seed:
         wire: seed
         kind: string
@@ -130,9 +130,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.request_only
-          because: requests may have it and answers never do
+          because: it is optional in requests and never returned
         - rule: replace.create_only
-          because: the request that makes the object takes it, and the one that changes it does not
+          because: the create request accepts it, and the update request does not
         - rule: sensitive.write_only
           because: the document marks it as write-only
         - rule: mapping.attribute
@@ -149,7 +149,7 @@ resources:
         description: The version of `seed`, which Terraform does not store. It increases automatically when that value changes. If you set it, change it to send a new value.
         reasons:
         - rule: mapping.version
-          because: the mapping says so
+          because: the mapping sets it
     operations:
       create:
         method: POST
@@ -187,7 +187,7 @@ resources:
     - rule: group.item
       because: '`/doors/{doorId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /doors` scores 12: POST on the collection (10), returns what the read returns (+2)'
+      because: '`POST /doors` scores 12: POST on the collection (10), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /doors/{doorId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -201,7 +201,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{doorId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   vault_door:
     lookup: one
@@ -223,4 +223,4 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

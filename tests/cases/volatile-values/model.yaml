@@ -19,11 +19,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       name:
         wire: name
         kind: string
@@ -34,7 +34,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       origin:
         wire: origin
         kind:
@@ -53,7 +53,7 @@ resources:
                     equality: exact
                     reasons:
                     - rule: presence.optional_in_answer
-                      because: requests may have it, and answers show what the server chose otherwise
+                      because: it is optional in requests, and responses return the server's value if it is omitted
                   team:
                     wire: team
                     kind: string
@@ -64,7 +64,7 @@ resources:
                     equality: exact
                     reasons:
                     - rule: presence.optional_in_answer
-                      because: requests may have it, and answers show what the server chose otherwise
+                      because: it is optional in requests, and responses return the server's value if it is omitted
               presence: optional_computed
               plan: keeps_prior_value
               sent: always
@@ -72,7 +72,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.optional_in_answer
-                because: requests may have it, and answers show what the server chose otherwise
+                because: it is optional in requests, and responses return the server's value if it is omitted
             timeout:
               wire: timeout
               kind: integer
@@ -83,7 +83,7 @@ resources:
               equality: exact
               reasons:
               - rule: presence.optional_in_answer
-                because: requests may have it, and answers show what the server chose otherwise
+                because: it is optional in requests, and responses return the server's value if it is omitted
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -91,7 +91,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       startup_ms:
         wire: startup_ms
         kind: integer
@@ -102,9 +102,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.volatile
-          because: a change of the object may change it too
+          because: an update of the object may change it
     operations:
       create:
         method: POST
@@ -142,7 +142,7 @@ resources:
     - rule: group.item
       because: '`/engines/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /engines` scores 12: POST on the collection (10), returns what the read returns (+2)'
+      because: '`POST /engines` scores 12: POST on the collection (10), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /engines/{id}` scores 10: GET on the item (10); runner-up `GET /engines` scores 6: a search of the list (6)'
     - rule: update.covers_create
@@ -158,11 +158,11 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.none
-      because: the list shows no known way to a next page
+      because: the list has no recognized pagination
     - rule: list.resource
-      because: the elements of `GET /engines` tell which objects they are
+      because: the elements of `GET /engines` contain the ids of their objects
 data_sources:
   faults_engine:
     lookup: one
@@ -202,9 +202,9 @@ data_sources:
       - name
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
     - rule: data_source.search.name
-      because: '`GET /engines` shows the `name` of all objects'
+      because: '`GET /engines` returns the `name` of all objects'
   faults_engines:
     lookup:
       many: engines
@@ -220,9 +220,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       name:
         wire: name
         kind: string
@@ -233,9 +233,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       origin:
         wire: origin
         kind:
@@ -254,9 +254,9 @@ data_sources:
                     equality: exact
                     reasons:
                     - rule: presence.answer_only
-                      because: no request takes it
+                      because: no request accepts it
                     - rule: plan.never_updated
-                      because: nothing changes the object once it is there
+                      because: the object is never updated
                   team:
                     wire: team
                     kind: string
@@ -267,9 +267,9 @@ data_sources:
                     equality: exact
                     reasons:
                     - rule: presence.answer_only
-                      because: no request takes it
+                      because: no request accepts it
                     - rule: plan.never_updated
-                      because: nothing changes the object once it is there
+                      because: the object is never updated
               presence: computed
               plan: keeps_prior_value
               sent: always
@@ -277,9 +277,9 @@ data_sources:
               equality: exact
               reasons:
               - rule: presence.answer_only
-                because: no request takes it
+                because: no request accepts it
               - rule: plan.never_updated
-                because: nothing changes the object once it is there
+                because: the object is never updated
             timeout:
               wire: timeout
               kind: integer
@@ -290,9 +290,9 @@ data_sources:
               equality: exact
               reasons:
               - rule: presence.answer_only
-                because: no request takes it
+                because: no request accepts it
               - rule: plan.never_updated
-                because: nothing changes the object once it is there
+                because: the object is never updated
         presence: computed
         plan: keeps_prior_value
         sent: always
@@ -300,9 +300,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       startup_ms:
         wire: startup_ms
         kind: integer
@@ -313,9 +313,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /engines

@@ -1,17 +1,17 @@
-# warning[G202]: `{job.id}` is neither an attribute nor in an answer that the document describes
+# warning[G202]: `{job.id}` is neither an attribute nor a property of a documented response
 #  --> mapping.yaml:9:26
 #   |
 # 9 |       - operation: {url: "/jobs/{job.id}", field: job.status, done: [success], fail: [error], error: job.error}
-#   |                          ^^^^^^^^^^^^^^^^ filled from there
+#   |                          ^^^^^^^^^^^^^^^^ used in this URL
 #   |
-#   = help: if the API has it all the same, nothing is wrong here; an answer without it has begun nothing
+#   = help: ignore this if the API returns it anyway; check the name: if a response lacks it, the provider does not poll
 # warning[G202]: the document has no GET at `/jobs/{job.id}`
 #  --> mapping.yaml:9:26
 #   |
 # 9 |       - operation: {url: "/jobs/{job.id}", field: job.status, done: [success], fail: [error], error: job.error}
-#   |                          ^^^^^^^^^^^^^^^^ asked what becomes of the operation
+#   |                          ^^^^^^^^^^^^^^^^ polled for the operation's status
 #   |
-#   = help: if the API has it all the same, nothing is wrong here; did you mean `/wells/{wellId}`?
+#   = help: ignore this if the API returns it anyway; otherwise use the path of a GET operation
 name: garden
 registry: acme/garden
 version: 0.1.0
@@ -33,7 +33,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       id:
         wire: id
         kind: string
@@ -44,11 +44,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{wellId}` of the path is filled from it'
+          because: it fills the path parameter `{wellId}`
       work:
         wire: work
         kind:
@@ -63,9 +63,9 @@ resources:
               equality: exact
               reasons:
               - rule: presence.answer_only
-                because: no request takes it
+                because: no request accepts it
               - rule: plan.volatile
-                because: a change of the object may change it too
+                because: an update of the object may change it
             trouble:
               wire: trouble
               kind: string
@@ -76,9 +76,9 @@ resources:
               equality: exact
               reasons:
               - rule: presence.answer_only
-                because: no request takes it
+                because: no request accepts it
               - rule: plan.volatile
-                because: a change of the object may change it too
+                because: an update of the object may change it
         presence: computed
         plan: changes_on_update
         sent: always
@@ -86,9 +86,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.volatile
-          because: a change of the object may change it too
+          because: an update of the object may change it
     operations:
       create:
         method: POST
@@ -155,7 +155,7 @@ resources:
     - rule: group.item
       because: '`/wells/{wellId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /wells` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /wells/{wellId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /wells` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /wells/{wellId}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /wells/{wellId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -169,7 +169,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{wellId}`'
     - rule: wait.mapping
-      because: the mapping says what to wait for
+      because: the mapping specifies what to wait for
 data_sources:
   garden_well:
     lookup: one
@@ -191,4 +191,4 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

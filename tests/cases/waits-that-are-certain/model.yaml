@@ -20,9 +20,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: replace.create_only
-          because: the request that makes the object takes it, and the one that changes it does not
+          because: the create request accepts it, and the update request does not
       id:
         wire: id
         kind: string
@@ -33,11 +33,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
         - rule: identity.path_parameter
-          because: '`{guestId}` of the path is filled from it'
+          because: it fills the path parameter `{guestId}`
       status:
         wire: status
         kind: string
@@ -48,9 +48,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     operations:
       create:
         method: POST
@@ -76,7 +76,7 @@ resources:
     - rule: group.item
       because: '`/guests/{guestId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /guests` scores 12: POST on the collection (10), returns what the read returns (+2)'
+      because: '`POST /guests` scores 12: POST on the collection (10), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /guests/{guestId}` scores 10: GET on the item (10)'
     - rule: delete.item
@@ -90,7 +90,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{guestId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
   garden_pond:
     at: /ponds
     attributes:
@@ -104,11 +104,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{pondId}` of the path is filled from it'
+          because: it fills the path parameter `{pondId}`
       name:
         wire: name
         kind: string
@@ -119,7 +119,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       state:
         wire: state
         kind: string
@@ -130,9 +130,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.volatile
-          because: a change of the object may change it too
+          because: an update of the object may change it
     operations:
       create:
         method: POST
@@ -186,7 +186,7 @@ resources:
     - rule: group.item
       because: '`/ponds/{pondId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /ponds` scores 12: POST on the collection (10), returns what the read returns (+2)'
+      because: '`POST /ponds` scores 12: POST on the collection (10), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /ponds/{pondId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -198,7 +198,7 @@ resources:
     - rule: wait.status
       because: '`state`, which only the API sets, may be `PROVISIONING`'
     - rule: wait.gone
-      because: the deletion answers 202, so it is under way then
+      because: the delete returns 202, so deletion is asynchronous
     - rule: unwrap.none
       because: requests and responses have no envelope
     - rule: identity.path_parameter
@@ -216,11 +216,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.stable_name
-          because: a server sets what is called so once
+          because: servers set properties of this name only once
         - rule: identity.path_parameter
-          because: '`{shedId}` of the path is filled from it'
+          because: it fills the path parameter `{shedId}`
       name:
         wire: name
         kind: string
@@ -231,7 +231,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
       status:
         wire: status
         kind: string
@@ -248,7 +248,7 @@ resources:
         description: The API's default is `active`.
         reasons:
         - rule: presence.server_default
-          because: the document names a default, which the server fills in
+          because: the document specifies a default, which the server fills in
     operations:
       create:
         method: POST
@@ -280,7 +280,7 @@ resources:
     - rule: group.item
       because: '`/sheds/{shedId}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /sheds` scores 12: POST on the collection (10), returns what the read returns (+2); runner-up `PUT /sheds/{shedId}` scores 10: PUT on the item (8), returns what the read returns (+2)'
+      because: '`POST /sheds` scores 12: POST on the collection (10), has the same response as the read (+2); runner-up `PUT /sheds/{shedId}` scores 10: PUT on the item (8), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /sheds/{shedId}` scores 10: GET on the item (10)'
     - rule: update.covers_create
@@ -294,7 +294,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{shedId}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   garden_guest:
     lookup: one
@@ -316,7 +316,7 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
   garden_pond:
     lookup: one
     arguments:
@@ -337,7 +337,7 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
   garden_shed:
     lookup: one
     arguments:
@@ -358,4 +358,4 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource

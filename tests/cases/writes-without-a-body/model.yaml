@@ -19,11 +19,11 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
         - rule: identity.path_parameter
-          because: '`{id}` of the path is filled from it'
+          because: it fills the path parameter `{id}`
       size:
         wire: size
         kind: integer
@@ -34,9 +34,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     operations:
       create:
         method: POST
@@ -73,7 +73,7 @@ resources:
     - rule: group.item
       because: '`/assets/{id}` is one item of a collection'
     - rule: create.post_collection
-      because: '`POST /assets` scores 6: POST without a body on the collection (4), returns what the read returns (+2)'
+      because: '`POST /assets` scores 6: POST without a body on the collection (4), has the same response as the read (+2)'
     - rule: read.get_item
       because: '`GET /assets/{id}` scores 10: GET on the item (10)'
     - rule: delete.item
@@ -87,7 +87,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{id}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   garden_asset:
     lookup: one
@@ -109,7 +109,7 @@ data_sources:
       body: by_method
     reasons:
     - rule: data_source.resource
-      because: it reads what the resource reads
+      because: it uses the read operation of the resource
   garden_labels:
     lookup:
       many: labels
@@ -125,9 +125,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /labels
@@ -137,9 +137,9 @@ data_sources:
       because: the collection can be listed
 skipped:
 - subject: /labels
-  reason: 'only a data source of all of them: no operation makes it'
+  reason: 'only a plural data source: no operation creates it'
   deliberate: true
 - subject: DELETE /labels/{key}
-  reason: no resource needs this DELETE; the mapping can name it as an operation of one
+  reason: no resource uses this DELETE; the mapping can assign it to one
 - subject: PUT /assets/{id}
-  reason: no resource needs this PUT; the mapping can name it as an operation of one
+  reason: no resource uses this PUT; the mapping can assign it to one

@@ -19,9 +19,9 @@ resources:
         equality: exact
         reasons:
         - rule: attribute.path_parameter
-          because: it is part of the path and of no body
+          because: it is a path parameter and appears in no body
         - rule: identity.path_parameter
-          because: '`{bed}` of the path is filled from it'
+          because: it fills the path parameter `{bed}`
       crop:
         wire: crop
         kind: string
@@ -33,9 +33,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: identity.where
-          because: it tells the object from the others of its list
+          because: it identifies the object in its list
       plants:
         wire: plants
         kind: integer
@@ -46,7 +46,7 @@ resources:
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
-          because: requests may have it, and answers show what the server chose otherwise
+          because: it is optional in requests, and responses return the server's value if it is omitted
       side:
         wire: side
         kind: string
@@ -58,9 +58,9 @@ resources:
         equality: exact
         reasons:
         - rule: presence.required
-          because: the request that makes the object requires it
+          because: the create request requires it
         - rule: identity.where
-          because: it tells the object from the others of its list
+          because: it identifies the object in its list
     operations:
       create:
         method: PATCH
@@ -108,9 +108,9 @@ resources:
     schema_version: 0
     reasons:
     - rule: operations.mapping
-      because: the mapping names each of its calls
+      because: the mapping names each of its operations
     - rule: read.list
-      because: no call reads one, and `GET /beds/{bed}` lists all of them
+      because: no operation reads a single object, and `GET /beds/{bed}` lists all of them
     - rule: create.mapping
       because: the mapping names `PATCH /beds/{bed}`
     - rule: update.mapping
@@ -126,18 +126,18 @@ resources:
     - rule: identity.path_parameter
       because: '`bed` fills `{bed}`'
     - rule: wait.none
-      because: neither a status code nor a state calls for a wait
+      because: no status code or status property indicates an asynchronous operation
     - rule: pagination.none
-      because: the list shows no known way to a next page
+      because: the list has no recognized pagination
     - rule: list.resource
-      because: the elements of `GET /beds/{bed}` tell which objects they are
+      because: the elements of `GET /beds/{bed}` contain the ids of their objects
 skipped:
 - subject: /beds/{bed}
-  reason: 'only a data source: no operation makes it'
+  reason: 'only a data source: no operation creates it'
   deliberate: true
 - subject: garden_bed
-  reason: the mapping's `generate` leaves this data source out
+  reason: the mapping's `generate` excludes this data source
   deliberate: true
 - subject: garden_rows
-  reason: the mapping's `generate` leaves this data source out
+  reason: the mapping's `generate` excludes this data source
   deliberate: true

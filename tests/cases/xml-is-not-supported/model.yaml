@@ -36,9 +36,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
       name:
         wire: name
         kind: string
@@ -49,9 +49,9 @@ data_sources:
         equality: exact
         reasons:
         - rule: presence.answer_only
-          because: no request takes it
+          because: no request accepts it
         - rule: plan.never_updated
-          because: nothing changes the object once it is there
+          because: the object is never updated
     read:
       method: GET
       path: /beds/{bedId}
@@ -70,10 +70,10 @@ skipped:
   reason: 'only a data source: `POST /beds` takes `application/xml`, and XML is not supported'
   deliberate: true
 - subject: /ponds/{pondId}
-  reason: 'neither resource nor data source: the answer of its GET is `text/xml`, and XML is not supported'
+  reason: 'neither resource nor data source: its GET returns `text/xml`, and XML is not supported'
 - subject: GET /ponds/{pondId}
-  reason: the answer of its GET is `text/xml`, and XML is not supported
+  reason: its GET returns `text/xml`, and XML is not supported
 - subject: POST /beds
   reason: its body is `application/xml`, and XML is not supported
 - subject: POST /ponds
-  reason: '`pond` cannot be a resource: the answer of its GET is `text/xml`, and XML is not supported'
+  reason: '`pond` cannot be a resource: its GET returns `text/xml`, and XML is not supported'

@@ -3,7 +3,7 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The action as the provider offers it.
+/// The action's declaration.
 pub static ACTION: Action = Action::new(
     "kiosk_drink_stir",
     ARGUMENTS,
@@ -17,7 +17,7 @@ pub static ACTION: Action = Action::new(
     .every(1000)])
 .limit(300);
 
-/// What a practitioner gives.
+/// The arguments.
 static ARGUMENTS: &[Attribute] = &[
     integer("drink_id").required().wire("drinkId").not_sent(),
     string("stand_code")

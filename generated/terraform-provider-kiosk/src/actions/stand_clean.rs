@@ -3,7 +3,7 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The action as the provider offers it.
+/// The action's declaration.
 pub static ACTION: Action = Action::new(
     "kiosk_stand_clean",
     ARGUMENTS,
@@ -15,19 +15,19 @@ pub static ACTION: Action = Action::new(
 .deprecated("The API's document marks it as deprecated.")
 .doc("Cleans a stand, from top to bottom.");
 
-/// What a practitioner gives.
+/// The arguments.
 static ARGUMENTS: &[Attribute] = &[
     object("mop", MOP).optional(),
     boolean("quietly")
         .optional()
         .not_sent()
-        .doc("Without noise."),
+        .doc("Whether to clean quietly."),
     string("stand_code")
         .optional()
         .wire("standCode")
         .not_sent()
         .doc("The stand's short name. Defaults to the provider's `stand_code`."),
-    integer("times").optional().doc("How often."),
+    integer("times").optional().doc("Number of repetitions."),
 ];
 
 static MOP: &[Attribute] = &[integer("width").required().doc("In centimetres.")];

@@ -3,7 +3,7 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The data source as the provider offers it.
+/// The data source's declaration.
 pub static DATA_SOURCE: DataSource = DataSource::many(
     "kiosk_cards",
     "cards",
@@ -12,13 +12,13 @@ pub static DATA_SOURCE: DataSource = DataSource::many(
     get("/cards").pages(&offset_from("startIndex", 1).size("count", 20)),
 );
 
-/// What the API answers.
+/// The attributes that the API returns.
 static ATTRIBUTES: &[Attribute] = &[
     string("id").computed().keeps_prior_value(),
     string("name")
         .computed()
         .keeps_prior_value()
-        .doc("Tells it from the others."),
+        .doc("Name of the entry."),
     integer("points")
         .computed()
         .keeps_prior_value()

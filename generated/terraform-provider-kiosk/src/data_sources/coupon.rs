@@ -3,7 +3,7 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The data source as the provider offers it.
+/// The data source's declaration.
 pub static DATA_SOURCE: DataSource = DataSource::one(
     "kiosk_coupon",
     crate::resources::coupon::ATTRIBUTES,
@@ -11,7 +11,7 @@ pub static DATA_SOURCE: DataSource = DataSource::one(
     get("/coupons/{couponId}"),
 )
 .path_parameters(&[("couponId", "id")])
-.doc("A price off.");
+.doc("A discount coupon.");
 
-/// What a practitioner gives.
+/// The arguments.
 static ARGUMENTS: &[Attribute] = &[string("id").required().not_sent()];

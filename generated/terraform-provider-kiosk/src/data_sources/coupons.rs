@@ -3,7 +3,7 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The data source as the provider offers it.
+/// The data source's declaration.
 pub static DATA_SOURCE: DataSource = DataSource::many(
     "kiosk_coupons",
     "coupons",
@@ -15,12 +15,12 @@ pub static DATA_SOURCE: DataSource = DataSource::many(
 )
 .doc("All coupons, also those that are used up.");
 
-/// What the API answers.
+/// The attributes that the API returns.
 static ATTRIBUTES: &[Attribute] = &[
     string("code")
         .computed()
         .keeps_prior_value()
-        .doc("What the guest shows."),
+        .doc("Code that the guest presents."),
     string("holder")
         .computed()
         .keeps_prior_value()

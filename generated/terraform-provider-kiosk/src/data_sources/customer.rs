@@ -3,7 +3,7 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The data source as the provider offers it.
+/// The data source's declaration.
 pub static DATA_SOURCE: DataSource = DataSource::one(
     "kiosk_customer",
     crate::resources::customer::ATTRIBUTES,
@@ -17,9 +17,9 @@ pub static DATA_SOURCE: DataSource = DataSource::one(
         .pages(&offset("offset").size("limit", 50).total("/total")),
     &["name"],
 ))
-.doc("Somebody who comes often.");
+.doc("A regular customer.");
 
-/// What a practitioner gives.
+/// The arguments.
 static ARGUMENTS: &[Attribute] = &[
     string("id")
         .optional()
@@ -28,5 +28,5 @@ static ARGUMENTS: &[Attribute] = &[
     string("name")
         .optional()
         .not_sent()
-        .doc("As it is called out."),
+        .doc("Name of the customer."),
 ];

@@ -3,7 +3,7 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The data source as the provider offers it.
+/// The data source's declaration.
 pub static DATA_SOURCE: DataSource = DataSource::many(
     "kiosk_customers",
     "customers",
@@ -15,7 +15,7 @@ pub static DATA_SOURCE: DataSource = DataSource::many(
 )
 .doc("All customers.");
 
-/// What the API answers.
+/// The attributes that the API returns.
 static ATTRIBUTES: &[Attribute] = &[
     object("address", ADDRESS)
         .computed()
@@ -24,12 +24,12 @@ static ATTRIBUTES: &[Attribute] = &[
     list("allergies", &STRING)
         .computed()
         .keeps_prior_value()
-        .doc("What must not be in a drink."),
+        .doc("Ingredients to avoid."),
     string("id").computed().keeps_prior_value(),
     string("name")
         .computed()
         .keeps_prior_value()
-        .doc("As it is called out."),
+        .doc("Name of the customer."),
     string("phone")
         .computed()
         .keeps_prior_value()

@@ -3,7 +3,7 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The data source as the provider offers it.
+/// The data source's declaration.
 pub static DATA_SOURCE: DataSource = DataSource::one(
     "kiosk_drink",
     crate::resources::drink::ATTRIBUTES,
@@ -20,17 +20,17 @@ pub static DATA_SOURCE: DataSource = DataSource::one(
 ))
 .doc("Something to drink.");
 
-/// What a practitioner gives.
+/// The arguments.
 static ARGUMENTS: &[Attribute] = &[
     integer("id")
         .optional()
         .not_sent()
         .validate(&[exactly_one_of(&["name"])])
-        .doc("Given by the till."),
+        .doc("Assigned by the till."),
     string("name")
         .optional()
         .not_sent()
-        .doc("What the menu says."),
+        .doc("Name shown on the menu."),
     string("stand_code")
         .optional()
         .wire("standCode")

@@ -3,7 +3,7 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The data source as the provider offers it.
+/// The data source's declaration.
 pub static DATA_SOURCE: DataSource = DataSource::many(
     "kiosk_drinks",
     "drinks",
@@ -17,7 +17,7 @@ pub static DATA_SOURCE: DataSource = DataSource::many(
 .path_parameters(&[("standCode", "stand_code")])
 .from_provider(&[("stand_code", "stand_code")]);
 
-/// What a practitioner gives.
+/// The arguments.
 static ARGUMENTS: &[Attribute] = &[
     string("kind")
         .optional()
@@ -32,7 +32,7 @@ static ARGUMENTS: &[Attribute] = &[
         .doc("The stand's short name. Defaults to the provider's `stand_code`."),
 ];
 
-/// What the API answers.
+/// The attributes that the API returns.
 static ATTRIBUTES: &[Attribute] = &[
     string("colour")
         .computed()
@@ -42,7 +42,7 @@ static ATTRIBUTES: &[Attribute] = &[
     list("garnish", &STRING)
         .computed()
         .keeps_prior_value()
-        .doc("What goes on top."),
+        .doc("Toppings for the drink."),
     boolean("hot")
         .computed()
         .keeps_prior_value()
@@ -50,19 +50,19 @@ static ATTRIBUTES: &[Attribute] = &[
     integer("id")
         .computed()
         .keeps_prior_value()
-        .doc("Given by the till."),
+        .doc("Assigned by the till."),
     string("kind")
         .computed()
         .keeps_prior_value()
-        .doc("What it is made of."),
+        .doc("The type of drink."),
     object("metadata", METADATA)
         .computed()
         .keeps_prior_value()
-        .doc("What the till knows about it."),
+        .doc("Details recorded by the till."),
     string("name")
         .computed()
         .keeps_prior_value()
-        .doc("What the menu says."),
+        .doc("Name shown on the menu."),
     string("note")
         .computed()
         .keeps_prior_value()
@@ -74,7 +74,7 @@ static ATTRIBUTES: &[Attribute] = &[
     object("recipe", RECIPE)
         .computed()
         .keeps_prior_value()
-        .doc("How it is made."),
+        .doc("Preparation instructions."),
     integer("size")
         .computed()
         .keeps_prior_value()
@@ -87,7 +87,7 @@ static ATTRIBUTES: &[Attribute] = &[
         .computed()
         .keeps_prior_value()
         .equality(Equality::Unordered)
-        .doc("Who delivers what."),
+        .doc("Suppliers of the ingredients."),
 ];
 
 static METADATA: &[Attribute] = &[
@@ -117,11 +117,11 @@ static RECIPE_STEPS: &[Attribute] = &[
     string("action")
         .computed()
         .keeps_prior_value()
-        .doc("What to do."),
+        .doc("Action to perform."),
     integer("seconds")
         .computed()
         .keeps_prior_value()
-        .doc("For how long."),
+        .doc("Duration of the step."),
 ];
 
 static SOURCES: &[Attribute] = &[

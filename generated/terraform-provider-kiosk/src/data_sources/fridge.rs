@@ -3,7 +3,7 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The data source as the provider offers it.
+/// The data source's declaration.
 pub static DATA_SOURCE: DataSource = DataSource::one(
     "kiosk_fridge",
     crate::resources::fridge::ATTRIBUTES,
@@ -12,10 +12,7 @@ pub static DATA_SOURCE: DataSource = DataSource::one(
 )
 .path_parameters(&[("fridgeId", "id")])
 .hooks(&crate::resources::fridge::HOOKS)
-.doc(
-    "Keeps cold, and says so on the network. It has a value of every \
-     format.",
-);
+.doc("A networked fridge. It has a property of every format.");
 
-/// What a practitioner gives.
+/// The arguments.
 static ARGUMENTS: &[Attribute] = &[string("id").required().not_sent()];

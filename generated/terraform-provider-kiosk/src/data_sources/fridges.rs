@@ -3,7 +3,7 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The data source as the provider offers it.
+/// The data source's declaration.
 pub static DATA_SOURCE: DataSource = DataSource::many(
     "kiosk_fridges",
     "fridges",
@@ -16,31 +16,31 @@ pub static DATA_SOURCE: DataSource = DataSource::many(
 .hooks(&crate::resources::fridge::HOOKS)
 .doc("All fridges.");
 
-/// What the API answers.
+/// The attributes that the API returns.
 static ATTRIBUTES: &[Attribute] = &[
     string("address")
         .computed()
         .keeps_prior_value()
-        .doc("In the stand's network."),
+        .doc("IP address in the stand's network."),
     string("alarm_from")
         .computed()
         .keeps_prior_value()
         .wire("alarmFrom")
-        .doc("When the alarm goes on."),
+        .doc("Start of the alarm period."),
     string("alarm_to")
         .computed()
         .keeps_prior_value()
         .wire("alarmTo")
-        .doc("When it goes off."),
+        .doc("End of the alarm period."),
     list("allowed", &STRING)
         .computed()
         .keeps_prior_value()
-        .doc("Who may ask it."),
+        .doc("Networks that may connect."),
     string("bought_at")
         .computed()
         .keeps_prior_value()
         .wire("boughtAt")
-        .doc("When it was paid."),
+        .doc("Time of purchase."),
     list("compartments", &object_of(COMPARTMENTS))
         .computed()
         .keeps_prior_value()
@@ -49,28 +49,28 @@ static ATTRIBUTES: &[Attribute] = &[
         .computed()
         .keeps_prior_value()
         .wire("defrostEvery")
-        .doc("How often."),
+        .doc("Number of repetitions."),
     string("deposit")
         .computed()
         .keeps_prior_value()
-        .doc("Paid when it came."),
+        .doc("Deposit paid on delivery."),
     string("gateway")
         .computed()
         .keeps_prior_value()
-        .doc("Where its calls go."),
+        .doc("IPv4 gateway."),
     string("gateway6")
         .computed()
         .keeps_prior_value()
-        .doc("The same for version 6."),
+        .doc("The IPv6 equivalent."),
     string("hostname")
         .computed()
         .keeps_prior_value()
-        .doc("Its name there."),
+        .doc("Host name on the network."),
     string("id").computed().keeps_prior_value(),
     map("labels", &STRING)
         .computed()
         .keeps_prior_value()
-        .doc("What stands on the shelves."),
+        .doc("Contents of the shelves."),
     string("local")
         .computed()
         .keeps_prior_value()
@@ -78,7 +78,7 @@ static ATTRIBUTES: &[Attribute] = &[
     string("local6")
         .computed()
         .keeps_prior_value()
-        .doc("The same for version 6."),
+        .doc("The IPv6 equivalent."),
     string("lock_code")
         .computed()
         .keeps_prior_value()
@@ -91,44 +91,44 @@ static ATTRIBUTES: &[Attribute] = &[
     string("mac")
         .computed()
         .keeps_prior_value()
-        .doc("On the front."),
+        .doc("MAC address on the front."),
     string("manual")
         .computed()
         .keeps_prior_value()
-        .doc("Where to read about it."),
+        .doc("URL of the manual."),
     string("manual_text")
         .computed()
         .keeps_prior_value()
         .wire("manualText")
-        .doc("What to read about it."),
+        .doc("Text of the manual."),
     string("mode")
         .computed()
         .keeps_prior_value()
-        .doc("What it does."),
+        .doc("Operating mode."),
     integer("opened")
         .computed()
         .keeps_prior_value()
-        .doc("How often so far."),
+        .doc("Number of times the door was opened."),
     string("picture")
         .computed()
         .keeps_prior_value()
-        .doc("What the door shows."),
+        .doc("Image shown on the door."),
     integer("pulses")
         .computed()
         .keeps_prior_value()
-        .doc("Of its meter."),
+        .doc("Pulse count of the meter."),
     string("serial")
         .computed()
         .keeps_prior_value()
-        .doc("On the back."),
+        .doc("Serial number on the back."),
     integer("shelves")
         .computed()
         .keeps_prior_value()
-        .doc("How many it has."),
+        .doc("Number of shelves."),
     number("temperature")
         .computed()
         .keeps_prior_value()
-        .doc("What it keeps, in degrees."),
+        .doc("Target temperature, in degrees."),
     number("volume")
         .computed()
         .keeps_prior_value()
@@ -137,24 +137,24 @@ static ATTRIBUTES: &[Attribute] = &[
         .computed()
         .keeps_prior_value()
         .wire("warrantyUntil")
-        .doc("The last day."),
+        .doc("Last day of the warranty."),
     integer("watts")
         .computed()
         .keeps_prior_value()
-        .doc("What it draws."),
+        .doc("Power consumption."),
 ];
 
 static COMPARTMENTS: &[Attribute] = &[
     integer("degrees")
         .computed()
         .keeps_prior_value()
-        .doc("Other than the rest."),
+        .doc("Temperature of this compartment."),
     integer("litres")
         .computed()
         .keeps_prior_value()
-        .doc("Measured there."),
+        .doc("Measured volume."),
     string("name")
         .computed()
         .keeps_prior_value()
-        .doc("Tells it from the others."),
+        .doc("Name of the entry."),
 ];

@@ -3,7 +3,7 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The data source as the provider offers it.
+/// The data source's declaration.
 pub static DATA_SOURCE: DataSource = DataSource::one(
     "kiosk_keg",
     crate::resources::keg::ATTRIBUTES,
@@ -11,7 +11,7 @@ pub static DATA_SOURCE: DataSource = DataSource::one(
     get("/kegs/{kegId}"),
 )
 .path_parameters(&[("kegId", "id")])
-.doc("A keg. It is filled and emptied in its own time.");
+.doc("A keg. Filling and emptying take some time.");
 
-/// What a practitioner gives.
+/// The arguments.
 static ARGUMENTS: &[Attribute] = &[string("id").required().not_sent()];

@@ -3,7 +3,7 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The data source as the provider offers it.
+/// The data source's declaration.
 pub static DATA_SOURCE: DataSource = DataSource::one(
     "kiosk_kettle",
     crate::resources::kettle::ATTRIBUTES,
@@ -13,5 +13,5 @@ pub static DATA_SOURCE: DataSource = DataSource::one(
 .path_parameters(&[("kettleId", "id")])
 .soft_delete(&deleted_once_set("/scrappedAt"));
 
-/// What a practitioner gives.
+/// The arguments.
 static ARGUMENTS: &[Attribute] = &[string("id").required().not_sent()];

@@ -3,7 +3,7 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The data source as the provider offers it.
+/// The data source's declaration.
 pub static DATA_SOURCE: DataSource = DataSource::one(
     "kiosk_menu",
     crate::resources::menu::ATTRIBUTES,
@@ -12,9 +12,9 @@ pub static DATA_SOURCE: DataSource = DataSource::one(
 )
 .path_parameters(&[("standCode", "stand_code")])
 .from_provider(&[("stand_code", "stand_code")])
-.doc("What hangs on the wall.");
+.doc("The menu on the wall.");
 
-/// What a practitioner gives.
+/// The arguments.
 static ARGUMENTS: &[Attribute] = &[string("stand_code")
     .optional()
     .wire("standCode")

@@ -3,7 +3,7 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The data source as the provider offers it.
+/// The data source's declaration.
 pub static DATA_SOURCE: DataSource = DataSource::one(
     "kiosk_notice",
     crate::resources::notice::ATTRIBUTES,
@@ -17,7 +17,7 @@ pub static DATA_SOURCE: DataSource = DataSource::one(
 .path_parameters(&[("noticeId", "notice_id")])
 .doc("Anybody may read it.");
 
-/// What a practitioner gives.
+/// The arguments.
 static ARGUMENTS: &[Attribute] = &[string("notice_id")
     .required()
     .wire("noticeId")

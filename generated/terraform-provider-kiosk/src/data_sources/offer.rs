@@ -3,7 +3,7 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The data source as the provider offers it.
+/// The data source's declaration.
 pub static DATA_SOURCE: DataSource = DataSource::one(
     "kiosk_offer",
     crate::resources::offer::ATTRIBUTES,
@@ -13,18 +13,18 @@ pub static DATA_SOURCE: DataSource = DataSource::one(
         .among(&[("what", "what")]),
 )
 .path_parameters(&[("boardId", "board_id")])
-.doc("Something that is cheap today.");
+.doc("A special offer.");
 
-/// What a practitioner gives.
+/// The arguments.
 static ARGUMENTS: &[Attribute] = &[
     string("board_id")
         .required()
         .wire("boardId")
         .not_sent()
         .not_returned()
-        .doc("Where it hangs."),
+        .doc("Location of the object."),
     string("what")
         .required()
         .not_sent()
-        .doc("Tells it from the others."),
+        .doc("Name of the entry."),
 ];

@@ -3,7 +3,7 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The data source as the provider offers it.
+/// The data source's declaration.
 pub static DATA_SOURCE: DataSource = DataSource::one(
     "kiosk_oven",
     crate::resources::oven::ATTRIBUTES,
@@ -12,5 +12,5 @@ pub static DATA_SOURCE: DataSource = DataSource::one(
 )
 .path_parameters(&[("ovenId", "id")]);
 
-/// What a practitioner gives.
+/// The arguments.
 static ARGUMENTS: &[Attribute] = &[string("id").required().not_sent()];

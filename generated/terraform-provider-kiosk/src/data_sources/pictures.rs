@@ -3,7 +3,7 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The data source as the provider offers it.
+/// The data source's declaration.
 pub static DATA_SOURCE: DataSource = DataSource::many(
     "kiosk_pictures",
     "pictures",
@@ -21,7 +21,7 @@ pub static DATA_SOURCE: DataSource = DataSource::many(
         .pages(&link_header()),
 );
 
-/// What a practitioner gives.
+/// The arguments.
 static ARGUMENTS: &[Attribute] = &[
     list("colours", &STRING)
         .optional()
@@ -41,7 +41,7 @@ static ARGUMENTS: &[Attribute] = &[
         .doc("Any condition."),
 ];
 
-/// What the API answers.
+/// The attributes that the API returns.
 static ATTRIBUTES: &[Attribute] = &[
     string("caption").computed().keeps_prior_value(),
     object("frame", FRAME).computed().keeps_prior_value(),

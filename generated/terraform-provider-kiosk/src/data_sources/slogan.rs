@@ -3,7 +3,7 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The data source as the provider offers it.
+/// The data source's declaration.
 pub static DATA_SOURCE: DataSource = DataSource::one(
     "kiosk_slogan",
     crate::resources::slogan::ATTRIBUTES,
@@ -15,14 +15,14 @@ pub static DATA_SOURCE: DataSource = DataSource::one(
 )
 .path_parameters(&[("boardId", "board_id")]);
 
-/// What a practitioner gives.
+/// The arguments.
 static ARGUMENTS: &[Attribute] = &[
     string("board_id")
         .required()
         .wire("boardId")
         .not_sent()
         .not_returned()
-        .doc("Where it hangs."),
+        .doc("Location of the object."),
     string("language")
         .required()
         .not_sent()

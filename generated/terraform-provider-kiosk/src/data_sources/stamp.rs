@@ -3,7 +3,7 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The data source as the provider offers it.
+/// The data source's declaration.
 pub static DATA_SOURCE: DataSource = DataSource::one(
     "kiosk_stamp",
     crate::resources::stamp::ATTRIBUTES,
@@ -14,7 +14,7 @@ pub static DATA_SOURCE: DataSource = DataSource::one(
 )
 .path_parameters(&[("stampId", "stamp_id")]);
 
-/// What a practitioner gives.
+/// The arguments.
 static ARGUMENTS: &[Attribute] = &[string("stamp_id")
     .required()
     .wire("stampId")

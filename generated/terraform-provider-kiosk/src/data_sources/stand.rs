@@ -3,7 +3,7 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The data source as the provider offers it.
+/// The data source's declaration.
 pub static DATA_SOURCE: DataSource = DataSource::one(
     "kiosk_stand",
     crate::resources::stand::ATTRIBUTES,
@@ -13,7 +13,7 @@ pub static DATA_SOURCE: DataSource = DataSource::one(
 .path_parameters(&[("standCode", "code")])
 .doc("A place that sells drinks.");
 
-/// What a practitioner gives.
+/// The arguments.
 static ARGUMENTS: &[Attribute] = &[string("code")
     .required()
     .not_sent()

@@ -3,7 +3,7 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The data source as the provider offers it.
+/// The data source's declaration.
 pub static DATA_SOURCE: DataSource = DataSource::many(
     "kiosk_stands",
     "stands",
@@ -14,14 +14,14 @@ pub static DATA_SOURCE: DataSource = DataSource::many(
         .pages(&page_number("page", 1)),
 );
 
-/// What a practitioner gives.
+/// The arguments.
 static ARGUMENTS: &[Attribute] = &[string("city")
     .optional()
     .not_sent()
     .not_returned()
     .doc("Only stands in this city.")];
 
-/// What the API answers.
+/// The attributes that the API returns.
 static ATTRIBUTES: &[Attribute] = &[
     object("address", ADDRESS)
         .computed()
@@ -34,7 +34,7 @@ static ATTRIBUTES: &[Attribute] = &[
     string("city")
         .computed()
         .keeps_prior_value()
-        .doc("Where it stands."),
+        .doc("Location of the stand."),
     string("code")
         .computed()
         .keeps_prior_value()
@@ -42,7 +42,7 @@ static ATTRIBUTES: &[Attribute] = &[
     map("counters", &STRING)
         .computed()
         .keeps_prior_value()
-        .doc("What the till counts."),
+        .doc("Counters that the till keeps."),
     string("deposit")
         .computed()
         .keeps_prior_value()
@@ -50,7 +50,7 @@ static ATTRIBUTES: &[Attribute] = &[
     list("extras", &JSON)
         .computed()
         .keeps_prior_value()
-        .doc("Whatever else the till should show."),
+        .doc("Additional content for the till's display."),
     list("floor_plan", &list_of(&NUMBER))
         .computed()
         .keeps_prior_value()
@@ -64,7 +64,7 @@ static ATTRIBUTES: &[Attribute] = &[
         .computed()
         .keeps_prior_value()
         .equality(Equality::JsonText)
-        .doc("What the till says first, as text or however the till knows it."),
+        .doc("The till's greeting, as text or in the till's own format."),
     integer("guests_today")
         .computed()
         .keeps_prior_value()
@@ -73,7 +73,7 @@ static ATTRIBUTES: &[Attribute] = &[
     map("labels", &STRING)
         .computed()
         .keeps_prior_value()
-        .doc("Free labels."),
+        .doc("Custom labels."),
     string("music")
         .computed()
         .keeps_prior_value()
@@ -90,11 +90,11 @@ static ATTRIBUTES: &[Attribute] = &[
         .computed()
         .keeps_prior_value()
         .wire("openingHours")
-        .doc("From when to when, by weekday."),
+        .doc("Opening hours by weekday."),
     object("power", POWER)
         .computed()
         .keeps_prior_value()
-        .doc("Where the current comes from."),
+        .doc("The stand's power supply."),
     map("price_groups", &list_of(&INTEGER))
         .computed()
         .keeps_prior_value()
@@ -103,19 +103,19 @@ static ATTRIBUTES: &[Attribute] = &[
     string("receipt")
         .computed()
         .keeps_prior_value()
-        .doc("The form of the receipt, as a text of JSON."),
+        .doc("Receipt layout, as a JSON string."),
     integer("seats")
         .computed()
         .keeps_prior_value()
-        .doc("How many guests can sit."),
+        .doc("Number of seats."),
     json("settings")
         .computed()
         .keeps_prior_value()
-        .doc("Whatever the till needs."),
+        .doc("Settings for the till."),
     object("shade", SHADE)
         .computed()
         .keeps_prior_value()
-        .doc("What keeps the sun off."),
+        .doc("The stand's sunshade."),
     list("shifts", &map_of(&STRING))
         .computed()
         .keeps_prior_value()
@@ -123,31 +123,31 @@ static ATTRIBUTES: &[Attribute] = &[
     json("sign")
         .computed()
         .keeps_prior_value()
-        .doc("What hangs above the stand."),
+        .doc("The sign above the stand."),
     map("switches", &BOOLEAN)
         .computed()
         .keeps_prior_value()
-        .doc("What is on."),
+        .doc("On or off state of each switch."),
     list("tables", &set_of(&INTEGER))
         .computed()
         .keeps_prior_value()
-        .doc("Seats that stand together."),
+        .doc("Groups of seats."),
     json("theme")
         .computed()
         .keeps_prior_value()
-        .doc("Colours of the screens, as the till wants them."),
+        .doc("Screen colours, in the till's format."),
 ];
 
 static ADDRESS: &[Attribute] = &[
     object("door", ADDRESS_DOOR)
         .computed()
         .keeps_prior_value()
-        .doc("How to get in."),
+        .doc("Access instructions."),
     string("postal_code")
         .computed()
         .keeps_prior_value()
         .wire("postal-code")
-        .doc("As the post office writes it."),
+        .doc("Postal code."),
     string("street")
         .computed()
         .keeps_prior_value()
@@ -163,7 +163,7 @@ static OPENING_HOURS: &[Attribute] = &[
     list("breaks", &object_of(OPENING_HOURS_BREAKS))
         .computed()
         .keeps_prior_value()
-        .doc("When it is closed in between."),
+        .doc("Breaks during opening hours."),
     string("from")
         .computed()
         .keeps_prior_value()
@@ -189,7 +189,7 @@ static POWER: &[Attribute] = &[
     integer("amperes")
         .computed()
         .keeps_prior_value()
-        .doc("Of the fuse."),
+        .doc("Rating of the fuse."),
     number("capacity")
         .computed()
         .keeps_prior_value()
@@ -202,12 +202,12 @@ static SHADE: &[Attribute] = &[
         .computed()
         .inline()
         .keeps_prior_value()
-        .doc("A roof of cloth at the wall."),
+        .doc("A wall-mounted awning."),
     object("parasol", SHADE_PARASOL)
         .computed()
         .inline()
         .keeps_prior_value()
-        .doc("Stands by itself."),
+        .doc("A free-standing sunshade."),
 ];
 
 static SHADE_AWNING: &[Attribute] = &[
@@ -222,6 +222,6 @@ static SHADE_PARASOL: &[Attribute] = &[
     string("colour")
         .computed()
         .keeps_prior_value()
-        .doc("Of the cloth."),
+        .doc("Colour of the fabric."),
     string("kind").constant(&text("parasol")),
 ];

@@ -3,7 +3,7 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The data source as the provider offers it.
+/// The data source's declaration.
 pub static DATA_SOURCE: DataSource = DataSource::one(
     "kiosk_supplier",
     crate::resources::supplier::ATTRIBUTES,
@@ -11,12 +11,12 @@ pub static DATA_SOURCE: DataSource = DataSource::one(
     get("/suppliers/{supplierId}"),
 )
 .path_parameters(&[("supplierId", "supplier_id")])
-.doc("Who delivers.");
+.doc("A supplier of ingredients.");
 
-/// What a practitioner gives.
+/// The arguments.
 static ARGUMENTS: &[Attribute] = &[string("supplier_id")
     .required()
     .wire("supplierId")
     .not_sent()
     .not_returned()
-    .doc("Chosen by whoever adds the supplier.")];
+    .doc("Chosen by the client.")];

@@ -3,7 +3,7 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The data source as the provider offers it.
+/// The data source's declaration.
 pub static DATA_SOURCE: DataSource = DataSource::one(
     "kiosk_ticket",
     crate::resources::ticket::ATTRIBUTES,
@@ -13,8 +13,8 @@ pub static DATA_SOURCE: DataSource = DataSource::one(
 .path_parameters(&[("ticketId", "id")])
 .doc("A place in the queue.");
 
-/// What a practitioner gives.
+/// The arguments.
 static ARGUMENTS: &[Attribute] = &[string("id")
     .required()
     .not_sent()
-    .doc("Given by the machine.")];
+    .doc("Assigned by the machine.")];

@@ -3,7 +3,7 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The data source as the provider offers it.
+/// The data source's declaration.
 pub static DATA_SOURCE: DataSource = DataSource::many(
     "kiosk_tickets",
     "tickets",
@@ -15,22 +15,22 @@ pub static DATA_SOURCE: DataSource = DataSource::many(
 )
 .doc("All tickets.");
 
-/// What the API answers.
+/// The attributes that the API returns.
 static ATTRIBUTES: &[Attribute] = &[
     string("guest")
         .computed()
         .keeps_prior_value()
-        .doc("Whom to call."),
+        .doc("Name of the guest."),
     string("id")
         .computed()
         .keeps_prior_value()
-        .doc("Given by the machine."),
+        .doc("Assigned by the machine."),
     integer("number")
         .computed()
         .keeps_prior_value()
-        .doc("What the screen shows."),
+        .doc("Value shown on the screen."),
     integer("table")
         .computed()
         .keeps_prior_value()
-        .doc("Where to bring it."),
+        .doc("Table to serve."),
 ];

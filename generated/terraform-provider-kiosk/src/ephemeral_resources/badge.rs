@@ -3,13 +3,13 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The ephemeral resource as the provider offers it.
+/// The ephemeral resource's declaration.
 pub static EPHEMERAL: Ephemeral =
     Ephemeral::new("kiosk_badge", ATTRIBUTES, post("/badges").body(Body::None))
         .expires(expires_in("expires_in"))
         .deprecated("The API's document marks it as deprecated.");
 
-/// What a practitioner gives and gets.
+/// The arguments and computed attributes.
 static ATTRIBUTES: &[Attribute] = &[
     string("code").computed(),
     integer("expires_in").computed().doc("In seconds."),

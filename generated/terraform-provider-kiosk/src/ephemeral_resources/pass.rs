@@ -3,7 +3,7 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The ephemeral resource as the provider offers it.
+/// The ephemeral resource's declaration.
 pub static EPHEMERAL: Ephemeral = Ephemeral::new("kiosk_pass", ATTRIBUTES, post("/passes"))
     .renew(post("/passes/{passId}/renew").body(Body::Only(&["token"])))
     .close(delete("/passes/{passId}"))
@@ -11,13 +11,13 @@ pub static EPHEMERAL: Ephemeral = Ephemeral::new("kiosk_pass", ATTRIBUTES, post(
     .expires(expires_at("expires_at"))
     .doc("A pass for the store room, for a while.");
 
-/// What a practitioner gives and gets.
+/// The arguments and computed attributes.
 static ATTRIBUTES: &[Attribute] = &[
     list("doors", &object_of(DOORS))
         .computed()
-        .doc("What it opens."),
+        .doc("Doors that the pass opens."),
     string("expires_at").computed().wire("expiresAt"),
-    string("holder").required().doc("Who carries it."),
+    string("holder").required().doc("Holder of the pass."),
     string("id").computed(),
     string("pin")
         .optional()

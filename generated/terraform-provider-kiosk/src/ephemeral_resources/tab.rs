@@ -3,7 +3,7 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The ephemeral resource as the provider offers it.
+/// The ephemeral resource's declaration.
 pub static EPHEMERAL: Ephemeral = Ephemeral::new(
     "kiosk_tab",
     ATTRIBUTES,
@@ -12,7 +12,7 @@ pub static EPHEMERAL: Ephemeral = Ephemeral::new(
 .path_parameters(&[("standCode", "stand_code")])
 .from_provider(&[("stand_code", "stand_code")]);
 
-/// What a practitioner gives and gets.
+/// The arguments and computed attributes.
 static ATTRIBUTES: &[Attribute] = &[
     string("number").computed(),
     string("stand_code")

@@ -3,13 +3,13 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The resource as the provider offers it.
+/// The resource's declaration.
 pub static RESOURCE: Resource = Resource::new("kiosk_card", ATTRIBUTES, &BINDING);
 
-/// What a practitioner writes.
+/// The resource's schema.
 pub static ATTRIBUTES: &[Attribute] = &[
     string("id").computed().keeps_prior_value(),
-    string("name").required().doc("Tells it from the others."),
+    string("name").required().doc("Name of the entry."),
     integer("points").optional().doc("Collected so far."),
 ];
 

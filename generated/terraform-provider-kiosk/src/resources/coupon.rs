@@ -3,17 +3,17 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The resource as the provider offers it.
+/// The resource's declaration.
 pub static RESOURCE: Resource = Resource::new("kiosk_coupon", ATTRIBUTES, &BINDING)
     .deprecated("The API's document marks it as deprecated.")
-    .doc("A price off.");
+    .doc("A discount coupon.");
 
-/// What a practitioner writes.
+/// The resource's schema.
 pub static ATTRIBUTES: &[Attribute] = &[
     string("code")
         .computed()
         .changes_on_update()
-        .doc("What the guest shows."),
+        .doc("Code that the guest presents."),
     string("holder")
         .optional()
         .computed()

@@ -3,11 +3,11 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The resource as the provider offers it.
+/// The resource's declaration.
 pub static RESOURCE: Resource =
-    Resource::new("kiosk_customer", ATTRIBUTES, &BINDING).doc("Somebody who comes often.");
+    Resource::new("kiosk_customer", ATTRIBUTES, &BINDING).doc("A regular customer.");
 
-/// What a practitioner writes.
+/// The resource's schema.
 pub static ATTRIBUTES: &[Attribute] = &[
     object("address", ADDRESS)
         .optional()
@@ -18,9 +18,9 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .optional()
         .computed()
         .keeps_prior_value()
-        .doc("What must not be in a drink."),
+        .doc("Ingredients to avoid."),
     string("id").computed().keeps_prior_value(),
-    string("name").required().doc("As it is called out."),
+    string("name").required().doc("Name of the customer."),
     string("phone").optional().doc("For table calls."),
 ];
 

@@ -3,11 +3,11 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The resource as the provider offers it.
+/// The resource's declaration.
 pub static RESOURCE: Resource =
     Resource::new("kiosk_drink", ATTRIBUTES, &BINDING).doc("Something to drink.");
 
-/// What a practitioner writes.
+/// The resource's schema.
 pub static ATTRIBUTES: &[Attribute] = &[
     string("colour")
         .optional()
@@ -23,7 +23,7 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .keeps_prior_value()
         .equality(Equality::Unordered)
         .validate(&[size_at_least(1), size_at_most(4)])
-        .doc("What goes on top."),
+        .doc("Toppings for the drink."),
     boolean("hot")
         .optional()
         .computed()
@@ -33,21 +33,21 @@ pub static ATTRIBUTES: &[Attribute] = &[
     integer("id")
         .computed()
         .keeps_prior_value()
-        .doc("Given by the till."),
+        .doc("Assigned by the till."),
     string("kind")
         .required()
         .forces_replacement()
         .sent_on_create()
         .validate(&[one_of(&["tea", "coffee", "off", "other"])])
-        .doc("What it is made of."),
+        .doc("The type of drink."),
     object("metadata", METADATA)
         .computed()
         .keeps_prior_value()
-        .doc("What the till knows about it."),
+        .doc("Details recorded by the till."),
     string("name")
         .required()
         .validate(&[length_at_most(40)])
-        .doc("What the menu says."),
+        .doc("Name shown on the menu."),
     string("note")
         .optional()
         .computed()
@@ -59,7 +59,7 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .forces_replacement()
         .not_sent()
         .not_returned()
-        .doc("Who hears of the new drink."),
+        .doc("Recipients to notify of the new drink."),
     string("pin")
         .optional()
         .sent_on_create()
@@ -86,7 +86,9 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .validate(&[at_least("0"), multiple_of("0.05")])
         .default(&number_value("2.5"))
         .doc("In the stand's currency."),
-    object("recipe", RECIPE).required().doc("How it is made."),
+    object("recipe", RECIPE)
+        .required()
+        .doc("Preparation instructions."),
     integer("size")
         .optional()
         .computed()
@@ -108,7 +110,7 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .keeps_prior_value()
         .equality(Equality::Unordered)
         .validate(&[unique()])
-        .doc("Who delivers what."),
+        .doc("Suppliers of the ingredients."),
     string("stand_code")
         .optional()
         .computed()
@@ -147,13 +149,13 @@ static RECIPE: &[Attribute] = &[
 ];
 
 static RECIPE_STEPS: &[Attribute] = &[
-    string("action").required().doc("What to do."),
+    string("action").required().doc("Action to perform."),
     integer("seconds")
         .optional()
         .computed()
         .keeps_prior_value()
         .validate(&[at_least("1")])
-        .doc("For how long."),
+        .doc("Duration of the step."),
 ];
 
 static SOURCES: &[Attribute] = &[

@@ -3,40 +3,37 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The resource as the provider offers it.
+/// The resource's declaration.
 pub static RESOURCE: Resource = Resource::new("kiosk_fridge", ATTRIBUTES, &BINDING)
     .hooks(&HOOKS)
-    .doc(
-        "Keeps cold, and says so on the network. It has a value of every \
-         format.",
-    );
+    .doc("A networked fridge. It has a property of every format.");
 
-/// What a practitioner writes.
+/// The resource's schema.
 pub static ATTRIBUTES: &[Attribute] = &[
     string("address")
         .optional()
         .equality(Equality::Form(Form::Ip))
         .validate(&[form(Form::Ip)])
-        .doc("In the stand's network."),
+        .doc("IP address in the stand's network."),
     string("alarm_from")
         .optional()
         .wire("alarmFrom")
         .validate(&[requires(&["alarm_to"])])
-        .doc("When the alarm goes on."),
+        .doc("Start of the alarm period."),
     string("alarm_to")
         .optional()
         .wire("alarmTo")
-        .doc("When it goes off."),
+        .doc("End of the alarm period."),
     list("allowed", &STRING)
         .optional()
         .equality(Equality::Form(Form::Cidr))
         .validate(&[form(Form::Cidr)])
-        .doc("Who may ask it."),
+        .doc("Networks that may connect."),
     string("bought_at")
         .optional()
         .wire("boughtAt")
         .equality(Equality::Form(Form::Timestamp))
-        .doc("When it was paid."),
+        .doc("Time of purchase."),
     list("compartments", &object_of(COMPARTMENTS))
         .optional()
         .equality(Equality::MatchedBy("name"))
@@ -45,30 +42,30 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .optional()
         .wire("defrostEvery")
         .equality(Equality::Form(Form::Duration))
-        .doc("How often."),
+        .doc("Number of repetitions."),
     string("deposit")
         .optional()
         .equality(Equality::Form(Form::Decimal))
-        .doc("Paid when it came."),
+        .doc("Deposit paid on delivery."),
     string("gateway")
         .optional()
         .equality(Equality::Form(Form::Ipv4))
         .validate(&[form(Form::Ipv4), at_least_one_of(&["gateway6"])])
-        .doc("Where its calls go."),
+        .doc("IPv4 gateway."),
     string("gateway6")
         .optional()
         .equality(Equality::Form(Form::Ipv6))
         .validate(&[form(Form::Ipv6)])
-        .doc("The same for version 6."),
+        .doc("The IPv6 equivalent."),
     string("hostname")
         .optional()
         .equality(Equality::CaseInsensitive)
-        .doc("Its name there."),
+        .doc("Host name on the network."),
     string("id").computed().keeps_prior_value(),
     map("labels", &STRING)
         .optional()
         .validate(&[size_at_most(3), keys(&pattern("^[a-z]+$"))])
-        .doc("What stands on the shelves."),
+        .doc("Contents of the shelves."),
     string("local")
         .optional()
         .equality(Equality::Form(Form::Ipv4Cidr))
@@ -78,7 +75,7 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .optional()
         .equality(Equality::Form(Form::Ipv6Cidr))
         .validate(&[form(Form::Ipv6Cidr)])
-        .doc("The same for version 6."),
+        .doc("The IPv6 equivalent."),
     string("lock_code")
         .optional()
         .wire("lockCode")
@@ -91,49 +88,49 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .optional()
         .equality(Equality::Form(Form::MacAddress))
         .validate(&[form(Form::MacAddress)])
-        .doc("On the front."),
+        .doc("MAC address on the front."),
     string("manual")
         .optional()
         .equality(Equality::Form(Form::Url))
         .validate(&[conflicts_with(&["manual_text"])])
-        .doc("Where to read about it."),
+        .doc("URL of the manual."),
     string("manual_text")
         .optional()
         .wire("manualText")
-        .doc("What to read about it."),
+        .doc("Text of the manual."),
     string("mode")
         .optional()
         .computed()
         .keeps_prior_value()
         .validate(&[length_at_least(1)])
         .default(&text("cold"))
-        .doc("What it does."),
+        .doc("Operating mode."),
     integer("opened")
         .optional()
         .validate(&[form(Form::Int64)])
-        .doc("How often so far."),
+        .doc("Number of times the door was opened."),
     string("picture")
         .optional()
         .equality(Equality::Form(Form::Base64))
-        .doc("What the door shows."),
+        .doc("Image shown on the door."),
     integer("pulses")
         .optional()
         .validate(&[form(Form::Uint64)])
-        .doc("Of its meter."),
+        .doc("Pulse count of the meter."),
     string("serial")
         .required()
         .equality(Equality::Form(Form::Uuid))
         .validate(&[form(Form::Uuid)])
-        .doc("On the back."),
+        .doc("Serial number on the back."),
     integer("shelves")
         .required()
         .validate(&[form(Form::Int32)])
-        .doc("How many it has."),
+        .doc("Number of shelves."),
     number("temperature")
         .optional()
         .equality(Equality::Form(Form::Float32))
         .validate(&[greater_than("-30"), less_than("12.5")])
-        .doc("What it keeps, in degrees."),
+        .doc("Target temperature, in degrees."),
     number("volume")
         .optional()
         .equality(Equality::Form(Form::Float64))
@@ -142,20 +139,22 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .optional()
         .wire("warrantyUntil")
         .equality(Equality::Form(Form::Date))
-        .doc("The last day."),
+        .doc("Last day of the warranty."),
     integer("watts")
         .optional()
         .validate(&[form(Form::Uint32)])
-        .doc("What it draws."),
+        .doc("Power consumption."),
 ];
 
 static COMPARTMENTS: &[Attribute] = &[
-    integer("degrees").optional().doc("Other than the rest."),
+    integer("degrees")
+        .optional()
+        .doc("Temperature of this compartment."),
     integer("litres")
         .computed()
         .changes_on_update()
-        .doc("Measured there."),
-    string("name").required().doc("Tells it from the others."),
+        .doc("Measured volume."),
+    string("name").required().doc("Name of the entry."),
 ];
 
 /// How the resource maps onto the API.
@@ -173,7 +172,7 @@ static BINDING: Binding = Binding::new()
     .import_id("{id}")
     .owns_listed(&["labels"]);
 
-/// Where code of the provider's author steps in.
+/// The hand-written hooks of this resource.
 #[rustfmt::skip]
 pub static HOOKS: Hooks = hooks()
     .before_list(crate::hooks::fridge::before_list); // Define it in src/hooks/fridge.rs.

@@ -3,17 +3,17 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The resource as the provider offers it.
+/// The resource's declaration.
 pub static RESOURCE: Resource = Resource::new("kiosk_keg", ATTRIBUTES, &BINDING)
-    .doc("A keg. It is filled and emptied in its own time.");
+    .doc("A keg. Filling and emptying take some time.");
 
-/// What a practitioner writes.
+/// The resource's schema.
 pub static ATTRIBUTES: &[Attribute] = &[
-    string("drink").required().doc("What is in it."),
+    string("drink").required().doc("Drink in the keg."),
     string("fault")
         .computed()
         .changes_on_update()
-        .doc("Why it has burst."),
+        .doc("Reason the keg burst."),
     string("id").computed().keeps_prior_value(),
     integer("litres")
         .optional()

@@ -3,10 +3,10 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The resource as the provider offers it.
+/// The resource's declaration.
 pub static RESOURCE: Resource = Resource::new("kiosk_kettle", ATTRIBUTES, &BINDING);
 
-/// What a practitioner writes.
+/// The resource's schema.
 pub static ATTRIBUTES: &[Attribute] = &[
     boolean("deletion_protection")
         .optional()
@@ -20,21 +20,19 @@ pub static ATTRIBUTES: &[Attribute] = &[
              not sent to the API.",
         ),
     string("id").computed().keeps_prior_value(),
-    number("litres").optional().doc("How much it holds."),
+    number("litres").optional().doc("Capacity of the kettle."),
     string("maker_id")
         .optional()
         .read_and_sent_at(&["/maker/id", "/makerId"])
-        .doc("Who has made it."),
-    string("name").required().doc("What is written on it."),
+        .doc("The manufacturer."),
+    string("name").required().doc("Display text."),
     string("plug").optional().doc("The type of its plug."),
     string("scrapped_at")
         .computed()
         .changes_on_update()
         .wire("scrappedAt")
-        .doc("When it was thrown away."),
-    integer("watts")
-        .optional()
-        .doc("What its cord is made for."),
+        .doc("When it was scrapped."),
+    integer("watts").optional().doc("Power rating of the cord."),
 ];
 
 /// How the resource maps onto the API.

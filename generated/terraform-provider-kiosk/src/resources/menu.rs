@@ -3,11 +3,11 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The resource as the provider offers it.
+/// The resource's declaration.
 pub static RESOURCE: Resource =
-    Resource::new("kiosk_menu", ATTRIBUTES, &BINDING).doc("What hangs on the wall.");
+    Resource::new("kiosk_menu", ATTRIBUTES, &BINDING).doc("The menu on the wall.");
 
-/// What a practitioner writes.
+/// The resource's schema.
 pub static ATTRIBUTES: &[Attribute] = &[
     integer("columns")
         .optional()

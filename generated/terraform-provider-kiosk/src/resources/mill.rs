@@ -3,17 +3,15 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The resource as the provider offers it.
+/// The resource's declaration.
 pub static RESOURCE: Resource = Resource::new("kiosk_mill", ATTRIBUTES, &BINDING).hooks(&HOOKS);
 
-/// What a practitioner writes.
+/// The resource's schema.
 pub static ATTRIBUTES: &[Attribute] = &[
-    string("beans").required().doc("What it grinds."),
+    string("beans").required().doc("Type of beans."),
     integer("grade").optional().doc("From 1 to 9."),
     string("id").computed().keeps_prior_value(),
-    list("spares", &STRING)
-        .optional()
-        .doc("What lies beside it."),
+    list("spares", &STRING).optional().doc("Spare parts."),
 ];
 
 /// How the resource maps onto the API.
@@ -38,7 +36,7 @@ static BINDING: Binding = Binding::new()
     ])
     .import_id("{id}");
 
-/// Where code of the provider's author steps in.
+/// The hand-written hooks of this resource.
 #[rustfmt::skip]
 pub static HOOKS: Hooks = hooks()
     .after_delete(crate::hooks::mill::after_delete) // Define it in src/hooks/mill.rs.

@@ -3,13 +3,13 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The resource as the provider offers it.
+/// The resource's declaration.
 pub static RESOURCE: Resource =
     Resource::new("kiosk_notice", ATTRIBUTES, &BINDING).doc("Anybody may read it.");
 
-/// What a practitioner writes.
+/// The resource's schema.
 pub static ATTRIBUTES: &[Attribute] = &[
-    string("content").required().doc("What the notice says."),
+    string("content").required().doc("Text of the notice."),
     string("notice_id")
         .required()
         .forces_replacement()

@@ -3,11 +3,11 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The resource as the provider offers it.
+/// The resource's declaration.
 pub static RESOURCE: Resource =
-    Resource::new("kiosk_offer", ATTRIBUTES, &BINDING).doc("Something that is cheap today.");
+    Resource::new("kiosk_offer", ATTRIBUTES, &BINDING).doc("A special offer.");
 
-/// What a practitioner writes.
+/// The resource's schema.
 pub static ATTRIBUTES: &[Attribute] = &[
     string("board_id")
         .required()
@@ -15,12 +15,12 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .wire("boardId")
         .not_sent()
         .not_returned()
-        .doc("Where it hangs."),
-    integer("percent").optional().doc("How much less it costs."),
+        .doc("Location of the object."),
+    integer("percent").optional().doc("Size of the discount."),
     string("what")
         .required()
         .forces_replacement()
-        .doc("Tells it from the others."),
+        .doc("Name of the entry."),
 ];
 
 /// How the resource maps onto the API.

@@ -3,29 +3,31 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The resource as the provider offers it.
+/// The resource's declaration.
 pub static RESOURCE: Resource = Resource::new("kiosk_oven", ATTRIBUTES, &BINDING);
 
-/// What a practitioner writes.
+/// The resource's schema.
 pub static ATTRIBUTES: &[Attribute] = &[
     integer("degrees")
         .optional()
         .not_sent()
         .not_returned()
-        .doc("So hot it is kept."),
-    object("door", DOOR).optional().doc("In front of it."),
+        .doc("Target temperature."),
+    object("door", DOOR).optional().doc("The oven's door."),
     string("id").computed().keeps_prior_value(),
     string("kind").constant(&text("oven")).doc("Always `oven`."),
     string("label")
         .optional()
         .clear(Clear::Empty)
-        .doc("What is written on it."),
-    string("model").required().doc("As its maker calls it."),
+        .doc("Display text."),
+    string("model")
+        .required()
+        .doc("The manufacturer's model name."),
     string("note")
         .optional()
         .clear(Clear::Null)
         .doc("For the staff."),
-    string("serial").required().doc("As stamped on it."),
+    string("serial").required().doc("Serial number."),
     integer("timer")
         .optional()
         .not_returned()
@@ -34,10 +36,10 @@ pub static ATTRIBUTES: &[Attribute] = &[
 ];
 
 static DOOR: &[Attribute] = &[
-    string("colour").optional().doc("Of its frame."),
+    string("colour").optional().doc("Colour of the frame."),
     boolean("glass")
         .optional()
-        .doc("Whether one sees through it."),
+        .doc("Whether the door is made of glass."),
 ];
 
 /// How the resource maps onto the API.

@@ -3,13 +3,13 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The resource as the provider offers it.
+/// The resource's declaration.
 pub static RESOURCE: Resource =
     Resource::new("kiosk_picture", ATTRIBUTES, &BINDING).doc("A picture on the wall.");
 
-/// What a practitioner writes.
+/// The resource's schema.
 pub static ATTRIBUTES: &[Attribute] = &[
-    string("caption").required().doc("What hangs below it."),
+    string("caption").required().doc("Caption of the picture."),
     object("credit", CREDIT)
         .optional()
         .forces_replacement()
@@ -21,7 +21,7 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .keeps_prior_value()
         .forces_replacement()
         .sent_on_create()
-        .doc("What hangs around it."),
+        .doc("Frame of the picture."),
     string("id").computed().keeps_prior_value(),
     string("image")
         .optional()
@@ -34,7 +34,7 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .forces_replacement()
         .sent_on_create()
         .not_returned()
-        .doc("What it shows."),
+        .doc("Subjects of the picture."),
 ];
 
 static CREDIT: &[Attribute] = &[string("painter")
@@ -43,7 +43,7 @@ static CREDIT: &[Attribute] = &[string("painter")
     .sent_on_create()
     .not_returned()
     .clear(Clear::AlwaysNull)
-    .doc("Null where nobody knows.")];
+    .doc("Name of the painter, or null if unknown.")];
 
 static FRAME: &[Attribute] = &[
     string("colour")

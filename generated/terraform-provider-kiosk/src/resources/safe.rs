@@ -3,7 +3,7 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The resource as the provider offers it.
+/// The resource's declaration.
 pub static RESOURCE: Resource = Resource::new("kiosk_safe", ATTRIBUTES, &BINDING)
     .schema_version(2)
     .upgrades(&[
@@ -31,13 +31,13 @@ pub static RESOURCE: Resource = Resource::new("kiosk_safe", ATTRIBUTES, &BINDING
     ])
     .moved_from(&["kiosk_strongbox"]);
 
-/// What a practitioner writes.
+/// The resource's schema.
 pub static ATTRIBUTES: &[Attribute] = &[
     string("id").computed().keeps_prior_value(),
     string("label")
         .required()
         .sent_on_create()
-        .doc("What it is called."),
+        .doc("Display name."),
 ];
 
 /// How the resource maps onto the API.

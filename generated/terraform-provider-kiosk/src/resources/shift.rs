@@ -3,14 +3,14 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The resource as the provider offers it.
+/// The resource's declaration.
 pub static RESOURCE: Resource = Resource::new("kiosk_shift", ATTRIBUTES, &BINDING);
 
-/// What a practitioner writes.
+/// The resource's schema.
 pub static ATTRIBUTES: &[Attribute] = &[
-    integer("hours").optional().doc("How long."),
+    integer("hours").optional().doc("Length of the shift."),
     string("id").computed().keeps_prior_value(),
-    string("worker").required().doc("Who works."),
+    string("worker").required().doc("Name of the worker."),
 ];
 
 /// How the resource maps onto the API.

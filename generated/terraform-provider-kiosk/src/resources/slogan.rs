@@ -3,10 +3,10 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The resource as the provider offers it.
+/// The resource's declaration.
 pub static RESOURCE: Resource = Resource::new("kiosk_slogan", ATTRIBUTES, &BINDING);
 
-/// What a practitioner writes.
+/// The resource's schema.
 pub static ATTRIBUTES: &[Attribute] = &[
     string("board_id")
         .required()
@@ -14,13 +14,13 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .wire("boardId")
         .not_sent()
         .not_returned()
-        .doc("Where it hangs."),
+        .doc("Location of the object."),
     string("language")
         .required()
         .forces_replacement()
         .not_sent()
         .doc("The key of the entry."),
-    string("value").required().doc("What it says."),
+    string("value").required().doc("Slogan text."),
 ];
 
 /// How the resource maps onto the API.

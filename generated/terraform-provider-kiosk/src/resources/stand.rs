@@ -3,11 +3,11 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The resource as the provider offers it.
+/// The resource's declaration.
 pub static RESOURCE: Resource =
     Resource::new("kiosk_stand", ATTRIBUTES, &BINDING).doc("A place that sells drinks.");
 
-/// What a practitioner writes.
+/// The resource's schema.
 pub static ATTRIBUTES: &[Attribute] = &[
     object("address", crate::objects::address::ATTRIBUTES)
         .optional()
@@ -23,7 +23,7 @@ pub static ATTRIBUTES: &[Attribute] = &[
     string("city")
         .required()
         .equality(Equality::CaseInsensitive)
-        .doc("Where it stands."),
+        .doc("Location of the stand."),
     string("code")
         .required()
         .forces_replacement()
@@ -37,7 +37,7 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .optional()
         .computed()
         .keeps_prior_value()
-        .doc("What the till counts."),
+        .doc("Counters that the till keeps."),
     scalar("deposit", NUMBER_OR_BOOLEAN)
         .optional()
         .computed()
@@ -48,7 +48,7 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .computed()
         .keeps_prior_value()
         .validate(&[unique()])
-        .doc("Whatever else the till should show."),
+        .doc("Additional content for the till's display."),
     list("floor_plan", &list_of(&NUMBER))
         .optional()
         .computed()
@@ -65,7 +65,7 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .computed()
         .keeps_prior_value()
         .equality(Equality::JsonText)
-        .doc("What the till says first, as text or however the till knows it."),
+        .doc("The till's greeting, as text or in the till's own format."),
     integer("guests_today")
         .computed()
         .changes_on_update()
@@ -75,7 +75,7 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .optional()
         .computed()
         .keeps_prior_value()
-        .doc("Free labels."),
+        .doc("Custom labels."),
     scalar("music", TEXT_OR_BOOLEAN)
         .optional()
         .computed()
@@ -96,12 +96,12 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .computed()
         .keeps_prior_value()
         .wire("openingHours")
-        .doc("From when to when, by weekday."),
+        .doc("Opening hours by weekday."),
     object("power", POWER)
         .optional()
         .computed()
         .keeps_prior_value()
-        .doc("Where the current comes from."),
+        .doc("The stand's power supply."),
     map("price_groups", &list_of(&INTEGER))
         .optional()
         .computed()
@@ -113,24 +113,24 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .computed()
         .keeps_prior_value()
         .equality(Equality::Json)
-        .doc("The form of the receipt, as a text of JSON."),
+        .doc("Receipt layout, as a JSON string."),
     integer("seats")
         .optional()
         .computed()
         .keeps_prior_value()
         .validate(&[at_least("0"), at_most("400")])
-        .doc("How many guests can sit. The API's default is `0`."),
+        .doc("Number of seats. The API's default is `0`."),
     json("settings")
         .optional()
         .computed()
         .keeps_prior_value()
         .equality(Equality::Subset)
-        .doc("Whatever the till needs."),
+        .doc("Settings for the till."),
     object("shade", SHADE)
         .optional()
         .computed()
         .keeps_prior_value()
-        .doc("What keeps the sun off."),
+        .doc("The stand's sunshade."),
     list("shifts", &map_of(&STRING))
         .optional()
         .computed()
@@ -140,22 +140,22 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .optional()
         .computed()
         .keeps_prior_value()
-        .doc("What hangs above the stand."),
+        .doc("The sign above the stand."),
     map("switches", &BOOLEAN)
         .optional()
         .computed()
         .keeps_prior_value()
-        .doc("What is on."),
+        .doc("On or off state of each switch."),
     list("tables", &set_of(&INTEGER))
         .optional()
         .computed()
         .keeps_prior_value()
-        .doc("Seats that stand together."),
+        .doc("Groups of seats."),
     dynamic("theme")
         .optional()
         .computed()
         .keeps_prior_value()
-        .doc("Colours of the screens, as the till wants them."),
+        .doc("Screen colours, in the till's format."),
 ];
 
 static OPENING_HOURS: &[Attribute] = &[
@@ -163,7 +163,7 @@ static OPENING_HOURS: &[Attribute] = &[
         .optional()
         .computed()
         .keeps_prior_value()
-        .doc("When it is closed in between."),
+        .doc("Breaks during opening hours."),
     string("from").required().doc("Opening time."),
     string("to").required().doc("Closing time."),
 ];
@@ -187,7 +187,7 @@ static POWER: &[Attribute] = &[
             only_with("source", &["mains"]),
             needed_with("source", &["mains"]),
         ])
-        .doc("Of the fuse."),
+        .doc("Rating of the fuse."),
     number("capacity")
         .optional()
         .computed()
@@ -203,11 +203,11 @@ static SHADE: &[Attribute] = &[
     object("awning", SHADE_AWNING)
         .optional()
         .inline()
-        .doc("A roof of cloth at the wall."),
+        .doc("A wall-mounted awning."),
     object("parasol", SHADE_PARASOL)
         .optional()
         .inline()
-        .doc("Stands by itself."),
+        .doc("A free-standing sunshade."),
 ];
 
 static SHADE_AWNING: &[Attribute] = &[
@@ -223,7 +223,7 @@ static SHADE_PARASOL: &[Attribute] = &[
         .optional()
         .computed()
         .keeps_prior_value()
-        .doc("Of the cloth."),
+        .doc("Colour of the fabric."),
     string("kind").constant(&text("parasol")),
 ];
 
@@ -231,7 +231,7 @@ static SIGN: &[Attribute] = &[
     object("sign", SIGN_SIGN)
         .optional()
         .inline()
-        .doc("One that is more than a text."),
+        .doc("A sign with more than plain text."),
     string("text")
         .optional()
         .whole()
@@ -239,12 +239,12 @@ static SIGN: &[Attribute] = &[
 ];
 
 static SIGN_SIGN: &[Attribute] = &[
-    string("image").required().doc("The address of the image."),
+    string("image").required().doc("URL of the image."),
     boolean("lit")
         .optional()
         .computed()
         .keeps_prior_value()
-        .doc("Whether it shines."),
+        .doc("Whether the sign is lit."),
 ];
 
 /// How the resource maps onto the API.

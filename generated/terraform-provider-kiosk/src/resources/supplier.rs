@@ -3,11 +3,11 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The resource as the provider offers it.
+/// The resource's declaration.
 pub static RESOURCE: Resource =
-    Resource::new("kiosk_supplier", ATTRIBUTES, &BINDING).doc("Who delivers.");
+    Resource::new("kiosk_supplier", ATTRIBUTES, &BINDING).doc("A supplier of ingredients.");
 
-/// What a practitioner writes.
+/// The resource's schema.
 pub static ATTRIBUTES: &[Attribute] = &[
     object("address", crate::objects::address::ATTRIBUTES)
         .optional()
@@ -29,7 +29,7 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .wire("supplierId")
         .not_sent()
         .not_returned()
-        .doc("Chosen by whoever adds the supplier."),
+        .doc("Chosen by the client."),
 ];
 
 static CONTRACT: &[Attribute] = &[

@@ -3,14 +3,14 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The resource as the provider offers it.
+/// The resource's declaration.
 pub static RESOURCE: Resource = Resource::new("kiosk_tally", ATTRIBUTES, &BINDING);
 
-/// What a practitioner writes.
+/// The resource's schema.
 pub static ATTRIBUTES: &[Attribute] = &[
     string("id").computed().keeps_prior_value(),
-    integer("start").optional().doc("Where it begins."),
-    string("subject").required().doc("What is counted."),
+    integer("start").optional().doc("Starting count."),
+    string("subject").required().doc("Subject of the tally."),
 ];
 
 /// How the resource maps onto the API.

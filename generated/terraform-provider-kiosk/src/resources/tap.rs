@@ -3,19 +3,19 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The resource as the provider offers it.
+/// The resource's declaration.
 pub static RESOURCE: Resource = Resource::new("kiosk_tap", ATTRIBUTES, &BINDING);
 
-/// What a practitioner writes.
+/// The resource's schema.
 pub static ATTRIBUTES: &[Attribute] = &[
-    string("beer").required().doc("What comes out of it."),
+    string("beer").required().doc("Beer on tap."),
     string("id").computed().keeps_prior_value(),
     boolean("open")
         .optional()
         .computed()
         .keeps_prior_value()
-        .doc("Whether something does."),
-    string("sign").optional().doc("What is written above it."),
+        .doc("Whether the tap is open."),
+    string("sign").optional().doc("Text above the tap."),
     string("state")
         .computed()
         .changes_on_update()

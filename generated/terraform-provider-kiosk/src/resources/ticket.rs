@@ -3,28 +3,28 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The resource as the provider offers it.
+/// The resource's declaration.
 pub static RESOURCE: Resource =
     Resource::new("kiosk_ticket", ATTRIBUTES, &BINDING).doc("A place in the queue.");
 
-/// What a practitioner writes.
+/// The resource's schema.
 pub static ATTRIBUTES: &[Attribute] = &[
     string("guest")
         .optional()
         .sent_on_update()
-        .doc("Whom to call."),
+        .doc("Name of the guest."),
     string("id")
         .computed()
         .keeps_prior_value()
-        .doc("Given by the machine."),
+        .doc("Assigned by the machine."),
     integer("number")
         .computed()
         .changes_on_update()
-        .doc("What the screen shows."),
+        .doc("Value shown on the screen."),
     integer("table")
         .optional()
         .sent_on_update()
-        .doc("Where to bring it."),
+        .doc("Table to serve."),
 ];
 
 /// How the resource maps onto the API.

@@ -3,7 +3,7 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The data source as the provider offers it.
+/// The data source's declaration.
 pub static DATA_SOURCE: DataSource = DataSource::one(
     "powerdns_tsigkey",
     crate::resources::tsigkey::ATTRIBUTES,
@@ -14,23 +14,20 @@ pub static DATA_SOURCE: DataSource = DataSource::one(
 .found_by(&search(get("/servers/{server_id}/tsigkeys"), &["name"]))
 .doc("A secret that signs zone transfers.");
 
-/// What a practitioner gives.
+/// The arguments.
 static ARGUMENTS: &[Attribute] = &[
     string("id")
         .optional()
         .not_sent()
         .validate(&[exactly_one_of(&["name"])])
-        .doc("The name as it stands in paths."),
+        .doc("The name as it appears in URL paths."),
     string("name")
         .optional()
         .not_sent()
-        .doc("What both sides call the key."),
+        .doc("Name of the key on both servers."),
     string("server_id")
         .required()
         .not_sent()
         .not_returned()
-        .doc(
-            "The server's name; always `localhost` unless a proxy stands in \
-             between.",
-        ),
+        .doc("The server's name; always `localhost` unless a proxy is used."),
 ];

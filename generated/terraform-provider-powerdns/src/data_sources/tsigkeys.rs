@@ -3,7 +3,7 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The data source as the provider offers it.
+/// The data source's declaration.
 pub static DATA_SOURCE: DataSource = DataSource::many(
     "powerdns_tsigkeys",
     "tsigkeys",
@@ -12,22 +12,19 @@ pub static DATA_SOURCE: DataSource = DataSource::many(
     get("/servers/{server_id}/tsigkeys"),
 );
 
-/// What a practitioner gives.
+/// The arguments.
 static ARGUMENTS: &[Attribute] = &[string("server_id")
     .required()
     .not_sent()
     .not_returned()
-    .doc(
-        "The server's name; always `localhost` unless a proxy stands in \
-         between.",
-    )];
+    .doc("The server's name; always `localhost` unless a proxy is used.")];
 
-/// What the API answers.
+/// The attributes that the API returns.
 static ATTRIBUTES: &[Attribute] = &[
     string("algorithm").computed().keeps_prior_value(),
     string("id")
         .computed()
         .keeps_prior_value()
-        .doc("The name as it stands in paths."),
+        .doc("The name as it appears in URL paths."),
     string("name").computed().keeps_prior_value(),
 ];

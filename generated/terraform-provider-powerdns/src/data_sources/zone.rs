@@ -3,7 +3,7 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The data source as the provider offers it.
+/// The data source's declaration.
 pub static DATA_SOURCE: DataSource = DataSource::one(
     "powerdns_zone",
     crate::resources::zone::ATTRIBUTES,
@@ -12,15 +12,15 @@ pub static DATA_SOURCE: DataSource = DataSource::one(
 )
 .path_parameters(&[("zone_id", "id")])
 .found_by(&search(get("/servers/{server_id}/zones"), &["name"]))
-.doc("A domain that the server answers for.");
+.doc("A DNS zone that the server is authoritative for.");
 
-/// What a practitioner gives.
+/// The arguments.
 static ARGUMENTS: &[Attribute] = &[
     string("id")
         .optional()
         .not_sent()
         .validate(&[exactly_one_of(&["name"])])
-        .doc("The name as it stands in paths."),
+        .doc("The name as it appears in URL paths."),
     string("name")
         .optional()
         .not_sent()
@@ -29,8 +29,5 @@ static ARGUMENTS: &[Attribute] = &[
         .required()
         .not_sent()
         .not_returned()
-        .doc(
-            "The server's name; always `localhost` unless a proxy stands in \
-             between.",
-        ),
+        .doc("The server's name; always `localhost` unless a proxy is used."),
 ];

@@ -3,7 +3,7 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The data source as the provider offers it.
+/// The data source's declaration.
 pub static DATA_SOURCE: DataSource = DataSource::many(
     "powerdns_zones",
     "zones",
@@ -13,16 +13,13 @@ pub static DATA_SOURCE: DataSource = DataSource::many(
 )
 .doc("All zones.");
 
-/// What a practitioner gives.
+/// The arguments.
 static ARGUMENTS: &[Attribute] = &[
     string("server_id")
         .required()
         .not_sent()
         .not_returned()
-        .doc(
-            "The server's name; always `localhost` unless a proxy stands in \
-             between.",
-        ),
+        .doc("The server's name; always `localhost` unless a proxy is used."),
     string("zone")
         .optional()
         .not_sent()
@@ -30,7 +27,7 @@ static ARGUMENTS: &[Attribute] = &[
         .doc("Only the zone of this name."),
 ];
 
-/// What the API answers.
+/// The attributes that the API returns.
 static ATTRIBUTES: &[Attribute] = &[
     string("account")
         .computed()
@@ -47,11 +44,11 @@ static ATTRIBUTES: &[Attribute] = &[
     string("id")
         .computed()
         .keeps_prior_value()
-        .doc("The name as it stands in paths."),
+        .doc("The name as it appears in URL paths."),
     string("kind")
         .computed()
         .keeps_prior_value()
-        .doc("Who tells whom about changes."),
+        .doc("The zone's replication role."),
     list("masters", &STRING)
         .computed()
         .keeps_prior_value()
@@ -60,7 +57,7 @@ static ATTRIBUTES: &[Attribute] = &[
     integer("serial")
         .computed()
         .keeps_prior_value()
-        .doc("The number by which copies notice changes."),
+        .doc("Serial number that secondaries use to detect changes."),
     string("soa_edit_api").computed().keeps_prior_value().doc(
         "How the serial number moves when records change through this \
          interface.",

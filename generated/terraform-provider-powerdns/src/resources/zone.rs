@@ -3,11 +3,11 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The resource as the provider offers it.
+/// The resource's declaration.
 pub static RESOURCE: Resource = Resource::new("powerdns_zone", ATTRIBUTES, &BINDING)
-    .doc("A domain that the server answers for.");
+    .doc("A DNS zone that the server is authoritative for.");
 
-/// What a practitioner writes.
+/// The resource's schema.
 pub static ATTRIBUTES: &[Attribute] = &[
     string("account")
         .optional()
@@ -26,11 +26,11 @@ pub static ATTRIBUTES: &[Attribute] = &[
     string("id")
         .computed()
         .keeps_prior_value()
-        .doc("The name as it stands in paths."),
+        .doc("The name as it appears in URL paths."),
     string("kind")
         .required()
         .validate(&[one_of(&["Native", "Master", "Slave"])])
-        .doc("Who tells whom about changes."),
+        .doc("The zone's replication role."),
     list("masters", &STRING)
         .optional()
         .computed()
@@ -48,22 +48,19 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .sent_on_create()
         .not_returned()
         .doc(
-            "Names of the servers in charge; turned into records when the zone is \
-             made.",
+            "Authoritative name servers; converted to records when the zone is \
+             created.",
         ),
     integer("serial")
         .computed()
         .changes_on_update()
-        .doc("The number by which copies notice changes."),
+        .doc("Serial number that secondaries use to detect changes."),
     string("server_id")
         .required()
         .forces_replacement()
         .not_sent()
         .not_returned()
-        .doc(
-            "The server's name; always `localhost` unless a proxy stands in \
-             between.",
-        ),
+        .doc("The server's name; always `localhost` unless a proxy is used."),
     string("soa_edit_api")
         .optional()
         .computed()

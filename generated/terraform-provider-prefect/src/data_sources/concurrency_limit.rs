@@ -3,7 +3,7 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The data source as the provider offers it.
+/// The data source's declaration.
 pub static DATA_SOURCE: DataSource = DataSource::one(
     "prefect_concurrency_limit",
     crate::resources::concurrency_limit::ATTRIBUTES,
@@ -13,8 +13,8 @@ pub static DATA_SOURCE: DataSource = DataSource::one(
 .path_parameters(&[("id_or_name", "id")])
 .doc("A limit that any number of runs share.");
 
-/// What a practitioner gives.
+/// The arguments.
 static ARGUMENTS: &[Attribute] = &[string("id")
     .required()
     .not_sent()
-    .doc("Given by the server.")];
+    .doc("Assigned by the server.")];

@@ -3,21 +3,21 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The data source as the provider offers it.
+/// The data source's declaration.
 pub static DATA_SOURCE: DataSource = DataSource::one(
     "prefect_queue",
     crate::resources::queue::ATTRIBUTES,
     ARGUMENTS,
     get("/work_pools/{work_pool_name}/queues/{name}"),
 )
-.doc("A line of work within a pool.");
+.doc("A work queue within a pool.");
 
-/// What a practitioner gives.
+/// The arguments.
 static ARGUMENTS: &[Attribute] = &[
     string("name")
         .required()
         .not_sent()
-        .doc("What the queue is called within its pool."),
+        .doc("Name of the queue within its pool."),
     string("work_pool_name")
         .required()
         .not_sent()

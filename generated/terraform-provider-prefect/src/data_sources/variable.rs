@@ -3,7 +3,7 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The data source as the provider offers it.
+/// The data source's declaration.
 pub static DATA_SOURCE: DataSource = DataSource::one(
     "prefect_variable",
     crate::resources::variable::ATTRIBUTES,
@@ -13,8 +13,8 @@ pub static DATA_SOURCE: DataSource = DataSource::one(
 .path_parameters(&[("variable_id", "id")])
 .doc("A value that runs can look up by name.");
 
-/// What a practitioner gives.
+/// The arguments.
 static ARGUMENTS: &[Attribute] = &[string("id")
     .required()
     .not_sent()
-    .doc("Given by the server.")];
+    .doc("Assigned by the server.")];

@@ -3,17 +3,17 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The data source as the provider offers it.
+/// The data source's declaration.
 pub static DATA_SOURCE: DataSource = DataSource::one(
     "prefect_work_pool",
     crate::resources::work_pool::ATTRIBUTES,
     ARGUMENTS,
     get("/work_pools/{name}"),
 )
-.doc("Where workers fetch their work.");
+.doc("A pool from which workers fetch work.");
 
-/// What a practitioner gives.
+/// The arguments.
 static ARGUMENTS: &[Attribute] = &[string("name")
     .required()
     .not_sent()
-    .doc("What the pool is called; also its place in paths.")];
+    .doc("Name of the pool, also used in URL paths.")];

@@ -3,48 +3,50 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The resource as the provider offers it.
+/// The resource's declaration.
 pub static RESOURCE: Resource = Resource::new("prefect_concurrency_limit", ATTRIBUTES, &BINDING)
     .doc("A limit that any number of runs share.");
 
-/// What a practitioner writes.
+/// The resource's schema.
 pub static ATTRIBUTES: &[Attribute] = &[
     boolean("active")
         .optional()
         .computed()
         .keeps_prior_value()
         .resets_to(&boolean_value(true))
-        .doc("Whether it is enforced. The API's default is `true`."),
+        .doc("Whether the limit is enforced. The API's default is `true`."),
     integer("active_slots")
         .computed()
         .changes_on_update()
-        .doc("How many hold it now."),
+        .doc("Number of occupied slots."),
     string("created")
         .computed()
         .keeps_prior_value()
-        .doc("When it was made."),
+        .doc("Time of creation."),
     string("id")
         .computed()
         .keeps_prior_value()
-        .doc("Given by the server."),
+        .doc("Assigned by the server."),
     integer("limit")
         .required()
         .validate(&[at_least("0")])
-        .doc("How many may hold it at a time."),
-    string("name").required().doc("What runs ask for."),
+        .doc("Maximum number of concurrent runs."),
+    string("name")
+        .required()
+        .doc("Name by which runs refer to the limit."),
     number("slot_decay_per_second")
         .optional()
         .computed()
         .keeps_prior_value()
         .resets_to(&number_value("0"))
         .doc(
-            "How fast taken slots become free again by themselves. The API's \
+            "Rate at which occupied slots are released automatically. The API's \
              default is `0`.",
         ),
     string("updated")
         .computed()
         .changes_on_update()
-        .doc("When it was last changed."),
+        .doc("Time of the last update."),
 ];
 
 /// How the resource maps onto the API.

@@ -3,42 +3,45 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The resource as the provider offers it.
+/// The resource's declaration.
 pub static RESOURCE: Resource =
-    Resource::new("prefect_queue", ATTRIBUTES, &BINDING).doc("A line of work within a pool.");
+    Resource::new("prefect_queue", ATTRIBUTES, &BINDING).doc("A work queue within a pool.");
 
-/// What a practitioner writes.
+/// The resource's schema.
 pub static ATTRIBUTES: &[Attribute] = &[
     integer("concurrency_limit")
         .optional()
         .clear(Clear::Null)
         .validate(&[at_least("0")])
         .resets()
-        .doc("At most so many runs at a time."),
+        .doc("Maximum number of concurrent runs."),
     string("created")
         .computed()
         .keeps_prior_value()
-        .doc("When it was made."),
+        .doc("Time of creation."),
     string("description")
         .optional()
         .clear(Clear::Null)
         .resets()
-        .doc("What the queue is for."),
+        .doc("Description of the queue."),
     string("id")
         .computed()
         .keeps_prior_value()
-        .doc("Given by the server."),
+        .doc("Assigned by the server."),
     boolean("is_paused")
         .optional()
         .computed()
         .keeps_prior_value()
         .resets_to(&boolean_value(false))
-        .doc("Whether no new work is handed out. The API's default is `false`."),
+        .doc(
+            "Whether dispatching of new work is paused. The API's default is \
+             `false`.",
+        ),
     string("name")
         .required()
         .forces_replacement()
         .sent_on_create()
-        .doc("What the queue is called within its pool."),
+        .doc("Name of the queue within its pool."),
     integer("priority")
         .optional()
         .computed()
@@ -49,7 +52,7 @@ pub static ATTRIBUTES: &[Attribute] = &[
     string("updated")
         .computed()
         .changes_on_update()
-        .doc("When it was last changed."),
+        .doc("Time of the last update."),
     string("work_pool_id")
         .computed()
         .changes_on_update()

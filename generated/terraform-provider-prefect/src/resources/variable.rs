@@ -3,20 +3,20 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The resource as the provider offers it.
+/// The resource's declaration.
 pub static RESOURCE: Resource = Resource::new("prefect_variable", ATTRIBUTES, &BINDING)
     .doc("A value that runs can look up by name.");
 
-/// What a practitioner writes.
+/// The resource's schema.
 pub static ATTRIBUTES: &[Attribute] = &[
     string("created")
         .computed()
         .keeps_prior_value()
-        .doc("When it was made."),
+        .doc("Time of creation."),
     string("id")
         .computed()
         .keeps_prior_value()
-        .doc("Given by the server."),
+        .doc("Assigned by the server."),
     string("name")
         .required()
         .validate(&[length_at_most(255), pattern("^[a-z0-9_]+$")])
@@ -28,7 +28,7 @@ pub static ATTRIBUTES: &[Attribute] = &[
     string("updated")
         .computed()
         .changes_on_update()
-        .doc("When it was last changed."),
+        .doc("Time of the last update."),
     json("value").required().doc("Any JSON value."),
 ];
 

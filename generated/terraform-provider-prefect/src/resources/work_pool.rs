@@ -3,60 +3,63 @@
 
 use tfsdk_rest::declaration::*;
 
-/// The resource as the provider offers it.
-pub static RESOURCE: Resource =
-    Resource::new("prefect_work_pool", ATTRIBUTES, &BINDING).doc("Where workers fetch their work.");
+/// The resource's declaration.
+pub static RESOURCE: Resource = Resource::new("prefect_work_pool", ATTRIBUTES, &BINDING)
+    .doc("A pool from which workers fetch work.");
 
-/// What a practitioner writes.
+/// The resource's schema.
 pub static ATTRIBUTES: &[Attribute] = &[
     integer("concurrency_limit")
         .optional()
         .clear(Clear::Null)
         .validate(&[at_least("0")])
         .resets()
-        .doc("At most so many runs at a time."),
+        .doc("Maximum number of concurrent runs."),
     string("created")
         .computed()
         .keeps_prior_value()
-        .doc("When it was made."),
+        .doc("Time of creation."),
     string("default_queue_id")
         .computed()
         .changes_on_update()
-        .doc("The queue that takes work without a queue of its own."),
+        .doc("The queue for work that specifies no queue."),
     string("description")
         .optional()
         .clear(Clear::Null)
         .resets()
-        .doc("What the pool is for."),
+        .doc("Description of the pool."),
     string("id")
         .computed()
         .keeps_prior_value()
-        .doc("Given by the server."),
+        .doc("Assigned by the server."),
     boolean("is_paused")
         .optional()
         .computed()
         .keeps_prior_value()
         .resets_to(&boolean_value(false))
-        .doc("Whether no new work is handed out. The API's default is `false`."),
+        .doc(
+            "Whether dispatching of new work is paused. The API's default is \
+             `false`.",
+        ),
     string("name")
         .required()
         .forces_replacement()
         .sent_on_create()
         .validate(&[length_at_least(1)])
-        .doc("What the pool is called; also its place in paths."),
+        .doc("Name of the pool, also used in URL paths."),
     string("status")
         .computed()
         .changes_on_update()
-        .doc("Whether a worker listens."),
+        .doc("Whether a worker is polling."),
     string("type")
         .required()
         .forces_replacement()
         .sent_on_create()
-        .doc("What kind of infrastructure runs the work, such as `process`."),
+        .doc("Type of infrastructure that runs the work, such as `process`."),
     string("updated")
         .computed()
         .changes_on_update()
-        .doc("When it was last changed."),
+        .doc("Time of the last update."),
 ];
 
 /// How the resource maps onto the API.

@@ -84,10 +84,10 @@ fn identity(resource: &Resource) -> Result<(), String> {
 fn identifies(names: &[&str], resource: &Resource) -> Result<(), String> {
     for name in names {
         let Some(one) = operation::at(name, &resource.attributes) else {
-            let near = nearest(resource.attributes.keys(), name).map_or("", String::as_str);
-            return Err(format!(
-                "there is no attribute `{name}`; did you mean `{near}`?"
-            ));
+            let near = nearest(resource.attributes.keys(), name)
+                .map(|near| format!("; did you mean `{near}`?"))
+                .unwrap_or_default();
+            return Err(format!("there is no attribute `{name}`{near}"));
         };
         if !attribute::is_single(&one.kind) || one.write_only || one.presence == Presence::Constant
         {

@@ -107,19 +107,19 @@ fn broken_models_are_found() {
             r#""presence": "optional""#,
             r#""presence": "optional_computed", "plan": "keeps_prior_value", "default": {"json": "[]"},
                "validators": [{"size_at_least": 1}]"#,
-            "its default is a list, which violates a constraint: it has at least 1 elements",
+            "its default is a list, which violates a constraint: it must have at least 1 elements",
         ),
         (
             r#""name", "kind": "string", "presence": "required""#,
             r#""name", "kind": "string", "presence": "optional_computed", "plan": "keeps_prior_value",
                "default": {"string": "A 1"}, "validators": [{"pattern": "^[a-z]$"}]"#,
-            "its default is the string \"A 1\", which violates a constraint: it matches `^[a-z]$`",
+            "its default is the string \"A 1\", which violates a constraint: it must match `^[a-z]$`",
         ),
         (
             r#""name", "kind": "string", "presence": "required""#,
             r#""name", "kind": "number", "presence": "optional_computed", "plan": "keeps_prior_value",
                "default": {"number": "0.3"}, "validators": [{"multiple_of": "0.25"}]"#,
-            "its default is the number 0.3, which violates a constraint: it is a multiple of 0.25",
+            "its default is the number 0.3, which violates a constraint: it must be a multiple of 0.25",
         ),
         (
             r#"{"list": "string"}, "presence": "optional""#,

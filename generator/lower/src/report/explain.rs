@@ -156,7 +156,7 @@ fn entity<'a>(
                 Some(nearest) => {
                     format!("did you mean `{nearest}`? `gen coverage --verbose` lists all types")
                 }
-                None => "all its types are written by hand".to_owned(),
+                None => "`gen coverage --verbose` lists the generated types".to_owned(),
             },
         })
 }
@@ -176,7 +176,9 @@ fn chain<'a>(entity: &Entity<'a>, path: &str) -> Result<Vec<Member<'a>>, Unknown
                 message: format!("`{owner}` has no attribute `{name}`"),
                 help: match nearest(members.iter().map(|member| member.name), name) {
                     Some(nearest) => format!("did you mean `{nearest}`?"),
-                    None => format!("it has no nested attributes: explain `{owner}` itself"),
+                    None => {
+                        format!("`gen explain {owner}` describes it and any attributes that it has")
+                    }
                 },
             });
         };

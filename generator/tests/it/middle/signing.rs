@@ -153,7 +153,7 @@ fn what_matches_nothing_is_an_error() {
             "`client_credentials`, `password` or `refresh_token`",
         ),
         ("{a: {from: [sky]}}", "`command` or `file`"),
-        ("[x]", "an entry for each way"),
+        ("[x]", "an entry for each authentication method"),
     ] {
         let text = made("", "", auth).expect_err(auth);
         assert!(text.contains(told), "{auth}: {text}");

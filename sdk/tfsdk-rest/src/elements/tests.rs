@@ -161,7 +161,7 @@ async fn what_goes_wrong_on_a_later_page_names_the_page() {
         (500, r#"{"message": "boom"}"#, "GET /x answered 500"),
         (200, "", "returned an empty response"),
         (200, r#"{"items": 5}"#, "expects an array"),
-        (200, r#"{"items": ["#, "The answer to GET /x is"),
+        (200, r#"{"items": ["#, "The response to GET /x is"),
         (404, "", "GET /x answered 404"),
     ] {
         let mock = Mock::start(move |call| match call.line.contains("p=2") {
@@ -211,7 +211,10 @@ async fn credentials_stay_on_the_host() {
     ] {
         let mock = Mock::start(move |_| page(&[1], &format!(r#", "next": "{next}""#))).await;
         let failure = all(&URL, &mock).await.unwrap_err();
-        assert!(failure.contains("not followed because"), "{failure}");
+        assert!(
+            failure.contains("did not follow the link because"),
+            "{failure}"
+        );
         let unread = all(&UNKNOWN, &mock).await.unwrap_err();
         assert!(unread.contains("`next`"), "{unread}");
         assert_eq!(mock.lines().len(), 2);

@@ -50,7 +50,7 @@ async fn an_action_tells_how_far_it_is() {
         said,
         [
             "Calling POST /drinks/a%2F7/stir",
-            "GET /jobs/1 says `STIRRING`",
+            "GET /jobs/1 reports `STIRRING`",
             "POST /drinks/a%2F7/stir returned 202 Accepted: message = with a spoon",
         ]
     );

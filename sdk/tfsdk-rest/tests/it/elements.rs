@@ -216,7 +216,7 @@ async fn a_race_with_somebody_else_is_run_once_more() {
     let failure = core.apply("kiosk_rule.mate", rule("mate", 1)).await;
     let message = failure.unwrap_err().to_string();
     assert!(message.contains("412"), "{message}");
-    assert!(message.contains("apply again"), "{message}");
+    assert!(message.contains("Apply again"), "{message}");
     assert!(core.state("kiosk_rule.mate").is_none());
     core.apply("kiosk_rule.mate", rule("mate", 1))
         .await
@@ -235,6 +235,6 @@ async fn what_is_there_already_and_what_has_no_parent_is_told() {
     let failure = core.apply("kiosk_rule.lost", lost).await;
     let message = failure.unwrap_err().to_string();
     assert!(message.contains("GET /stands/south"), "{message}");
-    assert!(message.contains("nothing has been changed"), "{message}");
+    assert!(message.contains("Nothing was changed"), "{message}");
     assert_eq!(store.lock().unwrap().stand, stand());
 }

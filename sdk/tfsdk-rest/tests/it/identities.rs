@@ -107,7 +107,10 @@ async fn what_exists_is_adopted_or_refused() {
         .insert("/coupons/A".to_owned(), there.clone());
     let refused = core.apply("kiosk_refused.a", config.clone()).await;
     let message = refused.unwrap_err().to_string();
-    assert!(message.contains("already (`code` = \"A\")"), "{message}");
+    assert!(
+        message.contains("already exists (`code` = \"A\")"),
+        "{message}"
+    );
     assert!(core.state("kiosk_refused.a").is_none());
     assert_eq!(server.store().objects["/coupons/A"], there);
 

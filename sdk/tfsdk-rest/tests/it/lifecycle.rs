@@ -197,7 +197,7 @@ async fn a_failed_update_is_planned_again() {
     api.lose(PATH);
     let failure = core.apply_plan(&plan, changed.clone()).await.unwrap_err();
     assert!(
-        failure.to_string().contains("does not exist any more"),
+        failure.to_string().contains("no longer exists"),
         "{failure}"
     );
     assert_eq!(core.state(STAND).unwrap().get("/team"), Value::Null);

@@ -207,7 +207,7 @@ async fn who_was_first_is_not_overwritten() {
     let text = failure.to_string();
     assert!(
         text.contains("412 Precondition Failed: another version. The object has changed since")
-            && text.contains("Nothing was overwritten. Plan again"),
+            && text.contains("Nothing was overwritten. Run `terraform plan`"),
         "{text}"
     );
     assert_eq!(kiosk.lock().unwrap().name, json!("Coffee"));
@@ -248,7 +248,7 @@ async fn without_versions_a_needed_one_is_missed_and_others_are_left_out() {
     core.apply(TEA, named("Tea")).await.unwrap();
     core.apply(TEA, named("Green tea")).await.unwrap();
     let text = core.destroy(TEA).await.unwrap_err().to_string();
-    assert!(text.contains("has no `ETag`"), "{text}");
+    assert!(text.contains("returned no `ETag`"), "{text}");
     assert_eq!(kiosk.lock().unwrap().named, [None]);
     assert!(core.state(TEA).is_some());
 }

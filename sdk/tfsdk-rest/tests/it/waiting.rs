@@ -318,7 +318,7 @@ async fn an_operation_that_was_stopped_before_it_told_the_id_leaves_no_orphan() 
         heard(&server, "GET /operations/1?v=2", 2),
     );
     let text = errors(stop.await.unwrap_err());
-    assert!(text.contains("remembered"), "{text}");
+    assert!(text.contains("operation is saved in the state"), "{text}");
     assert!(core.state(address).unwrap().tainted);
     server.pretend("GET /drinks/none");
     let mut next = next_run(&core, &server, address).await;
@@ -460,7 +460,7 @@ async fn a_deletion_that_was_stopped_keeps_the_object() {
     };
     let (destroyed, ()) = tokio::join!(core.destroy("kiosk_drink.tea"), strike);
     let text = errors(destroyed.unwrap_err());
-    assert!(text.contains("apply again"), "{text}");
+    assert!(text.contains("Apply again"), "{text}");
     let mut next = next_run(&core, &server, "kiosk_drink.tea").await;
     next.destroy("kiosk_drink.tea").await.unwrap();
     assert!(next.state("kiosk_drink.tea").is_none());

@@ -8,7 +8,7 @@ use tfsdk_testing::{Core, Failure};
 const PLACES: [(&str, &str); 4] = [
     ("new", "provider: the provider panicked while starting"),
     ("schema", "panicked while building its schema"),
-    ("functions", "while listing each function that it has"),
+    ("functions", "while listing its functions"),
     ("resource_types", "while listing each resource that it has"),
 ];
 

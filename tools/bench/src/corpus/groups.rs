@@ -33,7 +33,7 @@ impl Groups {
             else {
                 continue;
             };
-            if because != "no operation makes it" {
+            if !["no operation creates it", "no operation makes it"].contains(&because) {
                 *groups.skipped.entry(general(because)).or_default() += 1;
             }
         }

@@ -126,7 +126,7 @@ fn declared<'a>(operation: &'a Operation, parameter: &str) -> Option<&'a Paramet
 fn unmatched(name: &str, place: &Position, known: &AttributeMap, sink: &mut Sink) {
     let help = match nearest(known.keys(), name) {
         Some(nearest) => format!("did you mean `{nearest}`?"),
-        None => "the object has no attributes".to_owned(),
+        None => "name an attribute of the same object".to_owned(),
     };
     sink.push(
         Diagnostic::warning(Code::Malformed, format!("there is no attribute `{name}`"))

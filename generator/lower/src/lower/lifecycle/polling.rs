@@ -100,7 +100,7 @@ impl Begun<'_> {
             let known: Vec<String> = all.by_ref().map(|one| one.path.clone()).collect();
             let help = match nearest(known, path) {
                 Some(nearest) => format!("did you mean `{nearest}`?"),
-                None => "the document has no GET operations".to_owned(),
+                None => "otherwise use the path of a GET operation".to_owned(),
             };
             let message = format!("the document has no GET at `{path}`");
             let place = place.child("url");

@@ -97,7 +97,7 @@ pub fn unmatched(
 fn suggestion(value: &str, known: Vec<String>) -> String {
     match nearest(known, value) {
         Some(nearest) => format!("did you mean `{nearest}`?"),
-        None => "the document has none".to_owned(),
+        None => "check the spelling against the OpenAPI document, or remove the entry".to_owned(),
     }
 }
 

@@ -112,7 +112,7 @@ async fn serve(mut stream: TcpStream, method: &str, fault: Fault, seen: Arc<Mute
 /// A fault, what is said of it (nothing when all is well), and how often the request is sent.
 type Row = (Fault, &'static str, usize);
 
-const CLOSED: &str = "was not answered: the connection was closed before an answer came";
+const CLOSED: &str = "failed: the connection was closed before a response arrived";
 
 fn prior(front: &Front) -> Value {
     front.object(&[
@@ -154,10 +154,10 @@ async fn creating() {
         (Fault::Closed, CLOSED, 1),
         (
             Fault::Silence,
-            "was not answered in time. The API may have",
+            "timed out waiting for a response. The API may still have",
             1,
         ),
-        (NOT_HTTP, "was answered with something that is not HTTP", 1),
+        (NOT_HTTP, "returned a response that is not HTTP", 1),
         (HALF_A_HEAD, CLOSED, 1),
         (
             HALF_A_BODY,
@@ -195,8 +195,8 @@ async fn updating() {
         (Fault::ResetBefore, CLOSED, 4),
         (Fault::ResetAfter, CLOSED, 4),
         (Fault::Closed, CLOSED, 4),
-        (Fault::Silence, "was not answered in time", 1),
-        (NOT_HTTP, "was answered with something that is not HTTP", 4),
+        (Fault::Silence, "timed out waiting for a response", 1),
+        (NOT_HTTP, "returned a response that is not HTTP", 4),
         (HALF_A_HEAD, CLOSED, 4),
         (SERVER_ERROR, "answered 500 Internal Server Error: boom", 1),
         // Accepted: what has become of the object is read.
@@ -233,16 +233,16 @@ async fn reading() {
         (Fault::ResetBefore, CLOSED, 4),
         (Fault::ResetAfter, CLOSED, 4),
         (Fault::Closed, CLOSED, 4),
-        (Fault::Silence, "was not answered in time", 1),
-        (NOT_HTTP, "was answered with something that is not HTTP", 4),
+        (Fault::Silence, "timed out waiting for a response", 1),
+        (NOT_HTTP, "returned a response that is not HTTP", 4),
         (HALF_A_HEAD, CLOSED, 4),
         (
             HALF_A_BODY,
-            "was answered 200 OK, but the answer broke off (",
+            "returned 200 OK, but the response was truncated (",
             4,
         ),
         (SERVER_ERROR, "answered 500 Internal Server Error: boom", 1),
-        (NOT_JSON, "The answer to GET /stands/n/drinks/7 is", 1),
+        (NOT_JSON, "The response to GET /stands/n/drinks/7 is", 1),
         (A_PAGE, "it begins with: <html>", 1),
         (NOTHING, "returned an empty response", 1),
     ];
@@ -263,8 +263,8 @@ async fn deleting() {
         (Fault::ResetBefore, CLOSED, 4),
         (Fault::ResetAfter, CLOSED, 4),
         (Fault::Closed, CLOSED, 4),
-        (Fault::Silence, "was not answered in time", 1),
-        (NOT_HTTP, "was answered with something that is not HTTP", 4),
+        (Fault::Silence, "timed out waiting for a response", 1),
+        (NOT_HTTP, "returned a response that is not HTTP", 4),
         (HALF_A_HEAD, CLOSED, 4),
         (SERVER_ERROR, "answered 500 Internal Server Error: boom", 1),
         (HALF_A_BODY, "", 1),

@@ -113,8 +113,8 @@ async fn a_search_by_post_is_repeated_like_any_read() {
 async fn a_location_is_an_id_only_where_it_names_an_item() {
     for (status, location, said) in [
         (303, "/cups/7", ""),
-        (303, "/login", "may have carried it out"),
-        (302, "/cups/7", "may have carried it out"),
+        (303, "/login", "may still have applied the request"),
+        (302, "/cups/7", "may still have applied the request"),
         (201, "/cups/", "probably exists"),
         (201, "https://elsewhere.invalid/login", "probably exists"),
     ] {
@@ -143,7 +143,10 @@ async fn a_refused_repetition_does_not_hide_the_attempt_before_it() {
             Mock::start(move |call| answer(if call.before == 0 { 504 } else { status }, "")).await;
         let front = Front::new(&KEYED, &mock).await;
         let text = text(&front.create(&[("name", "Tea".into())]).await.diagnostics);
-        assert!(text.contains("earlier attempt may have"), "{text}");
+        assert!(
+            text.contains("may have applied an earlier attempt"),
+            "{text}"
+        );
     }
 }
 

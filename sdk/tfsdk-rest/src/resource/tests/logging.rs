@@ -54,7 +54,7 @@ async fn logged(level: Level, status: u16) -> (String, Vec<Json>) {
 async fn a_call_is_one_entry_for_those_who_look_for_a_fault() {
     let (_, entries) = logged(Level::Debug, 201).await;
     let entry = &entries[0];
-    assert_eq!(entry["@message"], "the API answered");
+    assert_eq!(entry["@message"], "received HTTP response");
     assert_eq!(entry["@level"], "debug");
     assert_eq!(entry["http_method"], "POST");
     assert_eq!(entry["http_path"], "/stands/n/drinks");
@@ -96,6 +96,6 @@ async fn a_call_without_an_answer_is_a_warning() {
     let prior = front.object(&[("id", 7.into()), ("stand", "n".into())]);
     front.read(&prior).await;
     let text = String::from_utf8(written.0.lock().unwrap().clone()).unwrap();
-    assert!(text.contains("the API gave no answer"), "{text}");
-    assert!(text.contains("found no connection"), "{text}");
+    assert!(text.contains("HTTP request failed"), "{text}");
+    assert!(text.contains("could not connect"), "{text}");
 }

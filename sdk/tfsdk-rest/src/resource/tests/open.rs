@@ -163,12 +163,12 @@ fn neighbours_decide_what_may_be_given() {
     assert_eq!(complaints("lamp".into(), Value::unknown()), "");
     let told = complaints("sun".into(), 5.into());
     assert!(
-        told.contains("`watts` can be given only where `light` is \"lamp\""),
+        told.contains("`watts` can be set only when `light` is \"lamp\""),
         "{told}"
     );
     let told = complaints("lamp".into(), Value::Null);
     assert!(
-        told.contains("`watts` must be given where `light` is \"lamp\""),
+        told.contains("`watts` must be set when `light` is \"lamp\""),
         "{told}"
     );
 }

@@ -92,7 +92,7 @@ async fn nobody_at_the_endpoint_is_explained() {
     };
     let errors = text(&tea(&front).await.diagnostics);
     assert!(
-        errors.contains("found no connection") && errors.contains(&address),
+        errors.contains("could not connect") && errors.contains(&address),
         "{errors}"
     );
     assert!(!errors.contains("may have"), "{errors}");
@@ -143,8 +143,8 @@ async fn refusals_name_what_to_set_and_no_secrets() {
     assert_eq!(
         text(&response.diagnostics),
         "Cannot create kiosk_drink: POST /stands/n/drinks answered 401 Unauthorized: Bearer \
-         (sensitive) and (sensitive) are wrong. It was given the value of `token` in the provider \
-         block: check that it is right and still valid."
+         (sensitive) and (sensitive) are wrong. The request used `token` in the provider \
+         block. Check that the credentials are correct and still valid."
     );
 }
 
@@ -156,8 +156,8 @@ async fn a_missing_token_is_not_a_wrong_one() {
     front.resource = RestResourceType::new(&BY_PATCH).resource(Some(nobody));
     assert_eq!(
         text(&tea(&front).await.diagnostics),
-        "Cannot create kiosk_drink: POST /stands/n/drinks answered 401 Unauthorized. Nothing was \
-         sent to sign in with, because nothing is set: set `token` in the provider block (or the \
+        "Cannot create kiosk_drink: POST /stands/n/drinks answered 401 Unauthorized. No \
+         credentials are configured: set `token` in the provider block (or the \
          environment variable TFSDK_REST_TEST_TOKEN)."
     );
 }
@@ -185,7 +185,7 @@ async fn redirections_stay_in_the_house() {
     let response = front
         .create(&[("stand", "moved".into()), ("name", "Tea".into())])
         .await;
-    assert!(text(&response.diagnostics).contains("does not say to repeat the change"));
+    assert!(text(&response.diagnostics).contains("only a 307 or 308 redirect allows a write"));
     let response = front
         .read(&front.object(&[("id", 7.into()), ("stand", "n".into())]))
         .await;
@@ -257,5 +257,5 @@ async fn a_change_in_flight_is_not_waited_for_without_end() {
     let started = std::time::Instant::now();
     let response = interrupted(&mock).await;
     assert!(started.elapsed() < Duration::from_secs(30));
-    assert!(text(&response.diagnostics).contains("may have carried it out"));
+    assert!(text(&response.diagnostics).contains("may still have applied the request"));
 }
