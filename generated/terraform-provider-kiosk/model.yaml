@@ -1249,6 +1249,8 @@ resources:
           because: it is optional in requests, and null means unset
         - rule: collection.matched
           because: its elements have a key, which matches them when a response reorders them
+        - rule: mapping.attribute
+          because: the mapping says so
       defrost_every:
         wire: defrostEvery
         kind: string
@@ -1664,8 +1666,16 @@ resources:
     owns_listed:
     - labels
     schema_version: 0
+    state:
+      blocks:
+        compartments: list
+      derived:
+        path: fridges/{id}
+      takes_over: framework
     hooks:
     - before_list
+    - plan.hostname
+    - validate.compartments.name
     reasons:
     - rule: group.item
       because: '`/fridges/{fridgeId}` is one item of a collection'
@@ -5461,6 +5471,8 @@ data_sources:
           because: no request accepts it
         - rule: plan.never_updated
           because: the object is never updated
+        - rule: mapping.attribute
+          because: the mapping says so
       defrost_every:
         wire: defrostEvery
         kind: string

@@ -65,8 +65,10 @@ resources:
   fridge:
     at: /fridges
     list: {pagination: {max: 500}}
-    attributes: {labels: {own: listed}}
-    hooks: [before_list]
+    attributes: {labels: {own: listed}, compartments: {block: list}}
+    derived: {path: "fridges/{id}"}
+    takes_over: framework
+    hooks: [before_list, validate.compartments.name, plan.hostname]
   ticket:
     at: /tickets
     create: {call: takeTicket, body: none}

@@ -12,7 +12,7 @@ mod identity;
 mod parts;
 mod rules;
 mod unknown;
-mod widgets;
+pub(crate) mod widgets;
 
 use generator::declared;
 use serde_json::{Map, Value as Json};

@@ -15,26 +15,26 @@ use std::process::{Command, Output};
 use tests::build;
 
 /// A folder with an `openapi.yaml`.
-struct Project(tempfile::TempDir);
+pub(crate) struct Project(tempfile::TempDir);
 
 const GARDEN: &str = include_str!("commands/garden.yaml");
 
 impl Project {
-    fn new(document: &str) -> Self {
+    pub(crate) fn new(document: &str) -> Self {
         let project = Self(tempfile::tempdir().expect("a folder"));
         project.write("openapi.yaml", document);
         project
     }
 
-    fn write(&self, file: &str, text: &str) {
+    pub(crate) fn write(&self, file: &str, text: &str) {
         std::fs::write(self.0.path().join(file), text).expect("written");
     }
 
-    fn read(&self, file: &str) -> String {
+    pub(crate) fn read(&self, file: &str) -> String {
         std::fs::read_to_string(self.0.path().join(file)).expect(file)
     }
 
-    fn command(&self, words: &str) -> Command {
+    pub(crate) fn command(&self, words: &str) -> Command {
         let mut command = Command::new(build::program("gen"));
         command
             .args(words.split(' '))

@@ -11,6 +11,7 @@ mod examples;
 mod golden;
 mod hostile_crate;
 mod inference;
+mod layout;
 mod lifecycle;
 mod live;
 mod lives;

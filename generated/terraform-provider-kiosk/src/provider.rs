@@ -128,6 +128,9 @@ pub static PROVIDER: Provider = Provider::new("kiosk", VERSION, ENDPOINT)
     .ephemeral_resources(crate::ephemeral_resources::EPHEMERALS)
     .custom(&crate::custom::CUSTOM);
 
+/// The provider's optional features.
+pub static EXTENSIONS: Extensions = Extensions::new().layouts(&[&crate::resources::fridge::LAYOUT]);
+
 static ENDPOINT: Endpoint = Endpoint {
     default: "https://{region}.kiosk.example/v2",
     environment: "KIOSK_ENDPOINT",

@@ -114,7 +114,11 @@ pub async fn adopt(model: &Provider, selection: Selection<'_>) -> Result<Adoptio
             {
                 Ok(None) => {}
                 Ok(Some((configuration, doubt))) => {
-                    output.add(type_name, one, &configuration)?;
+                    output.add(
+                        (type_name, &model.resources[type_name]),
+                        one,
+                        &configuration,
+                    )?;
                     adoption
                         .variables
                         .extend(configuration.variables.into_iter().map(|one| one.name));
@@ -167,7 +171,10 @@ fn suggestion(name: Option<&str>) -> String {
 }
 
 async fn connect(model: &Provider, adoption: &mut Adoption) -> Result<Core, Problem> {
-    let service = tfsdk::serve::service(RestProvider::new(declared::provider(model)));
+    // States are read in the model's shape; only the output has blocks.
+    let extensions = declared::extensions(model).layouts(&[]);
+    let provider = RestProvider::new(declared::provider(model)).extended(&extensions);
+    let service = tfsdk::serve::service(provider);
     let mut core = Core::attach(service)
         .await
         .map_err(|failure| Problem::bug(&reason(&failure)))?;

@@ -94,7 +94,10 @@ fn reference(resource: &Resource, found: &Found) -> Option<(Location, String)> {
     // An id that is unknown in the plan of every update would have the children replaced.
     let is_stable =
         resource.attributes.get(id.split('.').next()?)?.plan != PlanRule::ChangesOnUpdate;
-    is_stable.then_some((location(&path, found)?, format!("{}.{id}", found.address)))
+    is_stable.then_some((
+        location(&path, found)?,
+        format!("{}.{}", found.address, resource.presented_path(id)),
+    ))
 }
 
 /// Why the plan is not empty.

@@ -2,9 +2,9 @@
 
 use super::configuration::{Configuration, Variable};
 use super::discover::Found;
-use super::expression::Expression;
+use super::expression::{Expression, Members};
 use crate::files::Problem;
-use crate::model::Provider;
+use crate::model::{Provider, Resource};
 use crate::view::hcl::{assignments, block, paragraph, quoted};
 use std::collections::BTreeMap;
 use tfsdk::address::ImportSource;
@@ -21,7 +21,7 @@ pub struct Output(BTreeMap<String, String>);
 impl Output {
     pub fn add(
         &mut self,
-        type_name: &str,
+        (type_name, resource): (&str, &Resource),
         found: &Found,
         configuration: &Configuration,
     ) -> Result<(), Problem> {
@@ -29,14 +29,13 @@ impl Output {
         for one in &configuration.variables {
             self.append("variables.tf", &variable(found, one));
         }
-        let mut body = assignments(
-            configuration
-                .arguments
-                .iter()
-                .map(|(name, one)| (name, one.text())),
-        );
+        let mut body = body(resource, "", &configuration.arguments);
         if !configuration.ignored.is_empty() {
-            let paths = Vec::from_iter(configuration.ignored.iter().cloned()).join(", ");
+            let paths = configuration
+                .ignored
+                .iter()
+                .map(|path| resource.presented_path(path));
+            let paths = Vec::from_iter(paths).join(", ");
             paragraph(
                 &mut body,
                 &block(
@@ -66,6 +65,38 @@ impl Output {
     fn append(&mut self, file: &str, block: &str) {
         paragraph(self.0.entry(file.to_owned()).or_default(), block);
     }
+}
+
+/// The arguments of a resource or of one of its blocks, and then its blocks.
+fn body(resource: &Resource, prefix: &str, members: &Members) -> String {
+    let is_block = |name: &str| {
+        resource
+            .state
+            .blocks
+            .contains_key(&format!("{prefix}{name}"))
+    };
+    let (blocks, arguments): (Vec<_>, Vec<_>) =
+        members.iter().partition(|(name, _)| is_block(name));
+    let mut text = assignments(arguments.iter().map(|(name, one)| (name, one.text())));
+    for (name, value) in blocks {
+        let elements = match value {
+            Expression::List(all) => all.as_slice(),
+            one => std::slice::from_ref(one),
+        };
+        for element in elements {
+            let block = match element {
+                Expression::Object(members) => {
+                    block(name, &body(resource, &format!("{prefix}{name}."), members))
+                }
+                other => format!(
+                    "# Write a {name} block with the values of {}.",
+                    other.text()
+                ),
+            };
+            paragraph(&mut text, &block);
+        }
+    }
+    text
 }
 
 fn import(found: &Found) -> Result<String, Problem> {

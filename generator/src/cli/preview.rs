@@ -128,7 +128,9 @@ impl Loader {
             }
             return false;
         };
-        *current = Some(RestProvider::new(declared::provider(&model)));
+        *current = Some(
+            RestProvider::new(declared::provider(&model)).extended(&declared::extensions(&model)),
+        );
         self.announce(&model);
         self.announced = Some(model.registry);
         true

@@ -12,12 +12,15 @@ macro_rules! same_variant {
 
 mod attribute;
 mod binding;
+mod extensions;
 mod operation;
 mod paging;
 mod settings;
 mod state;
 mod types;
 mod waiting;
+
+pub use extensions::extensions;
 
 use crate::model;
 use std::collections::BTreeMap;

@@ -5,6 +5,7 @@
 //! [`Hooks`](crate::declaration::Hooks) for an example.
 
 mod apply;
+mod attribute;
 mod known;
 mod outgoing;
 mod planning;
@@ -12,6 +13,8 @@ mod planning;
 mod tests;
 
 pub(crate) use apply::{Owner, answer, deleted, planned, request};
+pub use attribute::AttributePlan;
+pub(crate) use attribute::{plan_attributes, validate_attributes};
 pub use known::{Key, Known, Nested, Object, key};
 pub use outgoing::Outgoing;
 pub use planning::{Change, Planning};
@@ -42,3 +45,9 @@ pub type AfterDelete = fn(Known<'_>) -> Outcome;
 
 /// Converts the value of one attribute, if it is present.
 pub type Convert = fn(&mut Json) -> Outcome;
+
+/// Checks one configured value, which is known and not null, beside the configuration of the whole resource.
+pub type Validate = fn(&Value, Object<'_>) -> Outcome;
+
+/// Adjusts the plan of one attribute for a create or an update, after all other rules and the `plan` hook.
+pub type PlanAttribute = fn(&mut AttributePlan<'_>) -> Outcome;

@@ -55,6 +55,7 @@ mod failure;
 pub mod findings;
 mod form;
 pub mod hooks;
+mod layout;
 mod message;
 #[cfg(test)]
 mod mock;
@@ -84,5 +85,5 @@ pub use data_source::{RestDataSource, RestDataSourceType};
 pub use ephemeral::{RestEphemeral, RestEphemeralType};
 pub use provider::RestProvider;
 pub use resource::{RestResource, RestResourceType};
-pub use serve::serve;
+pub use serve::{serve, serve_extended};
 pub use tfsdk;

@@ -7,8 +7,9 @@ use crate::authentication::{Environment, Secrecy, Shape, SignIn, parameters};
 use crate::client::{Client, Limit, Limits, Settings};
 use crate::connection::{self, connections};
 use crate::data_source::RestDataSourceType;
-use crate::declaration::{self, Authentication, Custom};
+use crate::declaration::{self, Authentication, Custom, Extensions};
 use crate::ephemeral::RestEphemeralType;
+use crate::layout::LaidOutType;
 use crate::observe::Observer;
 use crate::parameters::Parameters;
 use crate::resource::{RestResourceType, listing};
@@ -35,6 +36,7 @@ const NOT_WELL: &str = "Invalid provider configuration";
 #[derive(Clone, Debug)]
 pub struct RestProvider {
     declaration: &'static declaration::Provider,
+    extensions: Extensions,
     limits: Limits,
     limit: Arc<Limit>,
     observer: Option<Arc<dyn Observer>>,
@@ -46,10 +48,18 @@ impl RestProvider {
         let connection = declaration.connection.copied().unwrap_or_default();
         Self {
             declaration,
+            extensions: Extensions::new(),
             limits: Limits::default(),
             limit: Arc::new(Limit::new(&connection)),
             observer: None,
         }
+    }
+
+    /// Adds `extensions` to the declaration.
+    #[must_use]
+    pub fn extended(mut self, extensions: &Extensions) -> Self {
+        self.extensions = *extensions;
+        self
     }
 
     /// The same provider, whose requests `observer` sees and may refuse.
@@ -296,13 +306,18 @@ impl Provider for RestProvider {
     fn resource_types(&self) -> Vec<Box<dyn ResourceType<Client>>> {
         let resources = self.declaration.resources.iter();
         resources
-            .map(|resource| Box::new(RestResourceType::new(resource)) as _)
+            .map(
+                |resource| match self.extensions.layout(resource.type_name) {
+                    Some(layout) => Box::new(LaidOutType::new(resource, layout)) as _,
+                    None => Box::new(RestResourceType::new(resource)) as _,
+                },
+            )
             .chain(self.own(|custom| custom.resources).iter().map(|own| own()))
             .collect()
     }
 
     fn list_resource_types(&self) -> Vec<Box<dyn ListResourceType<Client>>> {
-        listing::types(self.declaration.resources)
+        listing::types(self.declaration.resources, &self.extensions)
     }
 
     fn data_source_types(&self) -> Vec<Box<dyn DataSourceType<Client>>> {

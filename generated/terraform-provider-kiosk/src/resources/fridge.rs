@@ -172,6 +172,17 @@ static BINDING: Binding = Binding::new()
     .import_id("{id}")
     .owns_listed(&["labels"]);
 
+/// How Terraform sees the resource.
+pub static LAYOUT: Layout = Layout::of("kiosk_fridge")
+    .blocks(&[("compartments", Nesting::List)])
+    .derived(&[("path", "fridges/{id}")])
+    .validators(&[(
+        "compartments.name",
+        crate::hooks::fridge::validate_compartments_name,
+    )])
+    .plan_modifiers(&[("hostname", crate::hooks::fridge::plan_hostname)])
+    .takes_over(Predecessor::Framework);
+
 /// The hand-written hooks of this resource.
 #[rustfmt::skip]
 pub static HOOKS: Hooks = hooks()

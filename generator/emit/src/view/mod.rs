@@ -38,6 +38,10 @@ pub struct ProviderView {
     pub manifest: ManifestView,
     /// The right side of `PROVIDER`.
     pub declaration: String,
+    /// The right side of `EXTENSIONS`; of length 0 when there are none.
+    pub extensions: Vec<String>,
+    /// The call in `main`.
+    pub serve: String,
     pub endpoint: String,
     pub endpoint_environment: String,
     /// Of length 0 when there is nothing to list.
@@ -105,6 +109,8 @@ pub struct ResourceView {
     pub binding: String,
     /// Of length 0 without hooks.
     pub hooks: Vec<String>,
+    /// Of length 0 without a layout.
+    pub layouts: Vec<String>,
     pub page: PageView,
 }
 

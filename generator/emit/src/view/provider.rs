@@ -6,7 +6,7 @@ use super::rust::attribute::Speller;
 use super::rust::expression::{atom, reference, slice};
 use super::rust::layout::right_side;
 use super::rust::literal;
-use super::rust::{action, custom, data_source, ephemeral, hooks, resource, settings};
+use super::rust::{action, custom, data_source, ephemeral, extensions, hooks, resource, settings};
 use super::{
     ActionView, CustomStubView, DataSourceView, EphemeralView, ExampleView, HookView, KeysView,
     ListView, ObjectsView, PageView, ProviderView, ResourceView,
@@ -77,7 +77,16 @@ impl<'a> Crate<'a> {
         };
         let resources = model.resources.keys();
         let sources = model.data_sources.keys();
+        let laid_out = model.resources.iter().filter(|(_, one)| one.has_layout());
+        let extensions = extensions::extensions(
+            laid_out.map(|(name, _)| &self.resources.modules[self.short(name)]),
+        );
         ProviderView {
+            serve: match extensions {
+                Some(_) => "serve_extended(&provider::PROVIDER, &provider::EXTENSIONS)".to_owned(),
+                None => "serve(&provider::PROVIDER)".to_owned(),
+            },
+            extensions: Vec::from_iter(extensions),
             package: name::package(&model.name),
             name: model.name.clone(),
             title: prose::line(manifest::title(model)),

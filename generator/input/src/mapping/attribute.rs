@@ -8,7 +8,7 @@ pub(super) mod validate;
 mod values;
 mod variants;
 
-use crate::model::{Change, Clear, Equality, Literal, Presence, Reason, Validator};
+use crate::model::{Change, Clear, Equality, Literal, Nesting, Presence, Reason, Validator};
 use crate::source::{Position, Text, Tree};
 use std::collections::BTreeMap;
 
@@ -109,6 +109,7 @@ pub struct AttributeMapping {
     pub write_only: Option<bool>,
     /// Whether elements that are not configured are left alone.
     pub own_listed: bool,
+    pub block: Option<Nesting>,
     /// The attribute that counts the changes of a write-only one.
     pub version: Option<String>,
     pub stable: Option<bool>,

@@ -33,6 +33,7 @@ pub use resource::data_source::{DataSourcesMapping, Lookups};
 pub use resource::docs::PageMapping;
 pub use resource::element::ElementMapping;
 pub use resource::identity::{Id, IdentityMapping};
+pub use resource::layout::LayoutMapping;
 pub use resource::state::StateMapping;
 pub use schema::{reference, schema};
 
@@ -205,6 +206,7 @@ pub struct ResourceMapping {
     pub identity: IdentityMapping,
     /// Imports, versions and former names.
     pub state: StateMapping,
+    pub layout: LayoutMapping,
     /// That it is part of another object.
     pub element: Option<ElementMapping>,
     /// Of the responses of all calls that name no other.
@@ -244,6 +246,7 @@ impl ResourceMapping {
             soft_delete: None,
             identity: IdentityMapping::default(),
             state: StateMapping::default(),
+            layout: LayoutMapping::default(),
             element: None,
             envelope: None,
             etag: None,

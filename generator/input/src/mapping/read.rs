@@ -141,7 +141,11 @@ impl Reader<'_> {
                 "data_sources" => resource.data_sources = self.data_sources(value, &place),
                 "variants" => resource.variants = self.variants_of_resource(value, &place),
                 "wait" => resource.waiting.waits = self.waits(value, &place),
-                "timeouts" => resource.waiting.timeouts = self.timeouts(value, &place),
+                "timeouts" => {
+                    resource.waiting.timeouts = self.timeouts(value, &place);
+                    self.layout(key, value, &place, &mut resource.layout);
+                }
+                "derived" | "takes_over" => self.layout(key, value, &place, &mut resource.layout),
                 "consistency" => resource.waiting.consistency = self.consistency(value, &place),
                 "lock" => resource.waiting.lock = self.lock(value, &place),
                 "etag" => resource.etag = self.etag(value, &place),
@@ -269,6 +273,7 @@ impl Reader<'_> {
                 "sensitive" => attribute.sensitive = Some(self.flag(value, &place)),
                 "replace" => self.replace(value, &place, &mut attribute),
                 "write_only" => attribute.write_only = Some(self.flag(value, &place)),
+                "block" => attribute.block = self.nesting(value, &place),
                 "own" => attribute.own_listed = self.own_listed(value, &place),
                 "version" => attribute.version = self.new_name(value, &place),
                 "stable" => attribute.stable = Some(self.flag(value, &place)),

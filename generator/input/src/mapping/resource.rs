@@ -6,5 +6,6 @@ pub(super) mod destroy;
 pub(super) mod docs;
 pub(super) mod element;
 pub(super) mod identity;
+pub(super) mod layout;
 mod lock;
 pub(super) mod state;

@@ -5,6 +5,7 @@ mod action;
 mod attribute;
 mod change;
 mod findings;
+mod layout;
 mod located;
 mod operation;
 mod overlap;

@@ -7,6 +7,7 @@ use crate::model::{LAST_VERSION, Presence, Resource, import_names};
 use crate::naming;
 
 pub(super) fn check(name: &str, resource: &Resource, findings: &mut Findings) {
+    super::layout::check(name, resource, findings);
     let state = &resource.state;
     for format in &state.import_formats {
         let names = import_names(format).map_err(str::to_owned);

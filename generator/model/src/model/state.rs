@@ -1,13 +1,14 @@
 //! How objects get into the state of a resource: by import, from older versions, from former types.
 
-use super::Resource;
+use super::{Nesting, Predecessor, Resource};
 use crate::naming;
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
 
 /// The highest schema version. A provider upgrades a state one version at a time.
 pub const LAST_VERSION: i64 = 10_000;
 
-/// Import formats, identity and history of a resource.
+/// Import formats, identity, layout and history of a resource.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct State {
@@ -23,6 +24,14 @@ pub struct State {
     /// Former type names, with the provider's prefix.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub moved_from: Vec<String>,
+    /// The attributes that Terraform sees as blocks, by address. `timeouts` may be one.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub blocks: BTreeMap<String, Nesting>,
+    /// Computed strings by name, each with its template: `{stand}/{id}`.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub derived: BTreeMap<String, String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub takes_over: Option<Predecessor>,
 }
 
 impl State {

@@ -271,7 +271,7 @@ impl Writer<'_> {
         // The provider's message quotes the server's, without the keys of the error body.
         let message = failure
             .message
-            .rsplit(" answered ")
+            .rsplit(" returned ")
             .next()
             .unwrap_or_default()
             .to_lowercase();

@@ -181,7 +181,7 @@ async fn a_token_that_is_refused_again_is_explained() {
     let text = called(&client(&mock, CLIENT, &pair())).await.unwrap_err();
     assert_eq!(
         text.to_string(),
-        "POST /things answered 401 Unauthorized: who are you? The API rejected a token obtained \
+        "POST /things returned 401 Unauthorized: who are you? The API rejected a token obtained \
          with `id` in the provider block and `secret` in the provider block, and then a new one. \
          Check that these tokens are valid for this API."
     );
@@ -345,7 +345,7 @@ async fn a_token_that_the_api_repeats_is_masked() {
     let failure = called(&client(&mock, CLIENT, &pair())).await.unwrap_err();
     assert_eq!(
         failure.to_string(),
-        "POST /things answered 403 Forbidden: (sensitive) may not do that"
+        "POST /things returned 403 Forbidden: (sensitive) may not do that"
     );
 }
 

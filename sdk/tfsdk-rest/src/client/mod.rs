@@ -386,7 +386,7 @@ impl Client {
     /// What to say about an answer that refuses `request`.
     pub(crate) fn refusal(&self, request: &Request, answer: &Answer, secrets: &Secrets) -> Failure {
         let mut failure = Failure::new(format!(
-            "{} answered {}{}",
+            "{} returned {}{}",
             request.describe(secrets),
             answer.status_text(),
             match answer

@@ -11,6 +11,7 @@ pub(crate) mod plan;
 mod recall;
 pub(crate) mod removal;
 mod secrets;
+pub(crate) mod takeover;
 mod tolerance;
 mod visit;
 

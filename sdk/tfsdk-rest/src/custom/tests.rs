@@ -43,7 +43,7 @@ async fn what_is_not_there_is_no_error_and_a_refusal_hides_secrets() {
     let refused = Call::get("/blends/1").hiding("house-pin");
     let refused = refused.send(&client, &context).await.unwrap_err();
     assert!(
-        refused.starts_with("GET /blends/1 answered 422"),
+        refused.starts_with("GET /blends/1 returned 422"),
         "{refused}"
     );
     assert!(!refused.contains("house-pin"), "{refused}");

@@ -268,7 +268,7 @@ async fn a_name_must_be_of_one_object() {
         "lists 7 objects whose `name` is \"Tea\", but the data source requires exactly one. Set `id` instead, to one of 1, \
          2, 3, 4, 5, ….",
         "lists no object",
-        "GET /stands/n/drinks answered 500",
+        "GET /stands/n/drinks returned 500",
     ] {
         let (_, diagnostics) = read(&FOUND, &mock, &given).await;
         let found = messages(&diagnostics);

@@ -16,12 +16,14 @@ mod custom;
 mod data_source;
 mod element;
 mod ephemeral;
+mod extensions;
 mod form;
 mod gone;
 mod grant;
 mod hooks;
 mod identity;
 mod kind;
+mod layout;
 mod literal;
 mod migration;
 mod operation;
@@ -53,6 +55,7 @@ pub use custom::{Custom, OwnDataSource, OwnFunction, OwnResource, custom};
 pub use data_source::{DataSource, Lookup};
 pub use element::{Element, element};
 pub use ephemeral::{Ephemeral, Expires, expires_at, expires_in};
+pub use extensions::Extensions;
 pub use form::Form;
 pub use gone::{Gone, SoftDelete, deleted_at, deleted_once_set, gone, gone_with};
 pub use grant::{
@@ -65,6 +68,7 @@ pub use kind::{
     ANY_SCALAR, BOOLEAN, INTEGER, JSON, Kind, NUMBER, NUMBER_OR_BOOLEAN, STRING, Scalar,
     TEXT_OR_BOOLEAN, TEXT_OR_NUMBER, list_of, map_of, object_of, set_of,
 };
+pub use layout::{Layout, Nesting, Predecessor};
 pub use literal::{Literal, boolean_value, json_value, number_value, text};
 pub use migration::Migration;
 pub use operation::{Body, Method, Operation, delete, get, patch, post, put};

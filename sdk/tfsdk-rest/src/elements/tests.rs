@@ -150,7 +150,7 @@ async fn a_number_that_is_too_great_ends_the_list() {
     let mock = Mock::start(|_| answer(404, "")).await;
     let failure = all(&NUMBER, &mock).await.unwrap_err();
     assert!(
-        failure.starts_with("gone: GET /x answered 404"),
+        failure.starts_with("gone: GET /x returned 404"),
         "{failure}"
     );
 }
@@ -158,11 +158,11 @@ async fn a_number_that_is_too_great_ends_the_list() {
 #[tokio::test]
 async fn what_goes_wrong_on_a_later_page_names_the_page() {
     for (status, body, words) in [
-        (500, r#"{"message": "boom"}"#, "GET /x answered 500"),
+        (500, r#"{"message": "boom"}"#, "GET /x returned 500"),
         (200, "", "returned an empty response"),
         (200, r#"{"items": 5}"#, "expects an array"),
         (200, r#"{"items": ["#, "The response to GET /x is"),
-        (404, "", "GET /x answered 404"),
+        (404, "", "GET /x returned 404"),
     ] {
         let mock = Mock::start(move |call| match call.line.contains("p=2") {
             false => page(&[1, 2], r#", "next": "?p=2""#),

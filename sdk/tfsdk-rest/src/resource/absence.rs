@@ -3,6 +3,7 @@
 use super::RestResource;
 use super::read::Lookup;
 use crate::client::Answer;
+use crate::convergence::Memory;
 use crate::declaration::{Method, Operation};
 use crate::exchange::{Accepted, Exchange};
 use crate::failure::Failure;
@@ -18,6 +19,11 @@ const SEEN_AT: &str = "endpoint";
 
 /// Phrases of gateways that return their own 404 as JSON.
 const GATEWAY: [&str; 5] = ["route", "backend", "upstream", "gateway", "proxy"];
+
+/// Whether this runtime has never seen the object.
+pub(crate) fn is_foreign(private: &PrivateState) -> bool {
+    !matches!(private.get_key(SEEN_AT), Ok(Some(_))) && !Memory::load(private).is_imported()
+}
 
 impl RestResource {
     /// Records that the object exists at the configured endpoint.

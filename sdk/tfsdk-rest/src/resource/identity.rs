@@ -102,7 +102,7 @@ pub(super) fn nothing(attributes: &'static [Attribute]) -> Value {
 }
 
 /// Puts `value` at `name`, which may lead into objects; those that do not exist are made.
-pub(super) fn put_into(
+pub(crate) fn put_into(
     attributes: &'static [Attribute],
     object: &mut Value,
     name: &str,

@@ -63,7 +63,7 @@ impl RestResource {
         let parts = names_in(resource.binding.import_id).count();
         match whole {
             Err(_) if (1..parts).contains(&names_in(&short).count()) => {
-                parse(resource, &short, id).or(whole)
+                parse_template(resource, &short, id).or(whole)
             }
             whole => whole,
         }
@@ -155,7 +155,7 @@ pub(super) fn names_in(template: &str) -> impl Iterator<Item = &str> {
 fn parse_any(resource: &Resource, id: &str) -> Result<Vec<(String, Value)>, Failure> {
     let binding = resource.binding;
     if binding.other_import_ids.is_empty() {
-        return parse(resource, binding.import_id, id);
+        return parse_template(resource, binding.import_id, id);
     }
     let mut templates = [&[binding.import_id], binding.other_import_ids].concat();
     templates.sort_by_key(|template| {
@@ -164,7 +164,7 @@ fn parse_any(resource: &Resource, id: &str) -> Result<Vec<(String, Value)>, Fail
     });
     let fitting = templates
         .iter()
-        .find_map(|template| parse(resource, template, id).ok());
+        .find_map(|template| parse_template(resource, template, id).ok());
     fitting.ok_or_else(|| wrong_form(&templates.join(" or "), id))
 }
 
@@ -187,7 +187,11 @@ fn shortened(resource: &Resource) -> String {
 }
 
 /// The values of the attributes in the template, if there is one.
-fn parse(resource: &Resource, template: &str, id: &str) -> Result<Vec<(String, Value)>, Failure> {
+pub(crate) fn parse_template(
+    resource: &Resource,
+    template: &str,
+    id: &str,
+) -> Result<Vec<(String, Value)>, Failure> {
     let mut values = Vec::new();
     let mut template_rest = template;
     let mut rest = id;
@@ -296,7 +300,7 @@ mod tests {
 
     fn parsed(binding: &'static Binding, id: &str) -> Result<Vec<(String, Value)>, String> {
         let resource = Resource::new("kiosk_drink", ATTRIBUTES, binding);
-        parse(&resource, binding.import_id, id).map_err(|failure| failure.to_string())
+        parse_template(&resource, binding.import_id, id).map_err(|failure| failure.to_string())
     }
 
     #[test]

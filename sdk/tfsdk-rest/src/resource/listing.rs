@@ -4,11 +4,12 @@ use super::RestResource;
 use super::evidence::Source;
 use super::identity::{fill, identity};
 use crate::client::Client;
-use crate::declaration::{self, Attribute, Operation};
+use crate::declaration::{self, Attribute, Extensions, Layout, Operation};
 use crate::elements::{Element, Elements, Found};
 use crate::exchange::{Exchange, fitting};
 use crate::failure::Failure;
 use crate::hooks::Known;
+use crate::layout::Translator;
 use crate::parameters;
 use crate::reconcile::{Against, reconcile};
 use crate::request::{argument, look_up, parameter_attribute, path};
@@ -31,13 +32,18 @@ const NAMES: &[&str] = &["display_name", "name", "title", "label"];
 pub struct RestListResourceType {
     declaration: &'static declaration::Resource,
     list: &'static Operation,
+    layout: Option<&'static Layout>,
 }
 
 impl RestListResourceType {
     /// What lists the objects that `declaration` describes, if something does.
     pub fn new(declaration: &'static declaration::Resource) -> Option<Self> {
         let list = declaration.binding.list.as_ref()?;
-        super::named::schema(declaration).map(|_| Self { declaration, list })
+        super::named::schema(declaration).map(|_| Self {
+            declaration,
+            list,
+            layout: None,
+        })
     }
 }
 
@@ -89,13 +95,17 @@ impl ListResourceType<Client> for RestListResourceType {
                 client: data,
             },
             list: self.list,
+            translator: self
+                .layout
+                .map(|layout| Translator::new(self.declaration, layout)),
         })
     }
 }
 
-#[derive(Clone, Debug)]
+#[derive(Debug)]
 struct RestListResource {
     resource: RestResource,
+    translator: Option<Translator>,
     list: &'static Operation,
 }
 
@@ -242,7 +252,10 @@ impl RestListResource {
                 .shown_text(known.next().unwrap_or_default())
                 .to_string(),
             identity,
-            resource: Some(state),
+            resource: Some(match &self.translator {
+                Some(translator) => translator.presented(state, &Value::Null),
+                None => state,
+            }),
             ..ListItem::default()
         }))
     }
@@ -264,9 +277,14 @@ fn stored(attributes: &'static [Attribute], names: &[&'static str], answer: &Val
 /// All kinds of which the objects can be listed.
 pub(crate) fn types(
     resources: &'static [&'static declaration::Resource],
+    extensions: &Extensions,
 ) -> Vec<Box<dyn ListResourceType<Client>>> {
     let listed = resources
         .iter()
         .filter_map(|resource| RestListResourceType::new(resource));
-    listed.map(|listed| Box::new(listed) as _).collect()
+    let laid_out = listed.map(|listed| RestListResourceType {
+        layout: extensions.layout(listed.declaration.type_name),
+        ..listed
+    });
+    laid_out.map(|listed| Box::new(listed) as _).collect()
 }

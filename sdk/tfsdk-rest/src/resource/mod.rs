@@ -31,8 +31,10 @@ mod upgrade;
 mod versions;
 pub(crate) mod waiting;
 
-pub(crate) use identity::identity;
-pub(crate) use import::typed;
+pub(crate) use absence::is_foreign;
+pub(crate) use identity::{identity, put_into};
+pub(crate) use import::{parse_template, typed};
+pub(crate) use upgrade::move_state;
 
 use crate::client::Client;
 use crate::convergence::{Memory, make_configurable, plan, presume_defaults};
@@ -269,9 +271,7 @@ impl Resource for RestResource {
     }
 
     async fn move_state(&self, request: MoveStateRequest<'_>, response: &mut MoveStateResponse) {
-        if let Err(diagnostics) = upgrade::take_over(self.declaration, &request, response) {
-            response.diagnostics.extend(diagnostics);
-        }
+        upgrade::move_state(self.declaration, false, &request, response);
     }
 
     async fn import_state(&self, request: ImportRequest<'_>, response: &mut ImportResponse) {

@@ -34,19 +34,49 @@ pub(super) fn between(
     Ok(state.to_string())
 }
 
-/// Takes over the state of a former type, whose schema versions this type continues.
-pub(super) fn take_over(
+/// Takes over the state of a former type or of another provider's, whose schema versions this type continues.
+/// A predecessor's types may have another prefix.
+pub(crate) fn move_state(
     resource: &Resource,
+    has_predecessor: bool,
     request: &MoveStateRequest<'_>,
     response: &mut MoveStateResponse,
-) -> Result<(), Diagnostics> {
-    let (from, to) = (request.source_version, resource.schema_version);
-    if resource.moved_from.contains(&request.source_type_name) && from <= to {
-        response.json = Some(between(resource, request.tree()?, from, to)?);
-        // Private data that another framework wrote means nothing here.
-        response.private = request.private().unwrap_or_default();
+) {
+    let source = request.source_type_name;
+    let is_source = |name: &&str| {
+        let [own, other] = [name, source].map(|name| name.split_once('_').map(|(_, rest)| rest));
+        *name == source || has_predecessor && own == other
+    };
+    if !resource
+        .moved_from
+        .iter()
+        .chain([&resource.type_name])
+        .any(is_source)
+    {
+        return;
     }
-    Ok(())
+    match moved(resource, request) {
+        Ok(json) => response.json = Some(json),
+        Err(diagnostics) => return response.diagnostics.extend(diagnostics),
+    }
+    // Another framework's private data may not be readable, and means nothing here.
+    response.private = request.private().unwrap_or_default();
+}
+
+fn moved(resource: &Resource, request: &MoveStateRequest<'_>) -> Result<String, Diagnostics> {
+    let (from, to) = (request.source_version, resource.schema_version);
+    if from > to {
+        return Err(Diagnostics::from_error(
+            format!("Cannot move the state to {}", resource.type_name),
+            format!(
+                "The state of {} has schema version {from}, but this provider reads versions up to \
+                 {to}. The state is unchanged. Upgrade this provider, or replace the `moved` block \
+                 with a `removed` block and an `import` block.",
+                request.source_type_name
+            ),
+        ));
+    }
+    between(resource, request.tree()?, from, to)
 }
 
 fn path_of(step: Migration) -> &'static str {

@@ -190,7 +190,7 @@ fn refusals_reach_the_practitioner_without_secrets() {
     );
     let output = workspace
         .apply()
-        .failure("answered 422 Unprocessable Entity: not with this name");
+        .failure("returned 422 Unprocessable Entity: not with this name");
     assert!(!output.text().contains("hunter22"), "{}", output.text());
     workspace.write(
         "main.tf",

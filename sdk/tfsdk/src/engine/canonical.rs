@@ -58,7 +58,10 @@ pub(super) fn configured(members: Members<'_>, value: &Value) -> Value {
 
 /// The attributes by which an object is told apart. `None` when one of them is not given.
 pub(super) fn key(members: Members<'_>, keys: &[Text], value: &Value) -> Option<Value> {
-    let given = keys.iter().map(|name| {
+    let named = keys
+        .iter()
+        .filter(|name| *name != crate::schema::ONE_OBJECT);
+    let given = named.map(|name| {
         let value = tree::member(value, name);
         let member = members.get(name)?;
         let certain = !value.is_null() && value.is_wholly_known();

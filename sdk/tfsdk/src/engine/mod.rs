@@ -31,6 +31,7 @@ pub(crate) mod read;
 pub(crate) mod read_data_source;
 mod rebuild;
 pub(crate) mod redact;
+mod refit;
 pub(crate) mod registry;
 mod replace;
 mod spelling;

@@ -110,6 +110,10 @@ impl Proposal<'_> {
         if !attribute.is_computed() {
             return Value::Null;
         }
+        if attribute.keeps_empty() {
+            let empty = prior.filter(|prior| tree::is_zero(prior));
+            return empty.cloned().unwrap_or_default();
+        }
         let Some(prior) = prior else {
             return tree::unknown_for(attribute);
         };

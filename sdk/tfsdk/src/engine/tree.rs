@@ -14,6 +14,18 @@ pub(super) fn is_given(value: &Value) -> bool {
     !value.is_null() && !value.is_unknown()
 }
 
+/// Whether the value is `""`, `0`, `false` or an empty collection.
+pub(super) fn is_zero(value: &Value) -> bool {
+    match value {
+        Value::String(text) => text.is_empty(),
+        Value::Number(number) => number.is_zero(),
+        Value::Bool(flag) => !flag,
+        Value::List(elements) | Value::Set(elements) => elements.is_empty(),
+        Value::Map(entries) => entries.is_empty(),
+        _ => false,
+    }
+}
+
 /// The member `name`; null where `value` is no object or lacks it, unknown where `value` is unknown.
 pub(super) fn member<'a>(value: &'a Value, name: &str) -> &'a Value {
     match value {

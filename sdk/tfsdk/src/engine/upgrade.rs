@@ -1,9 +1,10 @@
 //! Reads a stored state, and brings one of an older schema version up to date.
 
 use super::faults::Faults;
+use super::refit::refit;
 use super::{Target, guard, stored};
 use crate::resource::{UpgradeStateRequest, UpgradeStateResponse};
-use crate::value::json::{Members as Strictness, decode};
+use crate::value::json::{Json, Members as Strictness, decode, from_json};
 use crate::{Diagnostics, Value};
 
 /// The state in the present schema. Never null: Terraform would take the object for gone.
@@ -19,7 +20,7 @@ pub(crate) async fn upgrade(
         .map_err(|_| fault(&target, "the stored state is not UTF-8."))?
         .to_owned();
     if version > target.schema.version {
-        return Err(fault(
+        return Err(unusable(
             &target,
             "a newer release of the provider stored this state. Use that release or a later one.",
         ));
@@ -57,11 +58,21 @@ async fn step(target: &Target<'_>, version: i64, json: &str) -> Result<String, D
 /// A state of the present schema version: what the schema does not know is passed over, and what
 /// the state does not have is null.
 pub(super) fn read_json(target: &Target<'_>, json: &str) -> Result<Value, Diagnostics> {
-    let state =
-        decode(json.as_bytes(), target.value_type, Strictness::Lenient).map_err(|error| {
-            fault(
+    let refitted = |error| {
+        let mut tree = Json::parse(json).or(Err(error))?;
+        refit(&mut tree, target.value_type);
+        from_json(tree, target.value_type, Strictness::Lenient)
+    };
+    let state = decode(json.as_bytes(), target.value_type, Strictness::Lenient)
+        .or_else(refitted)
+        .map_err(|error| {
+            unusable(
                 target,
-                format!("the stored state does not match the schema: {error}."),
+                &format!(
+                    "the stored state does not match the schema: {error}. The state is unchanged. \
+                     Correct the value with the provider that stored it, or remove the resource \
+                     from the state and import it again."
+                ),
             )
         })?;
     if state.is_null() {
@@ -79,4 +90,10 @@ fn fault(target: &Target<'_>, what: impl AsRef<str>) -> Diagnostics {
     let mut faults = Faults::new(target.type_name, "The stored state cannot be used");
     faults.at_path(crate::AttributePath::root(), what);
     faults.diagnostics
+}
+
+/// A problem that is not the provider's bug.
+fn unusable(target: &Target<'_>, what: &str) -> Diagnostics {
+    let detail = format!("{}: {what}", target.type_name);
+    Diagnostics::from_error("The stored state cannot be used", detail)
 }

@@ -97,7 +97,18 @@ pub enum OnChange {
     Replaces,
 }
 
+/// The key that all blocks share.
+pub(crate) const ONE_OBJECT: &str = "";
+
 impl NestedBlock {
+    /// Limits a list or set to one block, which stands for a single object: when its arguments change, its computed
+    /// attributes follow their own rules instead of becoming unknown.
+    #[must_use]
+    pub fn holding_one_object(mut self) -> Self {
+        self.max_items = 1;
+        self.keyed_by([ONE_OBJECT])
+    }
+
     /// A nested block with the limits that its mode allows by default.
     pub fn new(nesting: BlockNestingMode, block: Block) -> Self {
         Self {

@@ -16,6 +16,7 @@ mod validator;
 pub mod validators;
 
 pub use attribute::{Attribute, AttributeKind, NestingMode, Presence};
+pub(crate) use block::ONE_OBJECT;
 pub use block::{Block, BlockNestingMode, NestedBlock, OnChange};
 pub use default::{DefaultValue, MadeDefault};
 pub use equality::Equality;

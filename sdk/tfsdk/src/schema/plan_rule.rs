@@ -27,6 +27,7 @@ pub(crate) struct RareRules {
     pub(crate) replace_if: Vec<ReplaceCondition>,
     pub(crate) keyed_by: Vec<Text>,
     pub(crate) known_prefix: Text,
+    pub(crate) keeps_empty: bool,
 }
 
 /// A planned change of one attribute, for conditions.

@@ -93,6 +93,19 @@ impl Attribute {
         self.never_null()
     }
 
+    /// Lets an optional attribute that is not configured keep a prior `""`, `0`, `false` or empty collection, which
+    /// terraform-plugin-sdk stores instead of null. Any other prior value is removed.
+    ///
+    /// Terraform allows this only for computed attributes, so the schema lists it as optional and computed.
+    pub fn keep_empty_prior_value(&mut self) {
+        self.presence = super::Presence::OptionalComputed;
+        self.rare_mut().keeps_empty = true;
+    }
+
+    pub(crate) fn keeps_empty(&self) -> bool {
+        self.rare.as_ref().is_some_and(|rare| rare.keeps_empty)
+    }
+
     fn rare_mut(&mut self) -> &mut RareRules {
         self.rare.get_or_insert_default()
     }

@@ -26,7 +26,10 @@ pub fn resource(
     let page = page(provider, type_name, file, "Resource", &resource.description);
     let mut page = PageView {
         descriptions: descriptions(description.trim()),
-        schema: schema::text(&schema::provided(all, &resource.from_provider)),
+        schema: schema::with_blocks(
+            &schema::provided(all, &resource.from_provider),
+            &resource.state.blocks,
+        ),
         imports: Vec::from_iter(import::import(type_name, resource)),
         ..page
     };

@@ -2,7 +2,7 @@
 
 use super::prose::{code, line};
 use crate::model::{
-    Attribute, AttributeMap, Change, Kind, Literal, Presence, Returned, Scalar, Validator,
+    Attribute, AttributeMap, Change, Kind, Literal, Nesting, Presence, Returned, Scalar, Validator,
 };
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
@@ -20,6 +20,9 @@ pub enum Shown {
 
 /// The attributes of one object by name.
 type Shelf<'a> = BTreeMap<&'a str, (&'a Attribute, Shown)>;
+
+/// Nesting modes by address.
+type Blocks = BTreeMap<String, Nesting>;
 
 /// All of `attributes`, shown in one way.
 pub fn shelf(attributes: &AttributeMap, shown: Shown) -> Shelf<'_> {
@@ -46,9 +49,14 @@ pub fn provided<'a>(mut shelf: Shelf<'a>, from: &BTreeMap<String, String>) -> Sh
 
 /// The Markdown below `## Schema`.
 pub fn text(attributes: &Shelf) -> String {
+    with_blocks(attributes, &Blocks::new())
+}
+
+/// The same for a resource, some of whose attributes are blocks.
+pub fn with_blocks(attributes: &Shelf, blocks: &Blocks) -> String {
     let mut text = String::new();
-    groups(&mut text, "", attributes, Level::Root);
-    nested(&mut text, "", attributes);
+    groups(&mut text, "", attributes, blocks, Level::Root);
+    nested(&mut text, "", attributes, blocks);
     text.truncate(text.trim_end().len());
     text
 }
@@ -59,7 +67,7 @@ enum Level {
     Nested,
 }
 
-fn groups(text: &mut String, path: &str, attributes: &Shelf, level: Level) {
+fn groups(text: &mut String, path: &str, attributes: &Shelf, blocks: &Blocks, level: Level) {
     for title in ["Required", "Optional", "Read-Only"] {
         let mut first = true;
         for (name, (attribute, shown)) in attributes {
@@ -78,7 +86,8 @@ fn groups(text: &mut String, path: &str, attributes: &Shelf, level: Level) {
                 });
                 first = false;
             }
-            item(text, path, name, attribute, *shown);
+            let nesting = blocks.get(format!("{path}.{name}").trim_start_matches('.'));
+            item(text, path, name, (attribute, nesting.copied()), *shown);
         }
         if !first {
             text.push('\n');
@@ -94,11 +103,20 @@ fn group(attribute: &Attribute, shown: Shown) -> &'static str {
     }
 }
 
-fn item(text: &mut String, path: &str, name: &str, attribute: &Attribute, shown: Shown) {
+fn item(
+    text: &mut String,
+    path: &str,
+    name: &str,
+    (attribute, nesting): (&Attribute, Option<Nesting>),
+    shown: Shown,
+) {
     text.push_str("- ");
     text.push_str(&code(name));
     text.push_str(" (");
-    kind(text, &attribute.kind);
+    match nesting {
+        Some(nesting) => block_kind(text, attribute, nesting),
+        None => kind(text, &attribute.kind),
+    }
     let configured = shown != Shown::Answered;
     for (holds, word) in [
         (attribute.sensitive, ", Sensitive"),
@@ -180,7 +198,7 @@ fn item(text: &mut String, path: &str, name: &str, attribute: &Attribute, shown:
 /// Name, type and description, without the rules for configuring the attribute.
 pub fn brief(name: &str, attribute: &Attribute) -> String {
     let mut text = String::new();
-    item(&mut text, "", name, attribute, Shown::Answered);
+    item(&mut text, "", name, (attribute, None), Shown::Answered);
     text.trim_end().to_owned()
 }
 
@@ -251,6 +269,21 @@ fn told(name: &str, validator: &Validator) -> Option<String> {
     })
 }
 
+fn block_kind(text: &mut String, attribute: &Attribute, nesting: Nesting) {
+    let is_computed = attribute.presence == Presence::Computed;
+    text.push_str(match (nesting, is_computed) {
+        (Nesting::List, false) => "Block List",
+        (Nesting::Set, false) => "Block Set",
+        (_, false) => "Block",
+        (Nesting::List, true) => "List of Object",
+        (Nesting::Set, true) => "Set of Object",
+        (_, true) => "Object",
+    });
+    if nesting != Nesting::Single && matches!(attribute.kind, Kind::Object(_)) {
+        text.push_str(", Max: 1");
+    }
+}
+
 fn kind(text: &mut String, of: &Kind) {
     let (word, element) = match of {
         Kind::String => return text.push_str("String"),
@@ -299,7 +332,7 @@ fn anchor(text: &mut String, names: &[&str]) {
     }
 }
 
-fn nested(text: &mut String, path: &str, attributes: &Shelf) {
+fn nested(text: &mut String, path: &str, attributes: &Shelf, blocks: &Blocks) {
     for (name, (attribute, shown)) in attributes {
         let Some(object) = attribute.kind.object() else {
             continue;
@@ -312,7 +345,7 @@ fn nested(text: &mut String, path: &str, attributes: &Shelf) {
         text.push_str("<a id=\"");
         anchor(text, &[&path]);
         let _ = write!(text, "\"></a>\n### Nested Schema for {}\n\n", code(&path));
-        groups(text, &path, &object, Level::Nested);
-        nested(text, &path, &object);
+        groups(text, &path, &object, blocks, Level::Nested);
+        nested(text, &path, &object, blocks);
     }
 }

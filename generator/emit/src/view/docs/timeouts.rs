@@ -1,4 +1,4 @@
-//! The `timeouts` attribute, which pages show and the model does not have.
+//! `timeouts` and derived attributes, which pages show and the API does not have.
 
 use crate::model::{self, Attribute, Attributes, LifeStep};
 
@@ -7,6 +7,14 @@ const TIMEOUTS: &str = "Time limits, set as an attribute (`timeouts = { ... }`),
 /// The attributes as the page of a resource shows them: with `timeouts`, which is none of the API's.
 pub fn shown(resource: &model::Resource) -> Attributes {
     let mut all = resource.attributes.clone();
+    for (name, template) in &resource.state.derived {
+        let mut derived = optional(
+            model::Kind::String,
+            format!("Has the format {}.", super::prose::code(template)),
+        );
+        derived.presence = model::Presence::Computed;
+        all.insert(name.clone(), derived);
+    }
     let limits = &resource.waiting.timeouts;
     if limits.is_empty() {
         return all;
@@ -20,7 +28,10 @@ pub fn shown(resource: &model::Resource) -> Attributes {
         (name.to_owned(), optional(model::Kind::String, text))
     });
     let members = model::Kind::Object(members.collect());
-    let text = TIMEOUTS.to_owned();
+    let text = match resource.state.blocks.contains_key("timeouts") {
+        true => "Time limits.".to_owned(),
+        false => TIMEOUTS.to_owned(),
+    };
     all.insert("timeouts".to_owned(), optional(members, text));
     all
 }

@@ -70,6 +70,51 @@ pub fn body(arguments: Arguments) -> String {
     text
 }
 
+/// The body of a resource: `given` without its blocks, and then the required blocks.
+pub fn resource_body(resource: &model::Resource, mut given: Arguments) -> String {
+    let blocks = &resource.state.blocks;
+    given.retain(|name, _| !blocks.contains_key(name));
+    let mut text = body(given);
+    if !blocks.is_empty() {
+        nested_blocks(&mut text, blocks, "", &members(&resource.attributes, 0));
+    }
+    text
+}
+
+fn nested_blocks(
+    text: &mut String,
+    blocks: &BTreeMap<String, model::Nesting>,
+    prefix: &str,
+    all: &[Member],
+) {
+    let is_block =
+        |prefix: &str, member: &Member| blocks.contains_key(&format!("{prefix}{}", member.name));
+    for member in all.iter().filter(|member| is_block(prefix, member)) {
+        let name = &member.name;
+        let elements = match &member.value {
+            Some(Sample::List(elements)) => elements.as_slice(),
+            Some(object) => std::slice::from_ref(object),
+            None => {
+                hcl::paragraph(
+                    text,
+                    &format!("# {name} is required: add a block of your own"),
+                );
+                continue;
+            }
+        };
+        let prefix = format!("{prefix}{name}.");
+        for element in elements {
+            let Sample::Object(members) = element else {
+                continue;
+            };
+            let arguments = members.iter().filter(|member| !is_block(&prefix, member));
+            let mut inner = body(arguments.map(argument).collect());
+            nested_blocks(&mut inner, blocks, &prefix, members);
+            hcl::paragraph(text, &block(name, &inner));
+        }
+    }
+}
+
 fn value(sample: &Sample) -> String {
     match sample {
         Sample::Text(text) => quoted(text),

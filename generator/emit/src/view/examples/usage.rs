@@ -157,7 +157,7 @@ impl<'a> Usage<'a> {
         };
         to.finished.insert(type_name.to_owned(), false);
         given.extend(self.arguments(&subject, to));
-        let body = example::body(given);
+        let body = example::resource_body(resource, given);
         to.blocks.push(named("resource", type_name, &body));
         to.finished.insert(type_name.to_owned(), true);
     }

@@ -77,6 +77,9 @@ pub fn state(text: &str) -> State {
         Migration::ToBoolean,
     ];
     State {
+        blocks: Default::default(),
+        derived: [("path".to_owned(), "things/{string}".to_owned())].into(),
+        takes_over: Some(crate::model::Predecessor::SdkV2),
         import_formats: vec!["{string}:{integer}".to_owned(), "{integer}".to_owned()],
         identity: vec!["string".to_owned(), "integer".to_owned()],
         upgrades: vec![Upgrade {

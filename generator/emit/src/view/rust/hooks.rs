@@ -6,11 +6,18 @@ use super::layout::right_side;
 use crate::model;
 use crate::view::{HookView, KeyView, KeysView, ObjectsView, name};
 
-/// Attributes of which `of` (`encode`, `decode`) is called.
-fn split<'a>(resource: &'a model::Resource, of: &str) -> Vec<&'a str> {
-    let places = resource.hooks.iter();
-    let named = places.filter_map(|place| place.strip_prefix(of)?.strip_prefix('.'));
-    named.collect()
+/// The function of an attribute's hook: `validate_spec_port`.
+pub fn function_name(point: &str, address: &str) -> String {
+    format!("{point}_{}", address.replace('.', "_"))
+}
+
+/// Whether the resource has a `HOOKS`. Validators and plan modifiers are in its layout instead.
+pub fn are_declared(resource: &model::Resource) -> bool {
+    let point = |hook: &String| {
+        hook.split_once('.')
+            .is_some_and(|(point, _)| model::NESTED_HOOKS.contains(&point))
+    };
+    !resource.hooks.iter().all(point)
 }
 
 /// Places that are not of one attribute.
@@ -22,7 +29,7 @@ fn whole(resource: &model::Resource) -> impl Iterator<Item = &str> {
 /// The right side of `HOOKS`, if there are any. The compiler quotes the line of a function that is
 /// missing or has another signature, so each line names the file to change.
 pub fn hooks(module: &str, resource: &model::Resource) -> Option<String> {
-    if resource.hooks.is_empty() {
+    if !are_declared(resource) {
         return None;
     }
     let (path, hint) = (
@@ -34,7 +41,7 @@ pub fn hooks(module: &str, resource: &model::Resource) -> Option<String> {
         lines.push((format!(".{place}({path}::{place})"), hint.as_str()));
     }
     for of in ["encode", "decode"] {
-        let names = split(resource, of);
+        let names = resource.hooked_attributes(of);
         if !names.is_empty() {
             lines.push((format!(".{of}(&["), ""));
             for name in names {
@@ -121,12 +128,28 @@ pub fn stub(module: &str, type_name: &str, resource: &model::Resource) -> HookVi
         functions.push(function(when, place, arguments));
     }
     for (of, side) in [("encode", "a request"), ("decode", "a response")] {
-        for name in split(resource, of) {
+        for name in resource.hooked_attributes(of) {
             types.push("Json");
             let when = format!("Converts `{name}` in {side}.");
             let place = format!("{of}_{name}");
             functions.push(function(&when, &place, &[("value", "&mut Json")]));
         }
+    }
+    for address in resource.hooked_attributes("validate") {
+        types.extend(["Object", "Value"]);
+        let when = format!("Checks a configured value of `{address}`.");
+        let arguments = [("value", "&Value"), ("config", "Object<'_>")];
+        functions.push(function(
+            &when,
+            &function_name("validate", address),
+            &arguments,
+        ));
+    }
+    for address in resource.hooked_attributes("plan") {
+        types.push("AttributePlan");
+        let when = format!("Adjusts the plan of `{address}`.");
+        let arguments = [("plan", "&mut AttributePlan<'_>")];
+        functions.push(function(&when, &function_name("plan", address), &arguments));
     }
     types.sort_unstable();
     types.dedup();

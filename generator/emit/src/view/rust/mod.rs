@@ -9,6 +9,7 @@ pub mod data_source;
 mod destroy;
 pub mod ephemeral;
 pub mod expression;
+pub mod extensions;
 pub mod hooks;
 mod identity;
 pub mod layout;

@@ -33,6 +33,7 @@ pub fn resource(
         objects: tree.objects,
         binding: right_side("static BINDING: Binding =", &binding(resource)),
         hooks: hooks::hooks(module, resource).into_iter().collect(),
+        layouts: Vec::from_iter(super::extensions::layout(type_name, module, resource)),
         page: page::resource(provider, type_name, file, resource),
     }
 }
@@ -53,7 +54,7 @@ fn declaration(type_name: &str, resource: &model::Resource) -> Expression {
         );
     }
     words = super::state::history(words, resource);
-    if !resource.hooks.is_empty() {
+    if hooks::are_declared(resource) {
         words = words.method("hooks", [reference(atom("HOOKS"))]);
     }
     if !resource.deprecated.is_empty() {

@@ -13,6 +13,7 @@ blocks! {
         "extra": Flag => "Adds an attribute that the API does not have, for hooks and fixed bodies. It is an optional string by default.";
         "version": Value::Name => "Adds a number attribute of this name that tracks changes of a write-only value.";
         "own": Words(&["all", "listed"]) => "With `listed`, elements that are not configured are left alone. Default: `all`.";
+        "block": Words(&["single", "list", "set"]) => "In a resource, makes an object or a list of objects a nested block. An object in a `list` or `set` is its only element.";
         "variants": Words(&["nested", "flat"]) => "A `oneOf` becomes an attribute per variant (the default), or one flat object.";
         "max_depth": Whole(1, 10) => "How many levels of a recursive schema are expanded before it becomes a JSON string.";
     }

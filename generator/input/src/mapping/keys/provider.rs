@@ -104,6 +104,7 @@ blocks! {
         "unwrap": Text => "The property or JSON pointer around the object in every response that has it. Default: `auto`.";
         "undocumented": Flag => "Every response has the `unwrap` envelope although the document omits it.";
         "order": Object(&COLLECTIONS) => "What arrays become, unless an attribute has its own `order`.";
+        "takes_over": Words(&["sdkv2", "framework"]) => "Accepts the states of a provider that was built with this library. Keep it once it is released.";
     }
     COLLECTIONS: "What arrays become. `ignore` is a list whose order does not matter." {
         "arrays": COLLECTION => "Arrays without `uniqueItems`. Default: `list`.";

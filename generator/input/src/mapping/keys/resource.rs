@@ -39,10 +39,12 @@ blocks! {
         "attributes": ATTRIBUTES => "Settings by attribute name (before `rename`); nested ones with dots. They apply to its data sources too.";
         "relations": List(&Object(&RELATION)) => "Constraints between optional attributes.";
         "deprecated": Text => "Marks the resource as deprecated, with this message.";
-        "hooks": TEXTS => "Hook points at which your own Rust runs: `plan`, `before_create`, `after_read`, `encode.ATTRIBUTE` and others.";
+        "hooks": TEXTS => "Hook points at which your own Rust runs: `plan`, `before_create`, `after_read`, `validate.ATTRIBUTE` and others.";
         "schema_version": COUNT => "The version of the resource's state.";
         "upgrades": Map(&Object(&UPGRADE)) => "How to upgrade a state, by its old version in quotes.";
         "moved_from": TEXTS => "Earlier names of the resource, for `moved` blocks.";
+        "derived": Map(&Text) => "Adds computed strings that are joined from other attributes, by their final names: `{id: \"{stand}/{name}\"}`.";
+        "takes_over": Words(&["sdkv2", "framework"]) => "Accepts the states of a provider that was built with this library. Keep it once it is released.";
     }
     RESET ["reset"]: "Destroying by an update." {
         "reset": Map(&Any) => "The values to set, by attribute.";
@@ -68,6 +70,7 @@ blocks! {
         "read": Value::Duration => "The read timeout.";
         "update": Value::Duration => "The update timeout.";
         "delete": Value::Duration => "The delete timeout.";
+        "block": Flag => "Users write `timeouts` as a block, not as an attribute.";
     }
     CONSISTENCY: "For APIs whose reads lag behind writes." {
         "read_retry": Value::Duration => "How long a new object may be missing. Default: `30s`.";

@@ -246,11 +246,9 @@ impl Reader<'_> {
     ) -> BTreeMap<LifeStep, Placed<u64>> {
         let mut limits = BTreeMap::new();
         for (key, value, position) in self.members(tree, at, &keys::TIMEOUTS) {
-            let Some(seconds) = self.seconds(value, &position) else {
-                continue;
-            };
-            if let Some(step) = step(key) {
-                let value = seconds;
+            if let Some(step) = step(key)
+                && let Some(value) = self.seconds(value, &position)
+            {
                 limits.insert(step, Placed { value, position });
             }
         }

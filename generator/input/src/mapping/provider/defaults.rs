@@ -1,7 +1,7 @@
 //! What holds for all resources that say nothing else: `defaults`.
 
 use crate::mapping::read::Reader;
-use crate::mapping::{EnvelopeMapping, Mapping, Placed, keys};
+use crate::mapping::{EnvelopeMapping, LayoutMapping, Mapping, Placed, keys};
 use crate::model::{Gone, LifeStep};
 use crate::source::{Position, Tree};
 use std::collections::BTreeMap;
@@ -16,6 +16,7 @@ pub struct Defaults {
     pub server_defaults: ServerDefaults,
     pub envelope: Option<EnvelopeMapping>,
     pub collections: Collections,
+    pub layout: LayoutMapping,
 }
 
 /// What arrays become: `order`.
@@ -82,7 +83,11 @@ impl Reader<'_> {
         defaults.envelope = self.envelope(tree, at);
         for (key, value, place) in self.members(tree, at, &keys::DEFAULTS) {
             match key {
-                "timeouts" => defaults.timeouts = self.timeouts(value, &place),
+                "timeouts" => {
+                    defaults.timeouts = self.timeouts(value, &place);
+                    self.layout(key, value, &place, &mut defaults.layout);
+                }
+                "takes_over" => self.layout(key, value, &place, &mut defaults.layout),
                 "unwrap" | "undocumented" => {}
                 "order" => defaults.collections = self.collections(value, &place),
                 "gone" => defaults.gone = self.gone(value, &place),

@@ -1,10 +1,12 @@
 //! Where code of the author's own steps in: the places that the mapping lists, checked.
 
-use crate::diagnostic::Sink;
+use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::Proposal;
+use crate::lower::attribute::address;
 use crate::lower::context::Subject;
 use crate::lower::reference::lookup::unmatched;
-use crate::model::Resource;
+use crate::mapping::Placed;
+use crate::model::{NESTED_HOOKS, Presence, Resource};
 use std::collections::BTreeSet;
 
 /// Places of one attribute.
@@ -36,11 +38,16 @@ pub fn decide(subject: Subject<'_>, resource: &Resource, sink: &mut Sink) -> Vec
         let value = place.value.as_str();
         let known = match value.split_once('.') {
             None => points(subject.proposal, resource).any(|known| known == value),
+            Some((of, attribute)) if NESTED_HOOKS.contains(&of) => {
+                address::find(&resource.attributes, attribute)
+                    .is_some_and(|one| one.presence != Presence::Constant)
+            }
             Some((of, attribute)) => {
                 OF_ATTRIBUTES.contains(&of) && resource.attributes.contains_key(attribute)
             }
         };
         if known {
+            report_same_function(&places, place, sink);
             places.insert(value.to_owned());
             continue;
         }
@@ -53,10 +60,32 @@ pub fn decide(subject: Subject<'_>, resource: &Resource, sink: &mut Sink) -> Vec
         });
         let all = points(subject.proposal, resource)
             .map(str::to_owned)
-            .chain(of_attributes);
+            .chain(of_attributes)
+            .chain(
+                address::all(&resource.attributes)
+                    .into_iter()
+                    .flat_map(|address| NESTED_HOOKS.map(|of| format!("{of}.{address}"))),
+            );
         unmatched(sink, &place.position, message, value, all.collect());
     }
     places.into_iter().collect()
+}
+
+/// A hook's function is named after its point, with underscores for dots.
+fn report_same_function(earlier: &BTreeSet<String>, hook: &Placed<String>, sink: &mut Sink) {
+    let function = hook.value.replace('.', "_");
+    let is_rival = |other: &&String| **other != hook.value && other.replace('.', "_") == function;
+    if let Some(other) = earlier.iter().find(is_rival) {
+        let message = format!(
+            "the hooks `{other}` and `{}` both need a function `{function}`",
+            hook.value
+        );
+        sink.push(
+            Diagnostic::error(Code::NameCollision, message)
+                .at(&hook.position, "")
+                .help("rename one of the attributes"),
+        );
+    }
 }
 
 /// The name of `resource` where its hooks belong to the data sources of the same objects, too.

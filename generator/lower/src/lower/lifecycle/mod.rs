@@ -17,7 +17,7 @@ use crate::lower::identity::id_source;
 use crate::lower::operation::bodies::Bodies;
 use crate::lower::operation::crud::Crud;
 use crate::lower::operation::{conditional_headers, import_id};
-use crate::lower::overrides::{ownership, write_only_version};
+use crate::lower::overrides::{layout, ownership, write_only_version};
 use crate::mapping::ResourceMapping;
 use crate::mapping::version::Rule;
 use crate::model::Resource;
@@ -60,7 +60,7 @@ pub fn add_safeguards(own: Option<&ResourceMapping>, resource: &mut Resource, si
         ownership::listed(&mut resource.attributes, &resource.operations, own, sink);
 }
 
-/// Waits, timeouts and the lock. `object` is what a read returns.
+/// Waits, timeouts and the lock, then the layout, which includes the timeouts. `object` is what a read returns.
 pub fn add_waits(
     subject: Subject<'_>,
     (create, update, delete): (&Operation, Option<&Operation>, Option<&Operation>),
@@ -81,4 +81,5 @@ pub fn add_waits(
         operations: &resource.operations,
     };
     resource.waiting = wait::decide(facts, mapping, subject.own, &mut resource.reasons, sink);
+    layout::decide(subject, resource);
 }

@@ -116,6 +116,7 @@ fn state_keys(entry: &AttributeMapping) -> impl Iterator<Item = &'static str> {
         ("write_only", entry.write_only.is_some()),
         ("version", entry.version.is_some()),
         ("own", entry.own_listed),
+        ("block", entry.block.is_some()),
         ("read", entry.returned.is_some()),
         ("clear", entry.clear.is_some()),
         ("default", entry.server_default),

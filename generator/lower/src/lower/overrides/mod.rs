@@ -4,6 +4,7 @@ mod constraints;
 pub mod documentation;
 pub mod entry;
 pub mod inapplicable;
+pub mod layout;
 pub mod ownership;
 pub mod renaming;
 mod retype;

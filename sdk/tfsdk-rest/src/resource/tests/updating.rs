@@ -98,7 +98,7 @@ async fn a_refused_update_changes_nothing() {
     assert_eq!(response.state, prior(&front));
     assert_eq!(
         text(&response.diagnostics),
-        "Cannot update kiosk_drink: PATCH /stands/n/drinks/7 answered 422 Unprocessable Entity: \
+        "Cannot update kiosk_drink: PATCH /stands/n/drinks/7 returned 422 Unprocessable Entity: \
          name: too bitter"
     );
 }

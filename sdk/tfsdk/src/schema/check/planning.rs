@@ -67,7 +67,8 @@ fn check_keys(report: &mut Report<'_>, path: &str, member: Member<'_>) {
             return;
         }
     };
-    for key in member.keys() {
+    let keys = member.keys().iter();
+    for key in keys.filter(|key| *key != crate::schema::ONE_OBJECT) {
         match inside.get(key) {
             Some(Member::Attribute(key))
                 if !key.write_only && key.presence != crate::schema::Presence::Computed => {}

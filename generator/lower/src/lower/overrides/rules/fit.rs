@@ -40,6 +40,7 @@ pub fn keys<'r>(
         "extra" => false,
         "rename" => target.is_followed || owner == Owner::DataSource,
         "version" => is_tracked && outcome.is_some_and(|one| one.write_only),
+        "block" => target.is_followed && can_be_block(attribute, rule.block),
         "own" => is_tracked && is_input && outcome.is_some_and(has_distinct_elements),
         "type" if target.is_strict && is_set_of_list(rule, attribute) => true,
         "type" => rule.of.is_some_and(|of| retype::fits(attribute, of)),
@@ -64,6 +65,15 @@ pub fn keys<'r>(
         .map(|(key, _)| &**key)
         .filter(fits)
         .collect()
+}
+
+fn can_be_block(attribute: &Attribute, nesting: Option<crate::model::Nesting>) -> bool {
+    match &attribute.kind {
+        Kind::List(element) | Kind::Set(element) => {
+            matches!(**element, Kind::Object(_)) && nesting != Some(crate::model::Nesting::Single)
+        }
+        kind => matches!(kind, Kind::Object(_)),
+    }
 }
 
 fn has_distinct_elements(attribute: &Attribute) -> bool {

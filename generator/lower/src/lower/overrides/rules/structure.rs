@@ -16,7 +16,7 @@ fn shapes_the_tree(entry: &AttributeMapping) -> bool {
 }
 
 fn concerns_the_resource(entry: &AttributeMapping) -> bool {
-    entry.rename.is_some() || entry.own_listed || entry.version.is_some()
+    entry.rename.is_some() || entry.own_listed || entry.block.is_some() || entry.version.is_some()
 }
 
 impl Settings<'_> {

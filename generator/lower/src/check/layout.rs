@@ -1,0 +1,153 @@
+//! Blocks and derived attributes.
+
+use super::findings::Findings;
+use super::{attribute, operation};
+use crate::model::{Attribute, AttributeMap, Kind, Nesting, Presence, Resource, import_names};
+use crate::naming;
+use std::collections::BTreeMap;
+
+const TIMEOUTS: &str = "timeouts";
+
+pub(super) fn check(name: &str, resource: &Resource, findings: &mut Findings) {
+    for (derived, template) in &resource.state.derived {
+        if let Err(why) = derivable(resource, derived, template) {
+            findings.add(
+                name,
+                "derived",
+                &format!("`{derived}` cannot be derived: {why}"),
+            );
+        }
+    }
+    if resource.state.blocks.is_empty() {
+        return;
+    }
+    let mut all = BTreeMap::new();
+    collect("", &resource.attributes, &mut all);
+    for (address, nesting) in &resource.state.blocks {
+        let outcome = match all.get(address) {
+            Some(attribute) => {
+                fits(attribute, *nesting).and_then(|()| is_reachable(resource, &all, address))
+            }
+            None if address == TIMEOUTS
+                && !resource.waiting.timeouts.is_empty()
+                && *nesting == Nesting::Single =>
+            {
+                Ok(())
+            }
+            None if address == TIMEOUTS => {
+                Err("the resource has no timeouts; set one, such as `create: 20m`".to_owned())
+            }
+            None => Err("there is no such attribute".to_owned()),
+        };
+        if let Err(why) = outcome {
+            let (subject, key) = match all.contains_key(address) {
+                true => (format!("{name}.{address}"), "block"),
+                false => (name.to_owned(), TIMEOUTS),
+            };
+            findings.add(
+                &subject,
+                key,
+                &format!("`{address}` cannot be a block: {why}"),
+            );
+        }
+    }
+}
+
+fn collect<'a>(
+    prefix: &str,
+    attributes: &'a AttributeMap,
+    all: &mut BTreeMap<String, &'a Attribute>,
+) {
+    for (name, attribute) in attributes {
+        if attribute.presence != Presence::Constant {
+            all.insert(format!("{prefix}{name}"), attribute);
+            if let Some(members) = attribute.kind.object() {
+                collect(&format!("{prefix}{name}."), members, all);
+            }
+        }
+    }
+}
+
+fn fits(attribute: &Attribute, nesting: Nesting) -> Result<(), String> {
+    let why = match (&attribute.kind, nesting) {
+        _ if attribute.write_only => "it is write-only; make its attributes write-only instead",
+        _ if !attribute.replaces_when.is_empty() => {
+            "it has `replace: {when: …}`; use a `plan` hook instead"
+        }
+        (_, Nesting::Single) if attribute.presence == Presence::OptionalComputed => {
+            "a single block cannot be computed; write `block: list`"
+        }
+        (Kind::Object(_), _) => return Ok(()),
+        (Kind::List(element), Nesting::List) | (Kind::Set(element), Nesting::Set)
+            if matches!(**element, Kind::Object(_)) =>
+        {
+            return Ok(());
+        }
+        (Kind::List(_) | Kind::Set(_), Nesting::Single) => {
+            "it is a collection; write `block: list` or `block: set`"
+        }
+        _ => "it is not an object, or a list or set of objects",
+    };
+    Err(why.to_owned())
+}
+
+/// Whether Terraform accepts block syntax at `address`.
+fn is_reachable(
+    resource: &Resource,
+    all: &BTreeMap<String, &Attribute>,
+    address: &str,
+) -> Result<(), String> {
+    let blocks = &resource.state.blocks;
+    let presence = all[address].presence;
+    if let Some((parent, _)) = address.rsplit_once('.')
+        && presence != Presence::Computed
+        && !blocks.contains_key(parent)
+    {
+        return Err(format!(
+            "it is inside the attribute `{parent}`; make that a block too"
+        ));
+    }
+    if presence != Presence::OptionalComputed {
+        return Ok(());
+    }
+    let is_attribute = |(other, attribute): &(&String, &&Attribute)| match blocks.get(*other) {
+        Some(Nesting::Single) => attribute.presence == Presence::Computed,
+        Some(_) => false,
+        None => attribute.kind.object().is_some(),
+    };
+    let has_limits = !resource.waiting.timeouts.is_empty() && !blocks.contains_key(TIMEOUTS);
+    let other = all
+        .iter()
+        .find(is_attribute)
+        .map(|(other, _)| other.as_str());
+    match other.or(has_limits.then_some(TIMEOUTS)) {
+        Some(other) => Err(format!(
+            "Terraform accepts an optional and computed block only in a resource without nested attributes; \
+             make `{other}` a block too"
+        )),
+        None => Ok(()),
+    }
+}
+
+fn derivable(resource: &Resource, name: &str, template: &str) -> Result<(), String> {
+    if !naming::is_legal(name) || naming::is_reserved(name) || name == TIMEOUTS {
+        return Err("it is not a valid attribute name".to_owned());
+    }
+    if resource.attributes.contains_key(name) {
+        return Err("an attribute has this name; `rename` that one".to_owned());
+    }
+    for source in
+        import_names(template).map_err(|why| format!("the template is invalid, because {why}"))?
+    {
+        let why = match operation::at(source, &resource.attributes) {
+            None => "is not an attribute",
+            Some(one) if one.sensitive || one.write_only => "is a secret",
+            Some(one) if !attribute::is_single(&one.kind) || one.presence == Presence::Constant => {
+                "is not a scalar stored in the state"
+            }
+            Some(_) => continue,
+        };
+        return Err(format!("`{source}` {why}"));
+    }
+    Ok(())
+}

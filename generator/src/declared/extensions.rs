@@ -1,0 +1,32 @@
+//! The provider's extensions.
+
+use super::{leak, pairs, slice, text};
+use crate::model::{self, Nesting, Predecessor, Resource};
+use tfsdk_rest::declaration as declared;
+
+/// The extensions of the crate of `model`, without hooks.
+pub fn extensions(model: &model::Provider) -> declared::Extensions {
+    let laid_out = model.resources.iter().filter(|(_, one)| one.has_layout());
+    let layouts = laid_out.map(|(name, resource)| leak(layout(name, resource)));
+    declared::Extensions::new().layouts(slice(layouts))
+}
+
+fn layout(type_name: &str, resource: &Resource) -> declared::Layout {
+    let state = &resource.state;
+    let blocks = state.blocks.iter().map(|(address, nesting)| {
+        let nesting = match nesting {
+            Nesting::List => declared::Nesting::List,
+            Nesting::Set => declared::Nesting::Set,
+            _ => declared::Nesting::Single,
+        };
+        (text(address), nesting)
+    });
+    let layout = declared::Layout::of(text(type_name))
+        .blocks(slice(blocks))
+        .derived(pairs(&state.derived));
+    match state.takes_over {
+        Some(Predecessor::SdkV2) => layout.takes_over(declared::Predecessor::SdkV2),
+        Some(_) => layout.takes_over(declared::Predecessor::Framework),
+        None => layout,
+    }
+}

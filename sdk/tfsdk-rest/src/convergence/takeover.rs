@@ -1,0 +1,101 @@
+//! Accounts for the habits of the provider that wrote a state.
+
+use super::memory::Memory;
+use super::tolerance::is_zero;
+use super::visit::{Beside, entry_key, member, visit};
+use crate::declaration::{Attribute, Kind, Presence};
+use crate::reconcile::holds_secrets;
+use tfsdk::Value;
+
+/// Takes out of `state` what the predecessor hid from `prior`, and remembers it as filled in by the server: optional
+/// objects, and map keys with a namespace such as `kubernetes.io/name` or `aws:owner`. Anything else is drift.
+pub(crate) fn hide_filled(
+    attributes: &'static [Attribute],
+    memory: &mut Memory,
+    prior: &Value,
+    state: &mut Value,
+) {
+    let stored = state.clone();
+    visit(
+        attributes,
+        state,
+        &Beside::root(&stored, prior),
+        &mut |attribute, value, beside| {
+            if !attribute.is_argument() {
+                return false;
+            }
+            let secret = beside.secret || holds_secrets(&attribute.kind);
+            match (attribute.kind, &mut *value) {
+                (Kind::Object(_), Value::Object(_))
+                    if attribute.presence == Presence::Optional && beside.other.is_null() =>
+                {
+                    let filled = std::mem::take(value);
+                    memory.record(
+                        &beside.key,
+                        &attribute.kind,
+                        [&Value::Null, &filled],
+                        secret,
+                    );
+                }
+                (Kind::Map(element), Value::Map(entries)) => {
+                    entries.retain(|name, entry| {
+                        let is_filled =
+                            name.contains(['/', ':']) && member(beside.other, name).is_null();
+                        if is_filled {
+                            let key = entry_key(&beside.key, name);
+                            memory.record(&key, element, [&Value::Null, entry], secret);
+                        }
+                        !is_filled
+                    });
+                    if entries.is_empty() && beside.other.is_null() {
+                        *value = Value::Null;
+                    }
+                }
+                _ => {}
+            }
+            true
+        },
+    );
+}
+
+/// Replaces the zero values that stand for omitted arguments by null, so that an update does not send them.
+///
+/// `false` stays: a server whose default is `true` would otherwise switch the flag on.
+pub(crate) fn drop_zeros(
+    attributes: &'static [Attribute],
+    config: &Value,
+    [prior, plan]: [&mut Value; 2],
+) {
+    let is_empty = |value: &Value| value.as_object().is_none() && is_zero(value);
+    let planned = plan.clone();
+    visit(
+        attributes,
+        plan,
+        &Beside::root(&planned, config),
+        &mut |attribute, value, beside| {
+            if is_empty(value)
+                && beside.other.is_null()
+                && attribute.is_argument()
+                && attribute.provider_default().is_none()
+                && !matches!(attribute.kind, Kind::Boolean)
+            {
+                *value = Value::Null;
+            }
+            true
+        },
+    );
+    visit(
+        attributes,
+        prior,
+        &Beside::root(&Value::Null, plan),
+        &mut |attribute, value, beside| {
+            if is_empty(value)
+                && is_empty(beside.other)
+                && (beside.other.is_null() || attribute.replaces)
+            {
+                value.clone_from(beside.other);
+            }
+            true
+        },
+    );
+}

@@ -1,0 +1,51 @@
+//! Translates between a resource's declared attributes and its [`Layout`].
+//!
+//! The interpreter sees only *declared* values, in which a block is an object or a collection. Terraform sees only
+//! *presented* ones.
+
+mod blocks;
+mod derived;
+mod resource;
+mod schema;
+mod zeros;
+
+pub(crate) use resource::LaidOutType;
+
+use self::blocks::Blocks;
+use crate::declaration::{Layout, Predecessor, Resource};
+use tfsdk::Value;
+
+/// One resource with its layout.
+#[derive(Debug)]
+pub(crate) struct Translator {
+    resource: &'static Resource,
+    layout: &'static Layout,
+    blocks: Blocks,
+}
+
+impl Translator {
+    pub(crate) fn new(resource: &'static Resource, layout: &'static Layout) -> Self {
+        Self {
+            resource,
+            layout,
+            blocks: Blocks::new(resource.attributes, layout.blocks),
+        }
+    }
+
+    fn stores_zeros(&self) -> bool {
+        self.layout.predecessor == Some(Predecessor::SdkV2)
+    }
+
+    /// The declared form of a configuration, plan or state.
+    fn declared(&self, presented: &Value) -> Value {
+        let mut declared = self.blocks.unwrapped(presented.clone());
+        self.take_derived(&mut declared);
+        declared
+    }
+
+    /// The presented form. `known` is a presented plan or state whose derived values stay while they apply.
+    pub(crate) fn presented(&self, mut declared: Value, known: &Value) -> Value {
+        self.add_derived(&mut declared, known);
+        self.blocks.wrapped(declared)
+    }
+}
