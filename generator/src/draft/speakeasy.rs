@@ -1,17 +1,22 @@
 //! From Speakeasy's annotations. Those about entities and attributes keep their effect through
 //! `extensions: [x-speakeasy]`; those about behaviour become entries of the mapping.
 
+mod effect;
+
 use super::Draft;
 use super::annotations::{self, Annotations, number};
 use super::node::Node;
 use crate::model::Resource;
 use crate::naming;
+use crate::openapi::{Api, Location, Operation};
 use crate::report::Analysis;
 use crate::source::Tree;
 use crate::source::quote::{flow, list};
 use std::collections::{BTreeMap, BTreeSet};
 
 pub const FAMILY: &str = "x-speakeasy";
+
+const OPERATION: &str = "x-speakeasy-entity-operation";
 
 const EQUIVALENTS: &[(&str, &str)] = &[
     ("polling", "wait"),
@@ -50,9 +55,7 @@ pub fn import(draft: &mut Draft, analysis: &Analysis) {
     let mut further = BTreeMap::<String, BTreeMap<String, String>>::new();
     let mut created = BTreeSet::new();
     for operation in &analysis.api.operations {
-        let stated = analysis
-            .api
-            .stated(&operation.position, "x-speakeasy-entity-operation");
+        let stated = analysis.api.stated(&operation.position, OPERATION);
         for (name, steps, is_first) in stated.iter().flat_map(entity_operations) {
             let call = operation.call();
             match steps.as_str() {
@@ -80,6 +83,7 @@ pub fn import(draft: &mut Draft, analysis: &Analysis) {
         match model.resources.get(&format!("{}_{name}", model.name)) {
             Some(resource) => {
                 entry.entry("at").text(&resource.at);
+                operations(entry, analysis, resource);
                 behaviour(entry, analysis, resource, &mut annotations);
             }
             // Listing it confirms it, or brings out why it cannot be a resource.
@@ -89,7 +93,50 @@ pub fn import(draft: &mut Draft, analysis: &Analysis) {
     for (name, calls) in &further {
         follow_ups(draft, name, calls);
     }
-    annotations.finish(draft, FAMILY, EQUIVALENTS);
+    let judge = effect::Judge::new(analysis);
+    annotations.finish_by(draft, FAMILY, EQUIVALENTS, |one| judge.effect(one));
+}
+
+/// Speakeasy makes an argument of each parameter of an entity's operations, and calls no other operation.
+fn operations(entry: &mut Node, analysis: &Analysis, resource: &Resource) {
+    let (api, calls) = (&analysis.api, &resource.operations);
+    let annotated = |call| {
+        let documented = analysis.documented(call)?;
+        api.stated(&documented.position, OPERATION)
+            .map(|_| documented)
+    };
+    // The parameters of a list that stands in for the read are filters.
+    let read = calls.read.iter().filter(|read| read.among.is_empty());
+    let used = [&calls.create].into_iter().chain(read);
+    let used = used.chain(&calls.update).chain(&calls.delete);
+    let parameters: BTreeSet<_> = used
+        .filter_map(annotated)
+        .flat_map(|operation| optional_parameters(api, operation))
+        .collect();
+    if !parameters.is_empty() {
+        entry.entry("parameters").list(parameters);
+    }
+    if calls.delete.iter().any(|call| annotated(call).is_none()) {
+        entry
+            .entry("on_destroy")
+            .introduce("The API can delete it, but the entity has no delete operation.")
+            .raw("forget");
+    }
+}
+
+fn optional_parameters<'a>(api: &Api, operation: &'a Operation) -> Vec<&'a str> {
+    let parameters = operation.parameters.iter().filter(|parameter| {
+        let is_ignored = ["x-speakeasy-ignore", "x-speakeasy-terraform-ignore"]
+            .into_iter()
+            .any(|name| api.stated(&parameter.position, name) == Some(Tree::Boolean(true)));
+        // The runtime fills preconditions from the `ETag`.
+        let is_precondition = parameter.name.to_ascii_lowercase().starts_with("if-");
+        !parameter.required
+            && parameter.location != Location::Path
+            && !is_ignored
+            && !is_precondition
+    });
+    parameters.map(|one| one.name.as_str()).collect()
 }
 
 /// `calls` has the steps that each call follows. The attributes of a `then` must be the resource's,
