@@ -7,6 +7,7 @@ mod import;
 mod init;
 mod mismatches;
 mod preview;
+mod speakeasy;
 mod test;
 mod watch;
 
