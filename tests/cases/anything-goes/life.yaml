@@ -4,4 +4,4 @@ garden_bed:
     server: {notes: {a: 2.5, b: 1}}
     state: {/notes: "{\"b\": 1, \"a\": 2.50}"}
   - config: {name: a, extra: "{", plan: "7"}
-    refused: "must be JSON text"
+    refused: "must be a JSON string"

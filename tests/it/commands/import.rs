@@ -373,7 +373,10 @@ async fn terraform_imports_free_form_secrets_without_showing_them() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_list_that_never_ends_is_given_up() {
-    for (length, pages, message) in [(1, 6, "more than 5 objects"), (0, 1000, "1000 empty pages")] {
+    for (length, pages, message) in [
+        (1, 6, "more than 5 objects"),
+        (0, 1000, "1000 consecutive empty pages"),
+    ] {
         let mut club = Club::start(json!({})).await;
         let mut page = 0;
         club.api = Scripted::start(move |_, _| {

@@ -16,12 +16,11 @@ pub struct Verdict {
 type Names = BTreeMap<String, Json>;
 
 /// Parts of messages which say that nobody knows whether it has happened.
-const DOUBTS: [&str; 5] = [
+const DOUBTS: [&str; 4] = [
     "may have",
     "probably exists",
     "not known whether",
     "was accepted",
-    "has accepted",
 ];
 
 pub fn judge(

@@ -197,7 +197,7 @@ pub fn summary(differences: &[Difference]) -> String {
     let stale = count(|one| matches!(one, Difference::Stale(_)));
     if !differences.is_empty() {
         text +=
-            &format!("{changed} would change, {missing} would be new, {stale} would be removed");
+            &format!("{changed} would change, {missing} would be new, {stale} would be removed\n");
     } else {
         text += "up to date\n";
     }

@@ -306,12 +306,15 @@ pub fn provider(text: &str) -> Provider {
         on_conflict: OnConflict::Adopt,
         element: None,
         schema_version: 0,
-        state: State::default(),
+        state: State {
+            blocks: [("object".to_owned(), crate::model::Nesting::List)].into(),
+            ..State::default()
+        },
         at: String::new(),
         doubts: Vec::new(),
         hooks: [
             "after_delete after_read before_create before_delete before_list before_read before_then",
-            "before_update decode.string encode.string plan",
+            "before_update decode.string encode.string plan plan.object validate.string",
         ]
         .iter()
         .flat_map(|places| places.split(' ').map(str::to_owned))

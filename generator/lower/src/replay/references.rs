@@ -149,6 +149,7 @@ fn resource(model: &Provider, resource: &Resource, at: &Pointer, faults: &mut Fa
             Some(("encode" | "decode", name)) => {
                 faults.among(&hooks, "attribute", name, attributes.keys())
             }
+            Some(("validate" | "plan", name)) => nested_attribute(name, attributes, &hooks, faults),
             _ => faults.among(&hooks, "hook", hook, HOOKS.split(' ')),
         }
         if resource.hooks[..index].contains(hook) {
@@ -173,6 +174,21 @@ fn resource(model: &Provider, resource: &Resource, at: &Pointer, faults: &mut Fa
 }
 
 /// `path` must lead to an attribute, or into one that has no declared members.
+/// Like [`attribute`], but also inside collections, and every step must exist.
+fn nested_attribute(address: &str, attributes: &AttributeMap, at: &Pointer, faults: &mut Faults) {
+    let mut object = Some(attributes);
+    for name in address.split('.') {
+        faults.among(
+            at,
+            "attribute",
+            name,
+            object.into_iter().flat_map(|all| all.keys()),
+        );
+        let members = object.and_then(|all| all.get(name)?.kind.object());
+        object = members.map(|all| &**all);
+    }
+}
+
 fn attribute(path: &str, attributes: &AttributeMap, at: &Pointer, faults: &mut Faults) {
     let (name, rest) = path.split_once('.').unwrap_or((path, ""));
     faults.among(at, "attribute", name, attributes.keys());

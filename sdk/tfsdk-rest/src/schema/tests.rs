@@ -261,7 +261,7 @@ fn forms_exclude_each_other_and_constants_are_hidden() {
     };
     assert_eq!(
         described("can"),
-        ["given exactly if none of these is: hose"]
+        ["set if and only if none of these is set: hose"]
     );
     assert_eq!(described("hose"), Vec::<String>::new());
 }

@@ -142,7 +142,7 @@ async fn waiting_for_a_turn_takes_no_longer_than_the_operation_may() {
 #[tokio::test]
 async fn a_server_that_wants_more_time_than_there_is_is_not_waited_for() {
     for (declaration, said) in [
-        (&PATIENT, "The provider waits 300 s at most"),
+        (&PATIENT, "the provider waits 300 s at most"),
         (&HASTY, "remain until the operation times out"),
     ] {
         let server = Server::start();

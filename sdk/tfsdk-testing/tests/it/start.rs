@@ -9,7 +9,10 @@ const PLACES: [(&str, &str); 4] = [
     ("new", "provider: the provider panicked while starting"),
     ("schema", "panicked while building its schema"),
     ("functions", "while listing its functions"),
-    ("resource_types", "while listing each resource that it has"),
+    (
+        "resource_types",
+        "while listing each resource that it supports",
+    ),
 ];
 
 #[tokio::test]

@@ -48,7 +48,7 @@ fn a_wrong_id_is_refused_with_the_form_and_the_part() {
         detail.contains("\"/\" is missing after <project>"),
         "{detail}"
     );
-    assert!(detail.contains("write %2F"), "{detail}");
+    assert!(detail.contains("write it as %2F"), "{detail}");
     assert!(refusal("{project}/{name}", "/x").contains("<project> is empty"));
     assert!(refusal("{project}/{name}", "x/").contains("<name> is empty"));
     assert!(refusal("pet-{id:integer}", "cat-7").contains("start with \"pet-\""));

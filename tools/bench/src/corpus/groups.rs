@@ -33,7 +33,7 @@ impl Groups {
             else {
                 continue;
             };
-            if !["no operation creates it", "no operation makes it"].contains(&because) {
+            if because != "no operation creates it" {
                 *groups.skipped.entry(general(because)).or_default() += 1;
             }
         }

@@ -81,5 +81,5 @@ pub fn add_waits(
         operations: &resource.operations,
     };
     resource.waiting = wait::decide(facts, mapping, subject.own, &mut resource.reasons, sink);
-    layout::decide(subject, resource);
+    layout::decide(subject.own, &mapping.defaults.layout, resource);
 }

@@ -1,16 +1,14 @@
 //! Blocks, derived attributes and the predecessor of a resource. `check` reports what does not fit.
 
 use super::renaming::followed;
-use crate::lower::context::Subject;
-use crate::mapping::AttributeMapping;
+use crate::mapping::{AttributeMapping, LayoutMapping, ResourceMapping};
 use crate::model::{
     Attribute, AttributeMap, Equality, Kind, Nesting, PlanRule, Presence, Resource,
 };
 
 /// Needs the final names, and the timeouts.
-pub fn decide(subject: Subject<'_>, resource: &mut Resource) {
-    let defaults = &subject.context.mapping.defaults.layout;
-    let layout = subject.own.map(|own| &own.layout);
+pub fn decide(own: Option<&ResourceMapping>, defaults: &LayoutMapping, resource: &mut Resource) {
+    let layout = own.map(|own| &own.layout);
     let state = &mut resource.state;
     state.takes_over = layout
         .and_then(|own| own.takes_over)
@@ -22,7 +20,7 @@ pub fn decide(subject: Subject<'_>, resource: &mut Resource) {
     if is_block {
         state.blocks.insert("timeouts".to_owned(), Nesting::Single);
     }
-    let Some(own) = subject.own else {
+    let Some(own) = own else {
         return;
     };
     state.derived.clone_from(&own.layout.derived);

@@ -253,7 +253,7 @@ mod tests {
             (format!("a:\n  \"{key}\": 1\n"), "more than 1,024", "JSON"),
             (format!("a: {{{key}: 1}}\n"), "more than 1,024", "`? `"),
             ("`gen` does\n".to_owned(), "a backtick", "quotes"),
-            ("a: @b\n".to_owned(), "cannot start", "quotes"),
+            ("a: @b\n".to_owned(), "cannot start", "quote the value"),
             ("a:\n\tb: 1\n".to_owned(), "cannot start", "tabs"),
             (
                 "a: \"\\ud83c\"\n".to_owned(),

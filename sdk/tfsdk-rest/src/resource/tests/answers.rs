@@ -52,7 +52,7 @@ async fn a_created_object_is_not_lost_in_a_long_answer() {
     let errors = text(&response.diagnostics);
     assert!(
         errors.contains("not known whether the object was created")
-            && errors.contains("more than 8 MiB"),
+            && errors.contains("exceeds the limit of 8 MiB"),
         "{errors}"
     );
 }

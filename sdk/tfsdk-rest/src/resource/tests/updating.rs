@@ -72,13 +72,13 @@ async fn only_what_was_sent_can_be_refused_silently() {
     let response = change(&front).await;
     assert_eq!(
         text(&response.diagnostics),
-        "The API has not taken a value as planned: `name` was planned as \"Coffee\", but the API \
-         returns \"Tea\". The next refresh shows what the API has.\n\n\
+        "The API did not store a value as planned: `name` was planned as \"Coffee\", but the API \
+         returns \"Tea\". The next refresh shows the API's value.\n\n\
          If the API always does this, the provider's maintainer can add \
          `attributes: {name: {replace: true}}` to the mapping of kiosk_drink.\n\
          The API has a value that was not planned: `mode` was planned as \"auto\", but the API \
-         returns \"manual\". The request did not have the value, so the API has set it by itself. \
-         The next refresh shows what the API has.\n\n\
+         returns \"manual\". The request did not include the value, so the API set it. \
+         The next refresh shows the API's value.\n\n\
          If the API always does this, the provider's maintainer can add \
          `attributes: {mode: {volatile: true}}` to the mapping of kiosk_drink."
     );

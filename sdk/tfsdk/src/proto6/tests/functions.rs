@@ -218,5 +218,5 @@ async fn impurity_is_found() {
     let pure = check_purity(&Join, texts(&["-", "a", "b"])).await;
     assert_eq!(pure, Ok("a-b".into()));
     let impure = check_purity(&Moody::default(), Vec::new()).await;
-    assert!(impure.unwrap_err().text().contains("answered 0 and then 1"));
+    assert!(impure.unwrap_err().text().contains("returned 0 and then 1"));
 }

@@ -99,7 +99,11 @@ async fn an_import_by_identity_gives_what_is_required() {
 
     let nothing = Value::object([("id", Value::Null), ("stand", "north".into())]);
     let refused = import_by(&service, "", Some(nothing)).await;
-    assert!(refused.found.contains("needs \"id\""), "{}", refused.found);
+    assert!(
+        refused.found.contains("requires \"id\""),
+        "{}",
+        refused.found
+    );
     assert!(refused.state.is_null());
 }
 

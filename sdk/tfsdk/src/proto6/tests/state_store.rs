@@ -192,7 +192,7 @@ async fn the_size_of_chunks_is_agreed_on() {
     assert_eq!(store("usual", 0).await.1, 8 << 20);
     assert_eq!(store("small", 10).await.1, 4);
     for (how, part) in [
-        ("greedy", "at most 10"),
+        ("greedy", "the maximum is 10"),
         ("nothing", "returned no store"),
         ("panics", "no nails"),
     ] {
