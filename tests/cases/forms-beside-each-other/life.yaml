@@ -4,7 +4,7 @@ garden_bed:
   - config: {name: a, watering: {how: can, rate: 3}}
     refused: can be set only when `how` is "drip"
   - config: {name: a, watering: {how: drip}}
-    refused: must be given where `how` is "drip"
+    refused: must be set when `how` is "drip"
   - config: {name: a, watering: {how: hose}}
     refused: must be one of
   - config: {name: a, watering: {how: can, litres: 2.5}}
