@@ -86,7 +86,7 @@ fn made(run: &Run, names: &Names, wrong: &mut Vec<String>) -> &'static str {
             }
             (None, false) => "left behind",
             (_, true) if doubts(run) => "unsure",
-            (_, true) => "not made",
+            (_, true) => "not created",
             (Some(Err(_)), false) => {
                 if !doubts(run) {
                     wrong.push("an object was made, and nobody is told".to_owned());
@@ -99,7 +99,7 @@ fn made(run: &Run, names: &Names, wrong: &mut Vec<String>) -> &'static str {
         wrong.push(format!("the state has {id} {name}, the API {names:?}"));
     }
     match (&run.applied, is_tainted) {
-        (Some(Ok(())), false) if is_under_way(run) => "goes on",
+        (Some(Ok(())), false) if is_under_way(run) => "resumes",
         (Some(Ok(())), false) => "done",
         (Some(Err(_)), true) => "tainted",
         _ => {
@@ -123,7 +123,7 @@ fn changed(cell: Cell, run: &Run, names: &Names, wrong: &mut Vec<String>) -> &'s
     let there = names.get(&id);
     let is_new = name == wanted(cell.operation);
     match &run.applied {
-        Some(Ok(())) if is_new && there == Some(&name) && is_under_way(run) => "goes on",
+        Some(Ok(())) if is_new && there == Some(&name) && is_under_way(run) => "resumes",
         Some(Ok(())) if is_new && there == Some(&name) => "done",
         Some(Ok(())) => {
             wrong.push(format!("success with {name}, but the API has {there:?}"));

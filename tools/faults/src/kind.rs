@@ -67,7 +67,7 @@ impl Operation {
     pub fn title(self) -> &'static str {
         match self {
             Self::Create => "Create",
-            Self::ReadBack => "Read after a create whose answer has an id only",
+            Self::ReadBack => "Read after a create that returns only an id",
             Self::Wait => "Wait after a create",
             Self::Read => "Read",
             Self::Update => "Update",
@@ -171,11 +171,11 @@ impl Fault {
             Self::Encryption => "TLS fails".to_owned(),
             Self::ResetBefore => "reset, not done".to_owned(),
             Self::ResetAfter => "reset, done".to_owned(),
-            Self::SilentBefore => "no answer, not done".to_owned(),
-            Self::SilentAfter => "no answer, done".to_owned(),
+            Self::SilentBefore => "no response, not done".to_owned(),
+            Self::SilentAfter => "no response, done".to_owned(),
             Self::HalfBody => "half a body, done".to_owned(),
             Self::SlowBody => "slow body, done".to_owned(),
-            Self::OtherType => "a page of HTML, done".to_owned(),
+            Self::OtherType => "HTML page, done".to_owned(),
             Self::BrokenJson => "broken JSON, done".to_owned(),
             Self::Redirect => "redirected elsewhere".to_owned(),
             Self::Status(status) => status.to_string(),

@@ -76,24 +76,26 @@ pub fn run(told: impl Fn(usize, usize) + Sync) -> Result<Matrix> {
 }
 
 const INTRODUCTION: &str = "\
-# What becomes of faults
+# Fault matrix
 
-Written by `UPDATE=1 cargo test -p faults -- --ignored`, printed by `cargo run -p bench -- faults`; a test keeps it true. Each cell is a
-provider in front of a server that fails at one call, and then a second apply with the server well again. The fault happens
-once, or lasts; then also with Ctrl-C, or with the provider killed, while the call is on its way. In every cell the
-second apply ends well, with an empty plan after it, and no object is lost, pretended, or left over without a word.
+Each cell runs a provider against a server that fails one request, then applies again with a healthy server. The fault occurs once or
+persists; the last two columns add Ctrl-C, or kill the provider, during the request. In a fault's name, `done` means that the server
+processed the request. In every cell the second apply succeeds, the next plan is empty, and no object is lost, falsely recorded or
+silently orphaned.
 
-| word | what is so after the first apply |
+`cargo run -p bench -- faults` prints this page. `UPDATE=1 cargo test -p faults -- --ignored` writes it, and a test keeps it current.
+
+| result | after the first apply |
 | --- | --- |
-| done | it succeeded, perhaps because the call was sent again |
-| not done, not made | an error; nothing has happened, and the state is as before |
-| unsure | an error, which says that it may have happened; a state that was there is as before, so the next plan shows it. A new object is not stored, because nobody knows its id: the message says to look it up |
-| stored | an error, because reading the object back did not come to its end; the change has happened, and the state has it |
-| tainted | an error; the object is stored, and is made anew by the next apply |
-| goes on | stopped in a wait; the object is stored as it is to be, and the next run goes on with the wait |
-| old state | the provider was killed; the state is as before, so the next plan shows what has happened |
-| left behind | the provider was killed after the API had made an object: nobody can tell Terraform |
-| gone | the API says 404, so that there is no such object; nothing tells Terraform that this is not true |
+| done | success, possibly after a retry |
+| not done, not created | an error; the server and the state are unchanged |
+| unsure | an error that says the request may have been applied. The prior state is kept, so the next plan shows any change. A new object is not stored, because its id is unknown: the error asks the user to look it up |
+| stored | an error, because the read after the write did not finish; the change is applied and in the state |
+| tainted | an error; the object is stored, and the next apply replaces it |
+| resumes | interrupted during a wait; the object is stored as planned, and the next run resumes the wait |
+| old state | the provider was killed; the prior state is kept, so the next plan shows any change |
+| left behind | the provider was killed after the API created the object, so Terraform has no record of it |
+| gone | the API wrongly returned 404, which the provider cannot distinguish from a deleted object |
 ";
 
 fn document(done: &[(Cell, Verdict)]) -> Matrix {
@@ -101,7 +103,7 @@ fn document(done: &[(Cell, Verdict)]) -> Matrix {
     let mut wrong = Vec::new();
     for operation in Operation::ALL {
         text.push_str(&format!(
-            "\n## {}\n\n| fault | once | lasting | and Ctrl-C | and killed |\n| --- | --- | --- | --- | --- |\n",
+            "\n## {}\n\n| fault | once | persistent | and Ctrl-C | and killed |\n| --- | --- | --- | --- | --- |\n",
             operation.title()
         ));
         for fault in Fault::ALL
