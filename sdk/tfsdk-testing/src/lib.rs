@@ -6,6 +6,7 @@
 #![deny(missing_docs)]
 
 pub mod cargo;
+pub mod changes;
 mod channel;
 pub mod core;
 mod process;

@@ -39,6 +39,21 @@ pub enum Validator {
     ExactlyOneOf(Vec<String>),
 }
 
+impl Validator {
+    /// Whether it relates the attribute to others beside it.
+    pub fn is_relation(&self) -> bool {
+        matches!(
+            self,
+            Self::OnlyWith { .. }
+                | Self::NeededWith { .. }
+                | Self::Requires(_)
+                | Self::ConflictsWith(_)
+                | Self::AtLeastOneOf(_)
+                | Self::ExactlyOneOf(_)
+        )
+    }
+}
+
 /// A form of text or number: which values have it, and which of them mean the same.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]

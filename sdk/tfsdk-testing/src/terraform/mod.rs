@@ -1,9 +1,13 @@
 //! Drives a real `terraform` binary in folders of its own, without a network.
 
+#[cfg(unix)]
+mod attached;
 mod mirror;
 mod output;
 mod workspace;
 
+#[cfg(unix)]
+pub use attached::Attached;
 pub use mirror::{HOST, Mirror, platform};
 pub use output::Output;
 pub use workspace::Workspace;

@@ -184,7 +184,7 @@ fn illustrated(resource: &model::Resource) -> AttributeMap {
         .attributes
         .iter()
         .flat_map(|(_, one)| &one.validators);
-    if validators.any(is_relation) {
+    if validators.any(Validator::is_relation) {
         return AttributeMap::default();
     }
     let shown = resource.attributes.iter().filter(|(name, one)| {
@@ -201,16 +201,4 @@ fn illustrated(resource: &model::Resource) -> AttributeMap {
         (name.clone(), one)
     });
     required.collect()
-}
-
-fn is_relation(validator: &Validator) -> bool {
-    matches!(
-        validator,
-        Validator::OnlyWith { .. }
-            | Validator::NeededWith { .. }
-            | Validator::Requires(_)
-            | Validator::ConflictsWith(_)
-            | Validator::AtLeastOneOf(_)
-            | Validator::ExactlyOneOf(_)
-    )
 }
