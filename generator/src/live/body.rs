@@ -67,6 +67,14 @@ pub fn normalised(name: &str) -> String {
     letters.flat_map(char::to_lowercase).collect()
 }
 
+/// The [`normalised`] words of a value's text.
+pub fn words(value: &Json) -> Vec<String> {
+    let text = value.to_string();
+    text.split(|c: char| !c.is_alphanumeric() && c != '_')
+        .map(normalised)
+        .collect()
+}
+
 /// A string or number as text.
 pub fn text(value: &Json) -> Option<String> {
     match value {
@@ -128,6 +136,9 @@ pub fn covers(stored: &Json, sent: &Json) -> bool {
         }
         (Json::Object(expanded), _) => expanded.values().any(|one| covers(one, sent)),
         (Json::Number(stored), Json::Number(sent)) => stored.as_f64() == sent.as_f64(),
+        (Json::String(stored), Json::String(sent)) if sent.ends_with("T00:00:00Z") => {
+            stored.starts_with(sent.trim_end_matches('Z'))
+        }
         _ => spelled(stored) == spelled(sent),
     }
 }

@@ -1,8 +1,8 @@
 //! What all tests of a run share, and the provider that each of them starts.
 
 use super::Options;
-use super::lifecycle;
-use super::outcome::{Outcome, Step};
+use super::lifecycle::{self, Focus};
+use super::outcome::Outcome;
 use super::plan::Adjustments;
 use super::server::{Journal, Server, Store};
 use crate::declared;
@@ -14,13 +14,14 @@ use std::cell::{Cell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use tfsdk_rest::RestProvider;
-use tfsdk_testing::Core;
+
 use tokio::io::AsyncWriteExt;
 use tokio::net::TcpListener;
 use tokio::signal::unix::{SignalKind, signal};
 
 /// The pause between two polls of a server on this machine, in milliseconds.
 const LOCAL_POLL: u64 = 100;
+const MOST_ABANDONED: usize = 3;
 /// The exit code of a process that a signal ended.
 const INTERRUPTED: i32 = 130;
 
@@ -33,7 +34,10 @@ pub struct Context<'a> {
     url: Url,
     /// The types that the user agreed to create.
     confirmed: BTreeSet<String>,
+    /// Types whose objects stay `pending`, or the like, when the server has finished.
+    pub pending: RefCell<BTreeSet<String>>,
     markers: Cell<usize>,
+    abandoned: RefCell<BTreeSet<usize>>,
     adjustments: RefCell<BTreeMap<String, Adjustments>>,
 }
 
@@ -62,7 +66,9 @@ impl<'a> Context<'a> {
             sink,
             url,
             confirmed,
+            pending: RefCell::default(),
             markers: Cell::default(),
+            abandoned: RefCell::default(),
             adjustments: RefCell::default(),
         })
     }
@@ -75,7 +81,7 @@ impl<'a> Context<'a> {
         &self,
         analysis: &Analysis,
         type_name: &str,
-        focus: Option<(Step, &str)>,
+        focus: Option<Focus<'_>>,
     ) -> Result<Outcome, String> {
         let recipes = self.options.planner(analysis).with_parents(type_name)?;
         match recipes
@@ -139,21 +145,29 @@ impl<'a> Context<'a> {
         model
     }
 
-    /// # Errors
-    /// The provider rejects its configuration.
-    pub async fn connect(&self, model: &Provider) -> Result<Core, String> {
+    /// The provider, whose requests pass the guard, and its configuration.
+    pub fn provider(&self, model: &Provider) -> (RestProvider, Json) {
         self.server.prepare(model);
-        let provider =
-            RestProvider::new(declared::provider(model)).observed_by(self.server.clone());
-        let connected = async {
-            let mut core = Core::direct(tfsdk::serve::service(provider)).await?;
-            core.configure(self.provider_block(model))
-                .await
-                .map(|_| core)
-        };
-        connected
-            .await
-            .map_err(|failure| crate::report::one_line(&self.server.mask(&failure.to_string())))
+        let provider = RestProvider::new(declared::provider(model));
+        (
+            provider.observed_by(self.server.clone()),
+            self.provider_block(model),
+        )
+    }
+
+    /// Notes an object that could not be deleted.
+    pub fn abandon(&self, index: usize) {
+        self.abandoned.borrow_mut().insert(index);
+    }
+
+    /// Whether few enough objects of the type are stuck on the server to risk another.
+    pub fn may_create(&self, type_name: &str) -> bool {
+        let mut stuck = self.server.remaining();
+        stuck.retain(|index| {
+            self.abandoned.borrow().contains(index)
+                && self.server.object(*index).type_name == type_name
+        });
+        stuck.len() < MOST_ABANDONED
     }
 
     /// Credentials come from the environment. So do other hosts: the document's are replaced by the live one.

@@ -35,6 +35,8 @@ pub struct Options {
     pub timeout: Duration,
     pub most_requests: u32,
     pub every_attribute: bool,
+    /// Whether the real program runs the commands.
+    pub real_terraform: bool,
     /// The overrides file.
     pub overrides: Json,
     /// The type names on the command line; empty for all.
@@ -129,9 +131,7 @@ pub async fn run(
         confirmed,
     )
     .await?;
-    context
-        .connect(&context.provider_for(&analysis.model, &[]))
-        .await?;
+    lifecycle::Terraform::start(&context, &context.provider_for(&analysis.model, &[])).await?;
     let mut fixer = Fixer::new(&context, analysis, environment.rebuild);
     for (type_name, _) in &selection.tests {
         if context.server.stopped().is_none() {

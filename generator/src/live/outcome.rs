@@ -40,6 +40,15 @@ impl Step {
         Self::Destroy,
         Self::Disappears,
     ];
+
+    /// Whether its checks can run only if those of `other` do.
+    pub fn needs(self, other: Self) -> bool {
+        self == other
+            || matches!(
+                (self, other),
+                (Self::Remove | Self::Drift, Self::Update) | (Self::Disappears, Self::Destroy)
+            )
+    }
 }
 
 impl std::fmt::Display for Step {
@@ -76,6 +85,8 @@ pub enum Cause {
     NotRead,
     NotListed,
     NotDestroyed,
+    /// An import cannot know which elements of a collection are the server's own.
+    SharedCollection,
 }
 
 impl std::fmt::Display for Cause {
@@ -102,6 +113,10 @@ pub struct Failure {
     pub traffic: Vec<Exchange>,
     /// Mapping entries that the step itself has derived.
     pub fixes: Vec<Fix>,
+    /// Whether the server has updated some argument of the resource in place.
+    pub has_other_update: bool,
+    /// Whether the sample may be to blame. A fix is still tried, but the report only has a note.
+    pub is_doubtful: bool,
 }
 
 impl Failure {
@@ -117,6 +132,8 @@ impl Failure {
             findings: Vec::new(),
             traffic: Vec::new(),
             fixes: Vec::new(),
+            has_other_update: false,
+            is_doubtful: false,
         })
     }
 
@@ -126,6 +143,14 @@ impl Failure {
             attribute.clone_into(&mut self.attribute);
         }
         self
+    }
+
+    /// For a failure that the sample of the argument at `path` may have caused.
+    pub fn as_note(&self, type_name: &str, path: &str) -> String {
+        format!(
+            "`{path}` is not tested, because its sample was rejected; give one under `resources.{type_name}.update` in the overrides. {}",
+            self.message
+        )
     }
 
     /// The provider's last write, if the server rejected it.
@@ -170,6 +195,9 @@ pub struct Outcome {
     pub notes: Vec<String>,
     /// Arguments that no response showed.
     pub unreturned: BTreeSet<String>,
+
+    /// Texts and collections that the provider leaves on the server when they are removed.
+    pub kept: BTreeSet<String>,
 }
 
 impl Outcome {
@@ -210,20 +238,26 @@ impl Outcome {
             .any(|(own, name, _)| (own, name) == (step, subject))
     }
 
-    /// Whether a check that passed in `earlier` fails now, or a whole step has stopped passing.
+    /// Whether a check that passed in `earlier` fails or is evaded now, or a whole step has stopped passing.
     pub fn is_worse_than(&self, earlier: &Self) -> bool {
-        earlier.steps.iter().any(|(step, before)| {
-            let passed: Vec<_> = before
+        earlier.steps.iter().any(|(&step, before)| {
+            // A removal lapses if its argument becomes required.
+            let mut passed = before
                 .passed
                 .iter()
-                .filter(|one| earlier.has_passed(*step, one))
-                .collect();
-            let has_lapsed = self.steps.get(step).is_none_or(|now| now.passed.is_empty());
-            let is_unread = |one: &String| *step == Step::Drift && !self.has_passed(*step, one);
-            !passed.is_empty() && has_lapsed
-                || passed
-                    .iter()
-                    .any(|one| self.has_failed(*step, one) || is_unread(one))
+                .filter(|one| earlier.has_passed(step, one));
+            let has_lapsed = self
+                .steps
+                .get(&step)
+                .is_none_or(|now| now.passed.is_empty());
+            let is_evaded = |one: &String| match step {
+                Step::Drift => self.has_passed(Step::Update, one) && !self.has_passed(step, one),
+                Step::Remove => self.kept.contains(one),
+                _ => false,
+            };
+            passed.any(|one| {
+                has_lapsed && step != Step::Remove || self.has_failed(step, one) || is_evaded(one)
+            })
         })
     }
 }

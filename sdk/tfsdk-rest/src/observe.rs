@@ -59,6 +59,11 @@ pub struct HttpResponse {
     pub body: Vec<u8>,
 }
 
+/// Whether a property or header of this name is masked in logs.
+pub fn is_secret_name(name: &str) -> bool {
+    crate::redaction::is_telling(name)
+}
+
 fn response(answer: &Answer) -> HttpResponse {
     HttpResponse {
         status: answer.status,

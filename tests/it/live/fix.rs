@@ -156,7 +156,17 @@ fn a_value_that_the_server_always_ignores_stays_a_failure() {
         call.body.as_object_mut().map(|all| all.remove("admin"));
         call.usual()
     });
-    let report = shop.project.json("shelf --fix", 1);
+    // The test's own sample may depend on another argument, so it is only reported.
+    let report = shop.project.json("shelf --fix", 0);
+    let notes = report["resources"]["shop_shelf"]["notes"].to_string();
+    assert!(notes.contains("`admin` is not tested"), "{report}");
+    shop.project.write(
+        "overrides.yaml",
+        "resources: {shop_shelf: {update: {admin: true}}}",
+    );
+    let report = shop
+        .project
+        .json("shelf --fix --overrides overrides.yaml", 1);
     let problem = &report["resources"]["shop_shelf"]["steps"]["update"]["failed"][0];
     assert_eq!(
         (&problem["attribute"], &problem["fault"]),
@@ -180,5 +190,59 @@ fn a_status_that_settles_later() {
             .into();
         }
         (status, body)
+    });
+}
+
+#[test]
+fn a_replacement_does_not_hide_an_update_that_always_fails() {
+    let shop = Shop::start(|call| match call.method {
+        "PATCH" => (422, json!({"message": "incomplete", "input": call.body})),
+        _ => call.usual(),
+    });
+    let report = shop.project.json("shelf --fix", 1);
+    assert!(
+        !report["fixes"].to_string().contains("description"),
+        "{report}"
+    );
+    shop.assert_untouched();
+}
+
+#[test]
+fn a_flag_that_the_server_calls_immutable() {
+    assert_fixed("admin: {replace: true}", |call| match call.method {
+        "PATCH" if call.body.get("admin").is_some() => {
+            (422, json!({"message": "admin is immutable"}))
+        }
+        _ => call.usual(),
+    });
+}
+
+#[test]
+fn a_deleted_object_that_is_read_as_an_empty_one() {
+    let shop = Shop::start(|call| match (call.method, call.usual()) {
+        ("GET", (404, _)) => (200, json!({"name": "", "description": ""})),
+        (_, other) => other,
+    });
+    let fixes = shop.project.json("shelf --fix", 0)["fixes"].to_string();
+    assert!(
+        fixes.contains("gone: [404, {status: 200, body: {"),
+        "{fixes}"
+    );
+    shop.assert_untouched();
+}
+
+#[test]
+fn a_task_whose_envelope_has_a_status_of_its_own() {
+    assert_fixed("field: task.status", |call| {
+        if call.path.starts_with("/tasks/") {
+            return (
+                200,
+                json!({"status": "OK", "task": {"id": 7, "status": "Success"}}),
+            );
+        }
+        match (call.usual(), call.method) {
+            ((status, _), "PATCH" | "DELETE") if status < 300 => (202, json!({"task_id": 7})),
+            (other, _) => other,
+        }
     });
 }

@@ -2,6 +2,8 @@
 
 use super::Project;
 use serde_json::{Value as Json, json};
+use std::process::Stdio;
+use std::time::Duration;
 use tests::preview::Preview;
 use tests::real_server::RealServer;
 use tfsdk_testing::terraform::Workspace;
@@ -71,12 +73,12 @@ fn object(server: &RealServer, path: &str) -> Option<Json> {
     (status == 200).then(|| serde_json::from_str(&body).expect("JSON"))
 }
 
-#[test]
-#[ignore = "needs PowerDNS and Terraform"]
-fn powerdns() {
-    let server = RealServer::start("powerdns", &[]);
+const ZONES: &str = "/api/v1/servers/localhost/zones";
+
+/// A project, and somebody else's zone with a key.
+fn powerdns_project(server: &RealServer) -> Project {
     let project = Project::new(
-        &get(&server, "/api/docs").1,
+        &get(server, "/api/docs").1,
         &server.url(),
         &[("PDNS_KEY", "changeme")],
     );
@@ -84,22 +86,72 @@ fn powerdns() {
         "mapping.yaml",
         "provider: {name: pdns, auth: {key: {scheme: APIKeyHeader, env: PDNS_KEY}}}\n",
     );
-    project.write(
-        "overrides.yaml",
-        "resources: {pdns_zone: {create: {server_id: localhost}}}",
-    );
-    let zones = "/api/v1/servers/localhost/zones";
+    let overrides = json!({"resources": {
+        "pdns_zone": {"create": {"server_id": "localhost"}},
+        "pdns_cryptokey": {"create": {"keytype": "csk", "active": false}},
+    }});
+    project.write("overrides.yaml", &overrides.to_string());
+    let header = server.setting("AUTH_HEADER");
     server.tell(
         "POST",
-        zones,
-        &[&server.setting("AUTH_HEADER")],
-        r#"{"name": "example.com.", "kind": "Native"}"#,
+        ZONES,
+        &[&header],
+        r#"{"name": "example.com.", "kind": "Native", "account": "theirs"}"#,
     );
-    let before = object(&server, zones);
+    server.tell(
+        "POST",
+        &format!("{ZONES}/example.com./cryptokeys"),
+        &[&header],
+        r#"{"keytype": "csk", "active": true}"#,
+    );
+    project
+}
+
+fn powerdns_objects(server: &RealServer) -> [Json; 3] {
+    ["", "/example.com.", "/example.com./cryptokeys"]
+        .map(|path| object(server, &format!("{ZONES}{path}")).expect(path))
+}
+
+#[test]
+#[ignore = "needs PowerDNS"]
+fn a_killed_run_on_powerdns_is_cleaned_up_and_has_changed_nothing_else() {
+    let server = RealServer::start("powerdns", &[]);
+    let project = powerdns_project(&server);
+    let before = powerdns_objects(&server);
+    let journal = || project.read("gen-live-journal.json");
+    // Around the first create, and while a child exists.
+    for (moment, has_objects) in [("pdns_zone", false), ("pdns_cryptokey", true)] {
+        let mut command =
+            project.command("cryptokey --overrides overrides.yaml --yes --format json");
+        let mut run = command
+            .stdout(Stdio::null())
+            .stderr(Stdio::null())
+            .spawn()
+            .expect("gen runs");
+        while !journal().is_some_and(|text| text.contains(moment)) {
+            assert_eq!(run.try_wait().expect("a status"), None, "{moment}");
+            std::thread::sleep(Duration::from_millis(1));
+        }
+        run.kill().and_then(|()| run.wait()).expect("killed");
+        assert!(!has_objects || powerdns_objects(&server) != before);
+        assert_eq!(project.json("--cleanup", 0)["leftovers"], json!([]));
+        assert_eq!(
+            (powerdns_objects(&server), journal()),
+            (before.clone(), None)
+        );
+    }
+}
+
+#[test]
+#[ignore = "needs PowerDNS and Terraform"]
+fn powerdns() {
+    let server = RealServer::start("powerdns", &[]);
+    let project = powerdns_project(&server);
+    let before = powerdns_objects(&server);
     converge(&project, "zone");
-    assert_eq!(object(&server, zones), before);
+    assert_eq!(powerdns_objects(&server), before);
     let required = "server_id = \"localhost\"\nname = \"real.example.\"\nkind = \"Native\"";
-    let read = || object(&server, &format!("{zones}/real.example."));
+    let read = || object(&server, &format!("{ZONES}/real.example."));
     with_terraform(
         &project,
         "pdns_zone",

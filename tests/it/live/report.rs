@@ -67,3 +67,40 @@ fn the_mock_invents_no_location_and_defers_a_mapping_that_relies_on_one() {
         printed(&output)
     );
 }
+
+#[test]
+fn an_override_can_contain_an_attribute_of_another_object() {
+    let shop = Shop::start(|call| match call.body["description"].as_str() {
+        Some(text) if (call.method, call.path) == ("POST", "/vans") && text != "for 101" => {
+            (422, json!({}))
+        }
+        _ => call.usual(),
+    });
+    shop.project.write(
+        "overrides.yaml",
+        "resources: {shop_van: {create: {description: 'for {shop_shelf.id}'}}}",
+    );
+    assert_eq!(
+        shop.project.json("van --overrides overrides.yaml", 0)["passed"],
+        1
+    );
+    shop.assert_untouched();
+}
+
+#[test]
+#[ignore = "needs Terraform"]
+fn the_real_terraform_finds_what_the_harness_finds() {
+    let shop = Shop::start(|call| {
+        if let ("PATCH", Some(body)) = (call.method, call.body.as_object_mut()) {
+            body.remove("name");
+        }
+        call.usual()
+    });
+    let [own, real] = ["shelf", "shelf --terraform"].map(|words| {
+        let mut steps = shop.project.json(words, 1)["resources"]["shop_shelf"]["steps"].take();
+        assert_eq!(steps["rename"].take()["failed"][0]["attribute"], "name");
+        steps
+    });
+    assert_eq!((&real, &real["drift"]), (&own, &json!("passed")));
+    shop.assert_untouched();
+}

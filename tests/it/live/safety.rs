@@ -212,3 +212,16 @@ fn a_fix_never_tries_a_post_that_creates_a_child() {
     assert!(!shop.writes().iter().any(|line| line.ends_with("/copies")));
     shop.assert_untouched();
 }
+
+#[test]
+fn a_run_stops_creating_objects_that_it_cannot_delete() {
+    let shop = Shop::start(|call| match call.method {
+        "DELETE" => (409, json!({"message": "in use"})),
+        "PATCH" => (422, json!({"message": "incomplete"})),
+        _ => call.usual(),
+    });
+    let report = shop.project.json("van --fix", 1);
+    let count = report["leftovers"].as_array().map_or(0, Vec::len);
+    assert!((1..=4).contains(&count), "{report}");
+    assert_eq!(shop.objects().len(), 3 + count);
+}

@@ -33,6 +33,10 @@ pub struct LiveArguments {
     #[arg(long, requires = "live")]
     fix: bool,
 
+    /// Run the commands with the `terraform` or `tofu` on the PATH, or that of TERRAFORM_BINARY
+    #[arg(long, requires = "live", conflicts_with_all = ["fix", "cleanup"])]
+    terraform: bool,
+
     /// Create objects without asking
     #[arg(long, short, requires = "live")]
     yes: bool,
@@ -134,6 +138,12 @@ pub fn run(
 }
 
 fn options(arguments: &Arguments, url: &str, analysis: &Analysis) -> Result<Options, Problem> {
+    if arguments.live.terraform && tfsdk_testing::terraform::terraform_binary().is_none() {
+        return Err(problem(
+            "`--terraform` finds neither `terraform` nor `tofu`",
+            "put one on the PATH, or set TERRAFORM_BINARY",
+        ));
+    }
     let is_plain = |url: &reqwest::Url| {
         url.scheme().starts_with("http")
             && url.username().is_empty()
@@ -155,6 +165,7 @@ fn options(arguments: &Arguments, url: &str, analysis: &Analysis) -> Result<Opti
         timeout: Duration::from_secs(arguments.timeout.unwrap_or(TIMEOUT).into()),
         most_requests: arguments.live.max_requests,
         every_attribute: arguments.attributes.is_some(),
+        real_terraform: arguments.live.terraform,
         overrides: text
             .and_then(|text| source::from_yaml(&text).ok())
             .unwrap_or_default(),

@@ -79,6 +79,15 @@ pub fn location(evidence: &Evidence) -> Vec<Fix> {
                     text.contains("***") || text.to_lowercase().contains("redacted")
                 })
             };
+            // The provider keeps a secret that a response masks, also inside JSON.
+            if one
+                .stored
+                .value()
+                .is_some_and(|value| is_masked(&value.to_string().into()))
+                && !one.attribute.sensitive
+            {
+                fixes.push(one.fix("sensitive", true, "responses mask the value"));
+            }
             let is_withheld = one.stored.value().is_none_or(|value| {
                 is_masked(value) || one.attribute.sensitive && body::is_empty(value)
             });
@@ -87,7 +96,8 @@ pub fn location(evidence: &Evidence) -> Vec<Fix> {
             // A server that returns the attribute at other times has refused this value.
             if is_withheld
                 && !is_anywhere
-                && evidence.failure.cause == Cause::ProviderWarning
+                && (evidence.failure.cause == Cause::ProviderWarning
+                    || evidence.step == Step::Import && one.attribute.replaces)
                 && !body::is_empty(one.configured)
             {
                 fixes.push(one.fix(
@@ -230,7 +240,11 @@ pub fn comparison(evidence: &Evidence) -> Vec<Fix> {
             }
             _ => {}
         }
-        if evidence.failure.message.contains("type: json") && !stored.is_null() {
+        let is_undecodable = matches!(
+            evidence.failure.cause,
+            Cause::ProviderError | Cause::ProviderWarning
+        );
+        if is_undecodable && !has_kind(stored, &one.attribute.kind) {
             let scalar = [
                 (stored.is_string(), "string"),
                 (stored.is_number(), "number"),
@@ -250,6 +264,23 @@ pub fn comparison(evidence: &Evidence) -> Vec<Fix> {
     fixes
 }
 
+fn has_kind(value: &Json, kind: &Kind) -> bool {
+    match (kind, value) {
+        (_, Json::Null) | (Kind::Json | Kind::Dynamic, _) => true,
+        (Kind::List(element) | Kind::Set(element), Json::Array(all)) => {
+            all.iter().all(|one| has_kind(one, element))
+        }
+        (Kind::Map(element), Json::Object(all)) => all.values().all(|one| has_kind(one, element)),
+        (Kind::Scalar(_), _) => !value.is_array() && !value.is_object(),
+        (Kind::Integer, _) => value.is_i64() || value.is_u64(),
+        (Kind::String, Json::String(_))
+        | (Kind::Number, Json::Number(_))
+        | (Kind::Boolean, Json::Bool(_))
+        | (Kind::Object(_), Json::Object(_)) => true,
+        _ => false,
+    }
+}
+
 fn equality(sent: &str, stored: &Json) -> Option<&'static str> {
     let is_duration = sent.starts_with(|c: char| c.is_ascii_digit())
         && sent.ends_with(['s', 'm', 'h'])
@@ -257,6 +288,13 @@ fn equality(sent: &str, stored: &Json) -> Option<&'static str> {
     let is_json = |text: &str| text.starts_with(['{', '[']);
     Some(match body::text(stored)? {
         text if text.eq_ignore_ascii_case(sent) && text != sent => "case_insensitive",
+        text if text != sent
+            && text
+                .trim_end_matches('.')
+                .eq_ignore_ascii_case(sent.trim_end_matches('.')) =>
+        {
+            "dns_name"
+        }
         text if is_json(&text) && is_json(sent) => "json",
         text if text.contains("://") && sent.contains("://") => "url",
         text if text.get(..4) == sent.get(..4) && sent.contains('T') && sent.contains(':') => {
@@ -281,16 +319,15 @@ fn equality(sent: &str, stored: &Json) -> Option<&'static str> {
 
 /// Values that the server chooses.
 pub fn ownership(evidence: &Evidence) -> Vec<Fix> {
-    // The provider names an id that an update has changed.
-    let named = evidence
-        .failure
-        .message
-        .split_once(": {volatile: true}")
-        .and_then(|(start, _)| start.rsplit_once("`attributes: {"));
-    let moved = named.filter(|(_, name)| {
-        evidence.failure.cause == Cause::ProviderError && evidence.recipe.attribute(name).is_some()
+    let (failure, id) = (evidence.failure, evidence.recipe.resource.import.last());
+    // The provider fails after an accepted update if the response has another id.
+    let moved = id.filter(|name| {
+        let is_accepted = failure.cause == Cause::ProviderError && failure.rejection().is_none();
+        is_accepted
+            && matches!(evidence.step, Step::Update | Step::Rename | Step::Reference)
+            && body::get(&failure.config, name).is_null()
     });
-    let mut fixes = Vec::from_iter(moved.map(|(_, name)| {
+    let mut fixes = Vec::from_iter(moved.map(|name| {
         Fix::new(
             &["attributes", name, "volatile"],
             json!(true),
@@ -310,6 +347,10 @@ pub fn ownership(evidence: &Evidence) -> Vec<Fix> {
         } else if one.configured.is_null() && (has_value || evidence.step == Step::Import) {
             if let Some(flag) = one.stored.value().filter(|value| value.is_boolean()) {
                 fixes.push(one.fix("default", flag.clone(), &format!("a new object has {flag}")));
+            }
+            // With `default: server`, a removed map would stay on the server.
+            if matches!(one.attribute.kind, Kind::Map(_)) {
+                fixes.push(one.fix("own", "listed", "the server adds keys of its own"));
             }
             fixes.push(one.fix("default", "server", "the server fills in a value"));
             fixes.push(one.fix(
@@ -343,29 +384,11 @@ pub fn replacement(evidence: &Evidence) -> Vec<Fix> {
     let (failure, path) = (evidence.failure, evidence.failure.attribute.as_str());
     let is_change = matches!(evidence.step, Step::Update | Step::Rename | Step::Reference);
     // Otherwise a replacement would hide an update that is broken for every argument.
-    let blames = |rejected: &crate::live::server::Exchange| {
-        let message = body::normalised(&rejected.body.to_string());
-        let name = evidence
-            .recipe
-            .wire_keys(path)
-            .pop()
-            .map(|key| body::normalised(&key));
-        let phrases = [
-            "immutable",
-            "readonly",
-            "notbechanged",
-            "notbemodified",
-            "notbeupdated",
-            "notchange",
-        ];
-        evidence.step == Step::Rename
-            || phrases
-                .into_iter()
-                .chain(name.as_deref())
-                .any(|word| message.contains(word))
+    let is_specific = |rejected: &crate::live::server::Exchange| {
+        failure.has_other_update || rejected.says_immutable() || evidence.step == Step::Rename
     };
     let evidence_of = match failure.rejection() {
-        Some(rejected) if matches!(rejected.status, 400 | 409 | 422) && blames(rejected) => {
+        Some(rejected) if matches!(rejected.status, 400 | 409 | 422) && is_specific(rejected) => {
             format!(
                 "an update of it returns {}, and a create takes it",
                 rejected.status

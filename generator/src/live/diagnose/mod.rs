@@ -29,19 +29,25 @@ pub struct Evidence<'a> {
 
 pub fn candidates(evidence: &Evidence) -> Vec<Fix> {
     let failure = evidence.failure;
-    if matches!(failure.cause, Cause::Parent | Cause::InvalidConfiguration) {
+    if matches!(
+        failure.cause,
+        Cause::Parent | Cause::InvalidConfiguration | Cause::SharedCollection
+    ) {
         return Vec::new();
     }
     let rules = [
         object::envelope,
         object::id,
         object::wrapper,
+        object::assigned_id,
         object::gone,
+        object::emptied,
         object::soft_delete,
         object::lagging_reads,
         attribute::location,
         attribute::removal,
         update::style,
+        update::respelled_name,
         update::other_operation,
         attribute::comparison,
         attribute::ownership,

@@ -5,6 +5,7 @@ use crate::live::body::{self, members, normalised};
 use crate::live::fix::Fix;
 use crate::live::outcome::{Cause, Step};
 use crate::live::server::{Exchange, deletion_mark};
+use crate::model::Presence;
 use serde_json::{Value as Json, json};
 
 const ENVELOPES: [&str; 5] = ["data", "item", "object", "payload", "resource"];
@@ -53,7 +54,7 @@ pub fn envelope(evidence: &Evidence) -> Vec<Fix> {
         .object
         .as_ref()
         .and_then(|one| one.creation.as_ref())
-        .filter(|one| one.is_success() && one.status != 202);
+        .filter(|one| one.is_success() && one.status != 202 && evidence.step <= Step::Plan);
     let read = operations
         .read
         .as_ref()
@@ -120,9 +121,8 @@ pub fn envelope(evidence: &Evidence) -> Vec<Fix> {
 
 pub fn id(evidence: &Evidence) -> Vec<Fix> {
     let failure = evidence.failure;
-    let is_about_id = evidence.step == Step::Create && failure.attribute.is_empty()
-        || failure.cause == Cause::WrongId
-        || failure.message.contains("`id: ");
+    let is_about_id = evidence.step == Step::Create && failure.cause != Cause::NotStored
+        || failure.cause == Cause::WrongId;
     let Some(object) = failure.object.as_ref().filter(|_| is_about_id) else {
         return Vec::new();
     };
@@ -200,6 +200,60 @@ pub fn id(evidence: &Evidence) -> Vec<Fix> {
         ));
     }
     fixes
+}
+
+/// An id that the document asks for, although only the server can choose it.
+pub fn assigned_id(evidence: &Evidence) -> Vec<Fix> {
+    let (failure, recipe) = (evidence.failure, evidence.recipe);
+    let rejected = failure
+        .rejection()
+        .filter(|_| evidence.step == Step::Create);
+    let id = recipe.resource.import.last().filter(|name| {
+        ["id", "uid", "uuid"].contains(&name.as_str())
+            && !failure.config[name.as_str()].is_null()
+            && !recipe.is_overridden(name)
+    });
+    let fix = |(rejected, name): (&Exchange, &String)| {
+        let why = format!("a create with `{name}` returns {}", rejected.status);
+        Fix::new(&["attributes", name, "computed"], true.into(), &why)
+    };
+    rejected.zip(id).map(fix).into_iter().collect()
+}
+
+/// A deleted object that is read as one without its content.
+pub fn emptied(evidence: &Evidence) -> Vec<Fix> {
+    let failure = evidence.failure;
+    let stored = failure
+        .stored
+        .iter()
+        .filter(|_| matches!(evidence.step, Step::Destroy | Step::Disappears));
+    let sent = failure
+        .object
+        .as_ref()
+        .and_then(|one| Some(&one.creation.as_ref()?.sent));
+    let properties = stored.filter_map(Json::as_object).flatten();
+    let emptied = properties.filter(|(key, value)| {
+        body::is_empty(value) && sent.is_some_and(|sent| !body::is_empty(&sent[key]))
+    });
+    let body: Json = emptied
+        .map(|(key, value)| (key.clone(), value.clone()))
+        .collect();
+    let plain = Fix::new(
+        &["read", "gone"],
+        json!([404, {"status": 200, "body": body}]),
+        "a deleted object is read with empty values",
+    );
+    // Without these arguments, a new object would count as gone.
+    let attributes = evidence.recipe.resource.attributes.iter();
+    let needed = attributes
+        .filter(|(_, one)| one.presence != Presence::Required && body.get(&one.wire).is_some());
+    let fix = needed.fold(plain, |fix, (name, _)| {
+        fix.and(&["attributes", name, "required"], true.into())
+    });
+    (!body::is_empty(&body))
+        .then_some(fix)
+        .into_iter()
+        .collect()
 }
 
 /// A request envelope that the server's error names.

@@ -4,7 +4,7 @@ use super::Evidence;
 use crate::live::body;
 use crate::live::fix::Fix;
 use crate::live::outcome::{Cause, Step};
-use crate::model::{Body, Method};
+use crate::model::{Body, Kind, Method, Presence, Sent};
 use serde_json::json;
 
 const SETTINGS: [&str; 8] = [
@@ -29,10 +29,7 @@ fn has_failed_update(evidence: &Evidence) -> bool {
         evidence.step != Step::Remove && body::get(&failure.config, &failure.attribute).is_null();
     is_write
         && (failure.rejection().is_some() || !is_unconfigured)
-        && !matches!(
-            evidence.failure.cause,
-            Cause::NotRead | Cause::NotAwaited | Cause::Timeout
-        )
+        && !matches!(evidence.failure.cause, Cause::NotRead | Cause::NotAwaited)
 }
 
 pub fn style(evidence: &Evidence) -> Vec<Fix> {
@@ -56,6 +53,7 @@ pub fn style(evidence: &Evidence) -> Vec<Fix> {
             )];
         }
         (Some(rejected), _) if matches!(rejected.status, 404 | 405) => return Vec::new(),
+        (_, Cause::Timeout) => return Vec::new(),
         (Some(rejected), _) => format!("returns {}", rejected.status),
         (None, Cause::Overwritten) => "erases other values".to_owned(),
         _ => "does not store the change".to_owned(),
@@ -94,6 +92,44 @@ pub fn style(evidence: &Evidence) -> Vec<Fix> {
             )
         });
     masks.chain(styles.map(fix)).collect()
+}
+
+/// An update that needs the object's name in a property that no create has, such as `pool` for `name`.
+pub fn respelled_name(evidence: &Evidence) -> Vec<Fix> {
+    let recipe = evidence.recipe;
+    let rejected = evidence
+        .failure
+        .rejection()
+        .filter(|_| has_failed_update(evidence));
+    let (Some(rejected), Some(name)) = (rejected, &recipe.name) else {
+        return Vec::new();
+    };
+    let mut sent: Vec<_> = recipe.resource.attributes.iter().collect();
+    sent.retain(|(_, one)| {
+        one.presence != Presence::Computed && matches!(one.sent, Sent::Always | Sent::OnUpdate)
+    });
+    let words = body::words(&rejected.body);
+    let wanted = sent.iter().find(|(_, one)| {
+        let property = one.request_property();
+        one.sent == Sent::OnUpdate
+            && one.kind == Kind::String
+            && rejected.sent.get(&property).is_none()
+            && words.contains(&body::normalised(&property))
+    });
+    let Some((_, wanted)) = wanted else {
+        return Vec::new();
+    };
+    let mut body: serde_json::Value = sent
+        .iter()
+        .map(|(name, one)| (one.request_property(), format!("{{{name}}}")))
+        .collect();
+    body[wanted.request_property()] = format!("{{{name}}}").into();
+    let why = format!(
+        "an update returns {} unless `{}` has the name",
+        rejected.status,
+        wanted.request_property()
+    );
+    vec![Fix::new(&["update", "body"], body, &why)]
 }
 
 /// Another documented write at the object's URL, or one segment below it, that takes the attribute.

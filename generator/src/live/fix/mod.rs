@@ -8,6 +8,7 @@ pub use edit::Addition;
 
 use super::Context;
 use super::diagnose::{self, Evidence};
+use super::lifecycle::Focus;
 use super::outcome::{Cause, Failure, Outcome, Step};
 use crate::report::Analysis;
 use serde_json::Value as Json;
@@ -115,7 +116,7 @@ pub struct Fixer<'a> {
     pub additions: Vec<Addition>,
     /// The latest result of each resource, or why it has none.
     pub outcomes: BTreeMap<String, Result<Outcome, String>>,
-    /// Candidates that were tried on the server and did not help, by type name.
+    /// Candidates that have been tried, by type name.
     refuted: BTreeMap<String, Vec<(Symptom, Fix)>>,
     trials: usize,
 }
@@ -163,11 +164,15 @@ impl<'a> Fixer<'a> {
         step: Step,
         failure: &Failure,
     ) -> Option<Vec<Addition>> {
-        let fix = self
-            .candidates(&self.analysis, type_name, step, failure)
-            .into_iter()
-            .next()?;
-        Some(self.located(type_name, &fix))
+        let candidates = self.candidates(&self.analysis, type_name, step, failure);
+        // What this run has proved is not in question.
+        let is_new = |one: &Addition| {
+            one.keys == ACTIONS || self.additions.iter().all(|known| known.keys != one.keys)
+        };
+        candidates
+            .iter()
+            .map(|fix| self.located(type_name, fix))
+            .find(|all| all.iter().all(is_new))
     }
 
     fn candidates(
@@ -299,10 +304,19 @@ impl<'a> Fixer<'a> {
     ) -> Option<Trial> {
         for fix in candidates {
             let additions = [base.clone(), self.located(goal.type_name, &fix)].concat();
+            // A line that only collides with the user's own is still worth suggesting.
+            let is_writable = self
+                .rebuild
+                .as_ref()
+                .is_some_and(|one| one.files(&additions).is_some());
+            if depth == 1 && is_writable && self.may_try(goal.type_name) {
+                let refuted = self.refuted.entry(goal.type_name.to_owned()).or_default();
+                refuted.push((symptom(goal.step, failure), fix));
+            }
             let Some(trial) = self.try_out(goal, additions).await else {
                 continue;
             };
-            if goal.is_reached(&trial.outcome) && !trial.outcome.is_worse_than(goal.baseline) {
+            if goal.is_met(&trial) {
                 return Some(trial);
             }
             // The candidate may have uncovered the next problem of the same check.
@@ -314,19 +328,23 @@ impl<'a> Fixer<'a> {
                 depth < MOST_STACKED && symptom(goal.step, next) != symptom(goal.step, failure)
             }) {
                 let more = self.candidates(&trial.analysis, goal.type_name, goal.step, next);
-                if let Some(trial) =
-                    Box::pin(self.search(goal, trial.additions.clone(), next, more, depth + 1))
-                        .await
-                {
-                    return Some(trial);
+                let stacked =
+                    Box::pin(self.search(goal, trial.additions.clone(), next, more, depth + 1));
+                if let Some(all) = stacked.await {
+                    // The later candidates may be enough on their own.
+                    let later = [&base, &all.additions[trial.additions.len()..]].concat();
+                    let fewer = self.try_out(goal, later).await;
+                    return fewer.filter(|one| goal.is_met(one)).or(Some(all));
                 }
-            }
-            if depth == 1 {
-                let refuted = self.refuted.entry(goal.type_name.to_owned()).or_default();
-                refuted.push((symptom(goal.step, failure), fix));
             }
         }
         None
+    }
+
+    fn may_try(&self, type_name: &str) -> bool {
+        self.trials < MOST_TRIALS
+            && self.context.server.stopped().is_none()
+            && self.context.may_create(type_name)
     }
 
     fn analyse(&self, additions: &[Addition]) -> Option<Analysis> {
@@ -344,7 +362,7 @@ impl<'a> Fixer<'a> {
     /// `None` if the run has stopped, or the additions collide with the user's lines, are invalid, or add or remove a resource.
     async fn try_out(&mut self, goal: &Goal<'_>, additions: Vec<Addition>) -> Option<Trial> {
         let (server, type_name) = (&self.context.server, goal.type_name);
-        if self.trials >= MOST_TRIALS || server.stopped().is_some() {
+        if !self.may_try(type_name) {
             return None;
         }
         let analysis = self.analyse(&additions)?;
@@ -363,11 +381,27 @@ impl<'a> Fixer<'a> {
             .map(Addition::line)
             .collect();
         (self.context.progress)(&format!("{type_name}: trying {}", new.join("; ")));
-        let outcome = self
-            .context
-            .test(&analysis, type_name, Some((goal.step, goal.subject)))
-            .await
-            .ok()?;
+        let (step, subject) = (goal.step, goal.subject);
+        let test = |is_alone| {
+            self.context.test(
+                &analysis,
+                type_name,
+                Some(Focus {
+                    step,
+                    subject,
+                    is_alone,
+                }),
+            )
+        };
+        // Most candidates do not help, which a late check shows sooner on its own.
+        let is_late = !matches!(
+            step,
+            Step::Create | Step::Plan | Step::Import | Step::DataSource | Step::List
+        );
+        let mut outcome = test(is_late).await.ok()?;
+        if is_late && !outcome.has_failed(step, subject) && outcome.has_passed(Step::Create, "") {
+            outcome = test(false).await.ok()?;
+        }
         server.stopped().is_none().then_some(Trial {
             additions,
             analysis,
@@ -385,15 +419,22 @@ struct Goal<'a> {
 }
 
 impl Goal<'_> {
+    fn is_met(&self, trial: &Trial) -> bool {
+        self.is_reached(&trial.outcome) && !trial.outcome.is_worse_than(self.baseline)
+    }
+
     /// A check that merely stops running is not a check that passes.
     fn is_reached(&self, outcome: &Outcome) -> bool {
         match self.step {
             // An import records only the attributes that differ.
             Step::Import if !self.subject.is_empty() => {
-                outcome.steps.contains_key(&Step::Import)
-                    && [self.subject, ""]
-                        .iter()
-                        .all(|subject| !outcome.has_failed(Step::Import, subject))
+                // No mapping empties the plan for a shared collection, but that keeps the server's elements.
+                let is_open = |(step, subject, failure): (Step, &str, &Failure)| {
+                    step == Step::Import
+                        && [self.subject, ""].contains(&subject)
+                        && failure.cause != Cause::SharedCollection
+                };
+                outcome.steps.contains_key(&Step::Import) && !outcome.failures().any(is_open)
             }
             step => outcome.has_passed(step, self.subject),
         }

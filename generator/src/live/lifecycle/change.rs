@@ -1,149 +1,18 @@
-//! The steps that change the object: update, drift, reference and rename.
+//! Changing the object and checking the result: update, drift, reference and rename.
 
 use super::Lifecycle;
 use crate::live::body::{self, Stored, covers};
 use crate::live::outcome::{Cause, Checked, Failure, Step};
-use crate::live::plan::{Probe, probes, renamed};
+use crate::live::plan::renamed;
 use crate::live::server::Stage;
 use serde_json::Value as Json;
 use tfsdk_testing::Action;
 
-/// Each method returns whether a sound object is left for the following steps.
+/// A method that returns `bool` says whether a sound object is left for the following steps.
 impl Lifecycle<'_> {
-    pub(super) async fn change_arguments(&mut self) -> bool {
-        let all = self.context.options.every_attribute;
-        for index in 0.. {
-            // The values contain the marker, which changes when the object is renewed.
-            let probe = self.with_sampler(self.recipe, &self.subject.marker, |sampler| {
-                probes(sampler, all).into_iter().nth(index)
-            });
-            let Some(probe) = probe.filter(|_| !self.is_over()) else {
-                break;
-            };
-            if !self.exercise(&probe).await && !self.renew().await {
-                return false;
-            }
-        }
-        // If the server accepts no change at all, the values are hardly to blame.
-        let has_tested = self.has_updated
-            || self
-                .outcome
-                .failures()
-                .any(|(step, ..)| step == Step::Update);
-        if let Some((path, failure)) = self.rejection.take().filter(|_| !has_tested) {
-            self.record(Step::Update, &path, Err(failure.of(&path)))
-                .await;
-        }
-        self.outcome.not_applicable(
-            Step::Update,
-            "no argument could be changed; give one under `update` in the overrides",
-        );
-        self.outcome
-            .not_applicable(Step::Drift, "no returned argument has a second value");
-        self.outcome
-            .not_applicable(Step::Remove, "no optional argument could be set");
-        !self.is_over()
-    }
-
-    /// Sets the argument, changes it outside Terraform, and removes it.
-    async fn exercise(&mut self, probe: &Probe) -> bool {
-        let path = probe.path.as_str();
-        let configured = body::get(&self.subject.config, path).clone();
-        let initial = self.read_argument(path, &configured).await;
-        let current = body::get(&self.state(), path).clone();
-        let is_new = |value: &&Json| {
-            **value != configured
-                && (probe.is_given
-                    || **value != current
-                        && !initial.covers(value)
-                        && !(current.is_null() && body::is_empty(value)))
-        };
-        if let Some(value) = probe
-            .values
-            .iter()
-            .find(is_new)
-            .filter(|_| self.can_change(path))
-            && self.applies(Step::Update)
-        {
-            match self.change(path, value).await {
-                Err(failure) if self.is_bad_guess(probe, &failure) => {
-                    return self.note_rejection(path, &configured, &failure).await;
-                }
-                result => {
-                    if !self
-                        .record(
-                            Step::Update,
-                            path,
-                            result.map_err(|failure| failure.of(path)),
-                        )
-                        .await
-                    {
-                        return false;
-                    }
-                }
-            }
-            let earlier = Some(&configured).filter(|one| !one.is_null());
-            let other = earlier.or(probe.values.iter().find(|other| *other != value));
-            if let Some(other) = other
-                && !self.drift(path, other).await
-            {
-                return false;
-            }
-        }
-        let before = if configured.is_null() {
-            initial
-        } else {
-            Stored::Absent
-        };
-        self.remove(probe, before).await
-    }
-
     /// A replacement is tried only where the old object can be deleted.
-    fn can_change(&self, path: &str) -> bool {
-        self.recipe.attribute(path).is_some_and(|one| !one.replaces)
-            || self.recipe.can_delete() && self.original.is_none()
-    }
-
-    /// Whether the server or the schema merely disliked a value that the test made up.
-    fn is_bad_guess(&self, probe: &Probe, failure: &Failure) -> bool {
-        let traffic = self.context.server.traffic();
-        let status = traffic
-            .iter()
-            .rfind(|one| one.is_write())
-            .map_or(0, |one| one.status);
-        let is_rejected = failure.cause == Cause::ProviderError
-            && matches!(status, 400 | 402 | 403 | 409 | 422 | 500);
-        // A number without an example or a default may be out of range, or the server's own counter.
-        let is_arbitrary = self
-            .recipe
-            .attribute(&probe.path)
-            .is_some_and(|one| one.example.is_none() && one.default.is_none());
-        let is_ignored_number = failure.cause == Cause::NotStored
-            && is_arbitrary
-            && probe.values.iter().any(Json::is_number);
-        !probe.is_given
-            && (is_ignored_number
-                || failure.cause == Cause::InvalidConfiguration
-                || is_rejected && !probe.is_text)
-    }
-
-    async fn note_rejection(&mut self, path: &str, configured: &Json, failure: &Failure) -> bool {
-        if failure.cause == Cause::ProviderError && self.rejection.is_none() {
-            let traffic = self.context.server.traffic();
-            self.rejection = Some((
-                path.to_owned(),
-                Box::new(Failure {
-                    traffic,
-                    ..failure.clone()
-                }),
-            ));
-        }
-        self.outcome.notes.push(format!(
-            "`{path}` is not tested, because its sample was rejected; give one under `resources.{}.update` in the overrides. {}",
-            self.recipe.type_name, failure.message
-        ));
-        body::set(&mut self.subject.config, path, configured.clone());
-        self.expect_stable("").await.is_ok()
+    pub(super) fn can_change(&self, path: &str) -> bool {
+        self.recipe.attribute(path).is_some_and(|one| !one.replaces) || self.can_renew()
     }
 
     /// Applies the subject's configuration, and waits as the provider should have.
@@ -171,7 +40,7 @@ impl Lifecycle<'_> {
         Ok(warning)
     }
 
-    async fn change(&mut self, path: &str, value: &Json) -> Checked {
+    pub(super) async fn change(&mut self, path: &str, value: &Json) -> Checked {
         let before = self.look().await.found().unwrap_or_default();
         let earlier = body::get(&self.subject.config, path).clone();
         body::set(&mut self.subject.config, path, value.clone());
@@ -246,7 +115,7 @@ impl Lifecycle<'_> {
     }
 
     /// Somebody else, with a copy of the state, sets `other`.
-    async fn drift(&mut self, path: &str, other: &Json) -> bool {
+    pub(super) async fn drift(&mut self, path: &str, other: &Json) -> bool {
         let value = body::get(&self.subject.config, path).clone();
         if self.recipe.attribute(path).is_none_or(|one| one.replaces) || !self.applies(Step::Drift)
         {
@@ -257,7 +126,7 @@ impl Lifecycle<'_> {
             return true;
         }
         let own = self.subject.clone();
-        let state = self.terraform.core.state(&own.address).cloned();
+        let (state, attributes) = (self.terraform.state(&own.address), self.state());
         body::set(&mut self.subject.config, path, other.clone());
         let changed = self.apply(Action::Update).await;
         let has_drifted = changed.is_ok()
@@ -275,14 +144,12 @@ impl Lifecycle<'_> {
                 .map(|name| body::get(state, name).clone())
                 .collect::<Vec<_>>()
         };
-        let has_moved = state
-            .as_ref()
-            .is_some_and(|state| identity(&state.json()) != identity(&self.state()));
+        let has_moved = identity(&attributes) != identity(&self.state());
         self.subject = own;
         if !has_drifted || has_moved {
             return self.apply(Action::Update).await.is_ok();
         }
-        self.terraform.core.set_state(&self.subject.address, state);
+        self.terraform.set_state(&self.subject.address, state);
         self.context.server.take_traffic();
         let result = self.repair(path, &value, other).await;
         self.record(
@@ -318,10 +185,9 @@ impl Lifecycle<'_> {
 
     pub(super) async fn change_reference(&mut self) -> bool {
         let recipe = self.recipe;
-        let changeable = recipe
-            .references
-            .iter()
-            .filter(|(path, one)| !one.is_parent && self.can_change(path));
+        let changeable = recipe.references.iter().filter(|(path, one)| {
+            !one.is_parent && self.can_change(path) && !self.is_left_out(path)
+        });
         for (path, reference) in changeable.take(2).collect::<Vec<_>>() {
             if !self.applies(Step::Reference) {
                 break;
@@ -336,16 +202,10 @@ impl Lifecycle<'_> {
                 Err(failure) => Err(failure),
             };
             // An optional reference is inferred from its name alone.
-            let guess = Probe {
-                path: path.clone(),
-                values: Vec::new(),
-                is_text: false,
-                is_given: reference.is_needed,
-                in_create: true,
-            };
             let is_sound = match result {
                 Err(failure)
-                    if failure.cause == Cause::Parent || self.is_bad_guess(&guess, &failure) =>
+                    if failure.cause == Cause::Parent
+                        || !reference.is_needed && self.is_disliked(&failure) =>
                 {
                     self.note_rejection(path, &configured, &failure).await
                 }

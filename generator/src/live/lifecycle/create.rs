@@ -16,7 +16,10 @@ impl Lifecycle<'_> {
         self.context.server.take_traffic();
         let (subject, result) = self.create(self.recipe).await;
         self.subject = subject;
-        let warning = result?;
+        let warning = match result {
+            Ok(warning) => warning,
+            Err(failure) => return Err(self.with_task_result(failure).await),
+        };
         self.expect_awaited().await?;
         self.expect_identified(self.recipe, &self.subject).await?;
         if let Some(object) = self.look().await.found() {
@@ -118,10 +121,20 @@ impl Lifecycle<'_> {
     async fn try_create(&mut self, recipe: &Recipe, instance: &mut Instance) -> Checked<Checked> {
         let config = self.with_sampler(recipe, &instance.marker, |sampler| sampler.configuration());
         instance.config = config.map_err(|why| Failure::new(Cause::InvalidConfiguration, why))?;
-        for (path, reference) in recipe.references.iter().filter(|(_, one)| one.is_needed) {
+        let needed = recipe.references.iter();
+        for (path, reference) in
+            needed.filter(|(path, one)| one.is_needed && recipe.attribute(path).is_some())
+        {
             let parent = self.parents.get(&reference.type_name);
             let value = parent.map(|parent| self.referenced(recipe, path, reference, parent));
             body::set(&mut instance.config, path, value.unwrap_or_default());
+        }
+        if let Some((path, value)) = self
+            .extra
+            .as_ref()
+            .filter(|_| recipe.type_name == self.recipe.type_name)
+        {
+            body::set(&mut instance.config, path, value.clone());
         }
         self.context.server.learn_secrets(&instance.config);
         self.terraform
@@ -146,8 +159,14 @@ impl Lifecycle<'_> {
         let has_unique_name = name
             .as_ref()
             .is_some_and(|name| body::mentions(name, &instance.marker));
+        let mut object = Object::new(&recipe.type_name, &recipe.resource, &instance.marker);
+        let unique = name
+            .as_ref()
+            .and_then(body::text)
+            .filter(|_| has_unique_name);
+        object.name = recipe.name.clone().zip(unique);
         self.context.server.expect_create(Some(Intent {
-            object: Object::new(&recipe.type_name, &recipe.resource, &instance.marker),
+            object,
             plain_name: name.filter(|_| !has_unique_name),
             has_unique_name,
             may_exist: recipe.is_singleton() && recipe.is_named,
@@ -189,10 +208,7 @@ impl Lifecycle<'_> {
     fn adjust(&mut self, recipe: &Recipe, instance: &Instance, rejected: &Exchange) -> bool {
         let mut adjustments = self.context.adjustments(&recipe.type_name);
         let message = rejected.body.to_string().to_lowercase();
-        let words: Vec<_> = message
-            .split(|c: char| !c.is_alphanumeric() && c != '_')
-            .map(normalised)
-            .collect();
+        let words = body::words(&rejected.body);
         let keys: Vec<_> = body::members(&rejected.body)
             .iter()
             .filter(|one| !one.value.is_array())
@@ -300,9 +316,15 @@ impl Lifecycle<'_> {
         Ok(())
     }
 
+    pub(super) fn can_renew(&self) -> bool {
+        self.original.is_none()
+            && self.recipe.can_delete()
+            && self.context.may_create(&self.recipe.type_name)
+    }
+
     /// Replaces the subject after a failure, whose traces would make later steps fail too.
     pub(super) async fn renew(&mut self) -> bool {
-        if self.is_over() || self.original.is_some() || !self.recipe.can_delete() {
+        if self.is_over() || !self.can_renew() {
             return false;
         }
         self.discard(&self.subject.clone()).await;

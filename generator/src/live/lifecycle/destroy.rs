@@ -9,7 +9,7 @@ use crate::live::fix::Fix;
 use crate::live::outcome::{Cause, Checked, Failure, Step};
 use crate::live::report::Leftover;
 use crate::live::server::{Lookup, Object, Stage};
-use crate::model::Provider;
+use crate::model::{LifeStep, Presence, Provider, Sign, Wait};
 use serde_json::{Value as Json, json};
 use std::time::Duration;
 use tfsdk_testing::Action;
@@ -31,7 +31,7 @@ impl Lifecycle<'_> {
             return;
         }
         let address = self.subject.address.clone();
-        let state = self.terraform.core.state(&address).cloned();
+        let state = self.terraform.state(&address);
         let before = self.look().await.found();
         let result = self.expect_destroyed(before).await;
         let is_destroyed = self.record(Step::Destroy, "", result).await;
@@ -42,12 +42,12 @@ impl Lifecycle<'_> {
         }
         // To an older state, this delete is one that happened outside Terraform.
         if is_destroyed && self.applies(Step::Disappears) {
-            self.terraform.core.set_state(&address, state);
+            self.terraform.set_state(&address, state);
             let result = self.plan().await.and_then(|plan| match plan.action {
                 Action::Create => Ok(()),
                 _ => Err(self.unexpected(&plan, "after a deletion on the server")),
             });
-            self.terraform.core.set_state(&address, None);
+            self.terraform.forget(&address);
             self.record(Step::Disappears, "", result).await;
         }
     }
@@ -73,7 +73,8 @@ impl Lifecycle<'_> {
             Lookup::Missing => true,
             Lookup::Unknown => has_deleted,
         };
-        if is_gone(&self.look().await) {
+        let now = self.look().await;
+        if is_gone(&now) || has_deleted && server.is_phantom(&object, &now).await {
             server.mark_gone(index).await;
             return Ok(());
         }
@@ -151,12 +152,7 @@ impl Lifecycle<'_> {
             .resource
             .attributes
             .iter()
-            .filter(|(_, one)| {
-                !matches!(
-                    one.presence,
-                    crate::model::Presence::Computed | crate::model::Presence::Constant
-                )
-            })
+            .filter(|(_, one)| !matches!(one.presence, Presence::Computed | Presence::Constant))
             .map(|(name, _)| name)
             .collect();
         let now = self.state();
@@ -192,15 +188,40 @@ impl Lifecycle<'_> {
         let Some(index) = server.latest(&instance.marker) else {
             return;
         };
-        if matches!(
-            server.object(index).stage,
-            Stage::Created | Stage::Uncertain
-        ) {
+        let object = server.object(index);
+        if matches!(object.stage, Stage::Created | Stage::Uncertain)
+            && !self.is_deleted_later(&object)
+        {
             let _ = self.terraform.destroy(&instance.address).await;
             self.settle(instance).await;
-            let _ = server.remove(index, self.context.options.timeout).await;
+            if server
+                .remove(index, self.context.options.timeout)
+                .await
+                .is_err()
+            {
+                self.context.abandon(index);
+            }
         }
-        self.terraform.core.set_state(&instance.address, None);
+        self.terraform.forget(&instance.address);
+    }
+
+    /// Whether the deletion is slow and holds up nothing, so that only the end of the run waits for it.
+    fn is_deleted_later(&self, object: &Object) -> bool {
+        let recipe = self
+            .recipes
+            .iter()
+            .find(|one| one.type_name == object.type_name);
+        let is_slow = |wait: &Wait| {
+            wait.after.contains(&LifeStep::Delete)
+                && matches!(wait.sign, Sign::Gone | Sign::Attribute(_))
+        };
+        recipe.is_some_and(|one| {
+            one.references.is_empty()
+                && one.resource.operations.then.is_empty()
+                && one.resource.waiting.waits.iter().any(is_slow)
+        }) && object
+            .delete_request(object.id())
+            .is_some_and(|request| request.path.contains(&object.marker))
     }
 
     pub(super) async fn tear_down(&mut self, first_object: usize) {
@@ -246,10 +267,7 @@ pub async fn clean_up(context: &Context<'_>, model: &Provider) -> Result<Vec<Lef
         .map(|(_, one)| one.type_name.as_str())
         .collect();
     let model = context.provider_for(model, &types);
-    let mut terraform = Terraform {
-        core: context.connect(&model).await?,
-        limit,
-    };
+    let mut terraform = Terraform::start(context, &model).await?;
     server.set_cleaning(true);
     let mut reasons = Vec::new();
     for (index, _) in &objects {

@@ -1,10 +1,12 @@
 //! One run of a resource through all steps. Each result is checked by a raw request.
 
+mod arguments;
 mod change;
 mod create;
 mod destroy;
 mod read;
 mod remove;
+mod task;
 mod terraform;
 mod wait;
 
@@ -17,10 +19,20 @@ use crate::model::Provider;
 use crate::report::Analysis;
 use serde_json::Value as Json;
 use std::collections::BTreeMap;
-use terraform::{Plan, Terraform};
 use tfsdk_testing::Action;
+use tfsdk_testing::changes::Summary;
 
 pub use destroy::clean_up;
+pub use terraform::Terraform;
+
+/// The check that a trial is about. If it fails, nothing else matters.
+#[derive(Clone, Copy)]
+pub struct Focus<'a> {
+    pub step: Step,
+    pub subject: &'a str,
+    /// Whether all that it does not depend on is left out.
+    pub is_alone: bool,
+}
 
 /// A resource instance of the test.
 #[derive(Clone, Debug, Default)]
@@ -46,8 +58,9 @@ struct Lifecycle<'a> {
     subject: Instance,
     /// The state and the raw body of a singleton before the test changed it.
     original: Option<(Json, Json)>,
-    /// The check that a trial is about. If it fails, nothing else matters.
-    focus: Option<(Step, &'a str)>,
+    focus: Option<Focus<'a>>,
+    /// A further argument of the subject's next create.
+    extra: Option<(String, Json)>,
     /// The first made-up value that the server rejected.
     rejection: Option<(String, Box<Failure>)>,
     /// Whether the server has accepted an update in place.
@@ -63,15 +76,12 @@ pub async fn run(
     context: &Context<'_>,
     analysis: &Analysis,
     recipes: &[Recipe],
-    focus: Option<(Step, &str)>,
+    focus: Option<Focus<'_>>,
 ) -> Result<Outcome, String> {
     let recipe = recipes.last().ok_or("there is nothing to test")?;
     let types: Vec<_> = recipes.iter().map(|one| one.type_name.as_str()).collect();
     let model = context.provider_for(&analysis.model, &types);
-    let terraform = Terraform {
-        core: context.connect(&model).await?,
-        limit: context.options.timeout,
-    };
+    let terraform = Terraform::start(context, &model).await?;
     let first_object = context.server.object_count();
     let mut lifecycle = Lifecycle {
         context,
@@ -85,12 +95,17 @@ pub async fn run(
         subject: Instance::default(),
         original: None,
         focus,
+        extra: None,
         rejection: None,
         has_updated: false,
         outcome: Outcome::default(),
     };
     lifecycle.steps().await;
     lifecycle.tear_down(first_object).await;
+    let steps = lifecycle.outcome.steps.values_mut();
+    for (_, failure) in steps.flat_map(|one| &mut one.failures) {
+        failure.has_other_update = lifecycle.has_updated;
+    }
     Ok(lifecycle.outcome)
 }
 
@@ -117,9 +132,18 @@ impl Lifecycle<'_> {
 
     fn is_over(&self) -> bool {
         self.context.server.stopped().is_some()
-            || self
-                .focus
-                .is_some_and(|(step, subject)| self.outcome.has_failed(step, subject))
+            || self.focus.is_some_and(|focus| {
+                let mut failures = self.outcome.failures();
+                failures.any(|(step, subject, failure)| {
+                    (step, subject) == (focus.step, focus.subject)
+                        && failure.cause != Cause::SharedCollection
+                })
+            })
+    }
+
+    fn is_left_out(&self, subject: &str) -> bool {
+        self.focus
+            .is_some_and(|focus| focus.is_alone && focus.subject != subject)
     }
 
     fn begin(&self, step: Step) {
@@ -129,6 +153,12 @@ impl Lifecycle<'_> {
 
     /// Begins the step, unless the resource or the overrides rule it out.
     fn applies(&mut self, step: Step) -> bool {
+        if self
+            .focus
+            .is_some_and(|focus| focus.is_alone && !focus.step.needs(step))
+        {
+            return false;
+        }
         let resource = &self.recipe.resource;
         let needs_read = matches!(
             step,
@@ -148,20 +178,27 @@ impl Lifecycle<'_> {
         false
     }
 
-    /// Adds the evidence to a failure, and returns whether the check passed.
-    async fn record(&mut self, step: Step, subject: &str, mut result: Checked) -> bool {
+    async fn with_evidence(&self, mut failure: Box<Failure>) -> Box<Failure> {
         let server = &self.context.server;
-        if let Err(failure) = &mut result {
-            failure.stored = self.look().await.found().or(failure.stored.take());
-            failure.object = server
-                .latest(&self.subject.marker)
-                .map(|index| server.object(index).into());
-            failure.config = self.subject.config.clone();
-            failure.traffic.extend(server.take_traffic());
-            if failure.cause == Cause::ProviderError && failure.rejection().is_some() {
-                failure.cause = Cause::Rejected;
-            }
+        failure.stored = self.look().await.found().or(failure.stored.take());
+        failure.object = server
+            .latest(&self.subject.marker)
+            .map(|index| server.object(index).into());
+        failure.config = self.subject.config.clone();
+        failure.traffic.extend(server.take_traffic());
+        if failure.cause == Cause::ProviderError && failure.rejection().is_some() {
+            failure.cause = Cause::Rejected;
         }
+        failure
+    }
+
+    /// Returns whether the check passed.
+    async fn record(&mut self, step: Step, subject: &str, result: Checked) -> bool {
+        let server = &self.context.server;
+        let result = match result {
+            Ok(()) => Ok(()),
+            Err(failure) => Err(self.with_evidence(failure).await),
+        };
         let has_passed = result.is_ok();
         // What fails after the run has stopped says nothing about the provider.
         if has_passed || server.stopped().is_none() {
@@ -176,8 +213,14 @@ impl Lifecycle<'_> {
         marker: &str,
         work: impl FnOnce(&Sampler) -> T,
     ) -> T {
-        let adjustments = self.context.adjustments(&recipe.type_name);
+        let mut adjustments = self.context.adjustments(&recipe.type_name);
+        // A child may inherit a parent's texts.
+        adjustments.is_bare |= recipe.type_name != self.recipe.type_name && recipe.name.is_some();
+        let state = |(name, one): (&String, &Instance)| {
+            (name.clone(), self.terraform.attributes(&one.address))
+        };
         work(&Sampler {
+            parents: &self.parents.iter().map(state).collect(),
             recipe,
             adjustments: &adjustments,
             marker,
@@ -206,7 +249,7 @@ impl Lifecycle<'_> {
         self.terraform.attributes(&self.subject.address)
     }
 
-    async fn plan(&mut self) -> Checked<Plan> {
+    async fn plan(&mut self) -> Checked<Summary> {
         self.terraform
             .plan(&self.subject.address, &self.subject.config)
             .await
@@ -220,7 +263,7 @@ impl Lifecycle<'_> {
         }
     }
 
-    fn unexpected(&self, plan: &Plan, when: &str) -> Box<Failure> {
+    fn unexpected(&self, plan: &Summary, when: &str) -> Box<Failure> {
         let action = match plan.action {
             Action::NoOp => "is empty",
             Action::Create => "creates the object",

@@ -3,10 +3,11 @@
 use super::Lifecycle;
 use crate::live::body::{self, Stored};
 use crate::live::outcome::{Cause, Checked, Failure, Step};
-use crate::model::{DataSource, Lookup, Operation, Presence, Resource};
+use crate::model::{DataSource, Equality, Lookup, Operation, Presence, Resource};
 use serde_json::Value as Json;
 use std::time::Duration;
 use tfsdk_testing::Action;
+use tfsdk_testing::changes::Change;
 
 /// Lists often lag behind a create.
 const LIST_DELAY: Duration = Duration::from_secs(1);
@@ -34,12 +35,16 @@ impl Lifecycle<'_> {
             Ok(failures) => failures,
             Err(failure) => vec![*failure],
         };
-        self.terraform.core.set_state(&address, None);
+        self.terraform.forget(&address);
         if failures.is_empty() {
             self.record(Step::Import, "", Ok(())).await;
         }
         let traffic = self.context.server.take_traffic();
         for mut failure in failures {
+            // The import is repeated after each update.
+            if self.outcome.has_failed(Step::Import, &failure.attribute) {
+                continue;
+            }
             failure.traffic.clone_from(&traffic);
             self.record(
                 Step::Import,
@@ -60,51 +65,71 @@ impl Lifecycle<'_> {
         }
         let object = self.look().await.found().unwrap_or_default();
         let (mut failures, changes) = (Vec::new(), std::mem::take(&mut plan.changes));
-        for (path, before, after) in &changes {
-            let attribute = self.known_path(path);
-            let value = body::get(&self.subject.config, attribute);
-            let stored = self.stored(&object, attribute, value);
-            let is_listed = self
-                .recipe
-                .resource
-                .owns_listed
-                .iter()
-                .any(|name| name == attribute);
-            let is_shown = if path == attribute {
-                stored.covers(after) && stored != Stored::Absent
-            } else {
-                stored
-                    .value()
-                    .is_some_and(|all| body::mentions(all, &after.to_string().to_lowercase()))
-            };
-            let is_secret = self
-                .recipe
-                .attribute(attribute)
-                .is_some_and(|one| one.sensitive);
-            if (body::is_empty(before) || is_secret) && !after.is_null() && !is_shown || is_listed {
-                self.outcome.unreturned.insert(attribute.to_owned());
-                continue;
+        for change in &changes {
+            if let Some(cause) = self.import_fault(&object, plan.action, change) {
+                plan.changes = vec![change.clone()];
+                failures.push(Failure {
+                    cause,
+                    ..*self.unexpected(&plan, "after an import")
+                });
             }
-            // The sample was not in the server's own spelling, which an import cannot know.
-            let is_respelled = before.is_string()
-                && after.is_string()
-                && stored.value() == Some(before)
-                && !body::is_empty(before);
-            if is_respelled
-                && plan.action == Action::Update
-                && !self.recipe.is_overridden(attribute)
-                && !body::mentions(after, &self.subject.marker)
-            {
-                self.outcome.notes.push(format!("the server respells `{attribute}`, so an import needs its spelling in the configuration"));
-                continue;
-            }
-            plan.changes = vec![(path.clone(), before.clone(), after.clone())];
-            failures.push(*self.unexpected(&plan, "after an import"));
         }
         if changes.is_empty() {
             failures.push(*self.unexpected(&plan, "after an import"));
         }
         Ok(failures)
+    }
+
+    /// Why the plan after an import should not have this change; `None` if it must.
+    fn import_fault(
+        &mut self,
+        object: &Json,
+        action: Action,
+        (path, before, after): &Change,
+    ) -> Option<Cause> {
+        let (recipe, name) = (self.recipe, self.known_path(path));
+        let Some(attribute) = recipe.attribute(name) else {
+            return Some(Cause::UnexpectedPlan);
+        };
+        if recipe.resource.owns_listed.iter().any(|own| own == name)
+            || attribute.equality == Equality::Subset
+        {
+            return Some(Cause::SharedCollection);
+        }
+        let configured = body::get(&self.subject.config, name);
+        let stored = self.stored(object, name, configured);
+        let is_shown = match path == name {
+            true => stored.covers(after),
+            false => stored
+                .value()
+                .is_some_and(|all| body::mentions(all, &after.to_string().to_lowercase())),
+        };
+        let is_unreturned =
+            (body::is_empty(before) || attribute.sensitive) && !after.is_null() && !is_shown;
+        // The sample was not in the server's own spelling, which an import cannot know.
+        let differs_in_case = before
+            .to_string()
+            .eq_ignore_ascii_case(&configured.to_string());
+        let is_respelled = (configured.is_string() && before.is_string() || differs_in_case)
+            && stored.value() == Some(before)
+            && !recipe.is_overridden(name)
+            && body::mentions(after, &self.subject.marker)
+                == body::mentions(before, &self.subject.marker);
+        match () {
+            () if action == Action::Replace && attribute.replaces => {
+                return Some(Cause::UnexpectedPlan);
+            }
+            () if is_unreturned => drop(self.outcome.unreturned.insert(name.to_owned())),
+            () if is_respelled => {
+                let note = format!(
+                    "the server respells `{name}`, so an import needs its spelling in the configuration"
+                );
+                self.outcome.notes.retain(|known| *known != note);
+                self.outcome.notes.push(note);
+            }
+            () => return Some(Cause::UnexpectedPlan),
+        }
+        None
     }
 
     /// The resource's data sources of one kind, which use `operation`.
@@ -156,7 +181,12 @@ impl Lifecycle<'_> {
 
     pub(super) async fn data_source(&mut self) {
         let read = self.recipe.resource.operations.read.as_ref();
-        for (name, source) in self.data_sources(read, false) {
+        let mut sources = self.data_sources(read, false);
+        // Where the object is one of a list, a data source of that operation may be its parent's.
+        sources.retain(|(_, one)| {
+            read.is_some_and(|read| read.among.is_empty() == one.read.among.is_empty())
+        });
+        for (name, source) in sources {
             let Some(config) = read
                 .and_then(|read| self.arguments(&source, read))
                 .filter(|_| self.applies(Step::DataSource))

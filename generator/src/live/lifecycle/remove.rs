@@ -3,7 +3,7 @@
 use super::Lifecycle;
 use crate::live::body::{self, Stored, covers};
 use crate::live::outcome::{Cause, Checked, Failure, Step};
-use crate::live::plan::Probe;
+use crate::live::plan::{Class, Probe};
 use crate::model::{Kind, NEEDED, Presence, Validator};
 use serde_json::Value as Json;
 use tfsdk_testing::Action;
@@ -23,7 +23,15 @@ impl Lifecycle<'_> {
             .added
             .iter()
             .any(|name| name == path);
-        if value.is_null() || !is_optional || is_asked_for || !self.applies(Step::Remove) {
+        let is_given_at_create = self.recipe.overrides["create"].get(path).is_some();
+        // The overrides give such values because a create needs them, whatever the document says.
+        let is_needed = is_given_at_create && value.is_string() && !probe.is_text();
+        if value.is_null()
+            || !is_optional
+            || is_asked_for
+            || is_needed
+            || !self.applies(Step::Remove)
+        {
             return true;
         }
         let config = self.subject.config.clone();
@@ -43,9 +51,9 @@ impl Lifecycle<'_> {
             .iter()
             .rfind(|one| one.is_write())
             .is_some_and(|one| matches!(one.status, 400 | 422));
-        let is_given_at_create = self.recipe.overrides["create"].get(path).is_some();
+
         match result {
-            Err(_) if is_rejected && is_given_at_create && !probe.is_text => {
+            Err(_) if is_rejected && is_given_at_create && !probe.is_text() => {
                 let note = format!(
                     "the server rejects the removal of `{path}`; if it is needed, the mapping can say `required: true`"
                 );
@@ -54,6 +62,9 @@ impl Lifecycle<'_> {
                 self.expect_settled("").await.is_ok()
             }
             Ok(Some(note)) => {
+                if matches!(probe.class, Class::Text | Class::Labels) {
+                    self.outcome.kept.insert(path.to_owned());
+                }
                 self.outcome.notes.push(note);
                 true
             }
@@ -63,7 +74,7 @@ impl Lifecycle<'_> {
                     failure.of(path)
                 });
                 let is_removed = self.record(Step::Remove, path, result).await;
-                if !is_removed || !is_given_at_create || probe.is_text {
+                if !is_removed || !is_given_at_create || probe.is_text() {
                     return is_removed;
                 }
                 // A later replacement may need what the overrides give to a create.

@@ -1,36 +1,61 @@
 //! Terraform's commands on the in-process provider, each with a time limit. A warning is a failure.
 
+use crate::live::Context;
 use crate::live::outcome::{Cause, Checked, Failure};
+use crate::model::Provider;
 use serde_json::Value as Json;
-use std::collections::BTreeSet;
 use std::time::Duration;
 use tfsdk_rest::findings::Finding;
-use tfsdk_testing::{Action, Core, Instance, Message, Objects, Value};
-
-const UNKNOWN: &str = "(known after apply)";
+use tfsdk_testing::changes::{Summary, json};
+use tfsdk_testing::terraform::Attached;
+use tfsdk_testing::{Core, Instance, Message, Objects};
 
 pub struct Terraform {
     pub core: Core,
-    pub limit: Duration,
+    /// The real program. It takes over all but validation, and lists, which need a recent version.
+    binary: Option<Attached>,
+    limit: Duration,
 }
 
-pub struct Plan {
-    pub action: Action,
-    /// The path, and the values before and after, of each known change.
-    pub changes: Vec<(String, Json, Json)>,
-}
+/// One address's state: that of the harness, or the real program's file.
+#[derive(Clone, Default)]
+pub struct State(Option<Instance>, Option<String>);
 
 impl Terraform {
-    pub async fn plan(&mut self, address: &str, config: &Json) -> Checked<Plan> {
-        let plan = within(self.limit, self.core.plan(address, config.clone())).await?;
-        let mut changes = Vec::new();
-        if matches!(plan.action, Action::Update | Action::Replace) {
-            compare("", &json(&plan.prior), &json(&plan.planned), &mut changes);
-        }
-        Ok(Plan {
-            action: plan.action,
-            changes,
+    /// # Errors
+    /// The provider rejects its configuration, or the real program is missing.
+    pub async fn start(context: &Context<'_>, model: &Provider) -> Result<Self, String> {
+        let (provider, block) = context.provider(model);
+        let started = async {
+            let mut core = Core::direct(tfsdk::serve::service(provider.clone())).await?;
+            core.configure(block.clone()).await?;
+            // Terraform leaves it to the provider whether a rename may change the identity.
+            core.allow_identity_changes();
+            let service = move || tfsdk::serve::service(provider.clone());
+            let binary = context
+                .options
+                .real_terraform
+                .then(|| Attached::start(service, &block));
+            Ok(Self {
+                core,
+                binary: binary.transpose()?,
+                limit: context.options.timeout,
+            })
+        };
+        started.await.map_err(|failure: tfsdk_testing::Failure| {
+            crate::report::one_line(&context.server.mask(&failure.to_string()))
         })
+    }
+
+    pub async fn plan(&mut self, address: &str, config: &Json) -> Checked<Summary> {
+        let (summary, warnings) = match &mut self.binary {
+            Some(binary) => within(self.limit, binary.plan(address, config)).await?,
+            None => {
+                let plan = within(self.limit, self.core.plan(address, config.clone())).await?;
+                (Summary::of(&plan), plan.warnings)
+            }
+        };
+        without(&warnings).map(|()| summary)
     }
 
     pub async fn validate(&mut self, address: &str, config: &Json) -> Checked {
@@ -42,8 +67,15 @@ impl Terraform {
 
     /// Returns the provider's first warning as a failure that the caller may put off.
     pub async fn apply(&mut self, address: &str, config: &Json) -> Checked<Checked> {
-        let plan = within(self.limit, self.core.plan(address, config.clone())).await?;
-        let warnings = within(self.limit, self.core.apply_plan(&plan, config.clone())).await?;
+        let warnings = match &mut self.binary {
+            Some(binary) => within(self.limit, binary.apply(address, config)).await?,
+            None => {
+                let plan = within(self.limit, self.core.plan(address, config.clone())).await?;
+                let applied =
+                    within(self.limit, self.core.apply_plan(&plan, config.clone())).await?;
+                [applied, plan.warnings].concat()
+            }
+        };
         Ok(without(&warnings).map_err(|mut failure| {
             failure.findings = self.findings(address);
             let attribute = failure.findings.first().map(|one| one.attribute.clone());
@@ -53,34 +85,64 @@ impl Terraform {
     }
 
     pub async fn import(&mut self, address: &str, id: &str) -> Checked {
-        self.core.set_state(address, None);
-        within(self.limit, self.core.import(address, id)).await
+        self.forget(address);
+        match &mut self.binary {
+            Some(binary) => within(self.limit, binary.import(address, id)).await,
+            None => within(self.limit, self.core.import(address, id)).await,
+        }
     }
 
     pub async fn destroy(&mut self, address: &str) -> Checked {
-        within(self.limit, self.core.destroy(address)).await
+        match &mut self.binary {
+            Some(binary) => without(&within(self.limit, binary.destroy(address)).await?),
+            None => within(self.limit, self.core.destroy(address)).await,
+        }
     }
 
     pub async fn read_data_source(&mut self, type_name: &str, config: Json) -> Checked<Json> {
-        within(self.limit, self.core.read_data_source(type_name, config)).await
+        match &mut self.binary {
+            Some(binary) => within(self.limit, binary.read_data_source(type_name, &config)).await,
+            None => within(self.limit, self.core.read_data_source(type_name, config)).await,
+        }
     }
 
-    /// The identities and objects of a list resource.
+    /// The identities of a list resource.
     pub async fn list(&mut self, type_name: &str, config: Json) -> Checked<Json> {
-        let listed = within(
-            self.limit,
-            self.core
-                .list(type_name, config, Objects::Omitted, i64::MAX),
-        )
-        .await?;
+        let listing = self
+            .core
+            .list(type_name, config, Objects::Omitted, i64::MAX);
+        let listed = within(self.limit, listing).await?;
         Ok(listed.iter().map(|one| json(&one.identity)).collect())
     }
 
     pub fn attributes(&self, address: &str) -> Json {
-        self.core
-            .state(address)
-            .map(Instance::json)
-            .unwrap_or_default()
+        match &self.binary {
+            Some(binary) => binary.attributes(address),
+            None => self
+                .core
+                .state(address)
+                .map(Instance::json)
+                .unwrap_or_default(),
+        }
+    }
+
+    pub fn state(&self, address: &str) -> State {
+        let file = self
+            .binary
+            .as_ref()
+            .and_then(|binary| binary.state(address));
+        State(self.core.state(address).cloned(), file.map(str::to_owned))
+    }
+
+    pub fn set_state(&mut self, address: &str, State(instance, file): State) {
+        self.core.set_state(address, instance);
+        if let Some(binary) = &mut self.binary {
+            binary.set_state(address, file);
+        }
+    }
+
+    pub fn forget(&mut self, address: &str) {
+        self.set_state(address, State::default());
     }
 
     fn findings(&self, address: &str) -> Vec<Finding> {
@@ -135,35 +197,4 @@ fn of_message(cause: Cause, message: &Message) -> Box<Failure> {
 /// `rules[0].port` as the mapping spells it: `rules.port`.
 fn plain_path(path: &str) -> String {
     path.split(['[', ']']).step_by(2).collect()
-}
-
-fn json(value: &Value) -> Json {
-    let known = value.map_unknowns(&|_| Value::text(UNKNOWN));
-    serde_json::from_str(&tfsdk_testing::value::to_json(&known)).unwrap_or_default()
-}
-
-fn compare(path: &str, before: &Json, after: &Json, changes: &mut Vec<(String, Json, Json)>) {
-    match (before, after) {
-        _ if before == after || after == UNKNOWN => {}
-        (Json::Object(_) | Json::Null, Json::Object(new)) if !new.is_empty() => {
-            let old = before.as_object().into_iter().flat_map(|old| old.keys());
-            for name in old.chain(new.keys()).collect::<BTreeSet<_>>() {
-                let path = format!("{path}.{name}");
-                compare(
-                    path.trim_start_matches('.'),
-                    &before[name],
-                    &after[name],
-                    changes,
-                );
-            }
-        }
-        (Json::Array(old), Json::Array(new))
-            if old.len() == new.len() && old.iter().all(Json::is_object) =>
-        {
-            old.iter()
-                .zip(new)
-                .for_each(|(old, new)| compare(path, old, new, changes));
-        }
-        _ => changes.push((path.to_owned(), before.clone(), after.clone())),
-    }
 }

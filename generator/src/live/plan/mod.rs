@@ -6,7 +6,7 @@ mod references;
 mod values;
 
 pub use names::{STYLES, random_letters, renamed};
-pub use probes::{Probe, probes};
+pub use probes::{Class, Probe, Quotas, candidates};
 pub use references::Reference;
 pub use values::{Adjustments, Sampler};
 
@@ -55,7 +55,7 @@ impl Planner<'_> {
         let mut references = references::of(self.model, type_name, resource);
         references
             .retain(|name, _| !provided.contains(name) && overrides["create"].get(name).is_none());
-        references.extend(references::in_overrides(self.model, &overrides["create"]));
+        references.extend(references::in_overrides(self.model, &overrides));
         Some(Recipe {
             type_name: type_name.to_owned(),
             name: names::attribute(resource, &references),
@@ -200,6 +200,14 @@ fn own_parameter(resource: &Resource) -> Option<&str> {
     let operation = read
         .or(operations.delete.as_ref())
         .filter(|_| resource.element.is_none())?;
+    // An object that is deleted at the URL of its list has no URL of its own.
+    if operations
+        .read
+        .as_ref()
+        .is_some_and(|list| !list.among.is_empty() && list.path == operation.path)
+    {
+        return None;
+    }
     let (_, last) = operation.path.trim_end_matches('/').rsplit_once('/')?;
     let name = last.rsplit_once('{')?.1.split(['}', '+']).next()?;
     operation.path_parameters.get(name).map(String::as_str)

@@ -1,9 +1,9 @@
 //! The changes that a test tries: those of the overrides, and a few arguments of each kind.
 
-use super::values::choices;
-use super::{Sampler, arguments};
+use super::values::{choices, has_form, in_days, is_deadline};
+use super::{Recipe, Sampler, arguments};
 use crate::live::body::{self, normalised};
-use crate::model::{Attribute, Kind, Presence, Returned, Sent, Validator};
+use crate::model::{Attribute, Form, Kind, Presence, Returned, Sent, Validator};
 use serde_json::{Value as Json, json};
 use std::collections::BTreeMap;
 
@@ -30,7 +30,7 @@ const COLLECTIONS: [&str; 6] = [
 ];
 
 /// Setting these may affect other objects, reach other hosts, or prevent the deletion.
-const RISKY: [&str; 24] = [
+const RISKY: [&str; 25] = [
     "archiv",
     "default",
     "delet",
@@ -52,9 +52,28 @@ const RISKY: [&str; 24] = [
     "purge",
     "readonly",
     "remove",
+    "restore",
     "send",
     "server",
     "sync",
+];
+
+/// A server may create the object that such an argument names, and nothing would delete it.
+const OTHER_OBJECTS: [&str; 14] = [
+    "category",
+    "folder",
+    "group",
+    "name",
+    "namespace",
+    "org",
+    "owner",
+    "parent",
+    "pool",
+    "project",
+    "queue",
+    "role",
+    "team",
+    "user",
 ];
 
 /// One argument to set, to change outside Terraform, and to remove.
@@ -63,20 +82,32 @@ pub struct Probe {
     pub path: String,
     /// In order of preference. The test takes one that the object does not have, and another for drift.
     pub values: Vec<Json>,
-    /// Whether it is free text, which no server has a reason to reject.
-    pub is_text: bool,
+    pub class: Class,
     pub is_given: bool,
     /// Whether a create can set it.
     pub in_create: bool,
 }
 
+impl Probe {
+    /// Whether it is free text, which no server has a reason to reject.
+    pub fn is_text(&self) -> bool {
+        self.class == Class::Text && !self.path.contains('.')
+    }
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Class {
+pub enum Class {
     Text,
     Flag,
-    Collection,
+    /// Tags, labels, and collections with an example.
+    Labels,
     Choice,
     Number,
+    Deadline,
+    /// Any other string.
+    Word,
+    /// Any other collection of strings.
+    Words,
     Other,
 }
 
@@ -84,56 +115,78 @@ impl Class {
     fn of(path: &str, attribute: &Attribute) -> Self {
         let name = normalised(path.rsplit('.').next().unwrap_or(path));
         let has_example = attribute.example.is_some() || choices(attribute).is_some();
+        let last = path
+            .rsplit(['.', '_'])
+            .next()
+            .unwrap_or(path)
+            .trim_end_matches('s');
+        let is_plain = !OTHER_OBJECTS.contains(&last) && !attribute.sensitive;
         match &attribute.kind {
             Kind::String if choices(attribute).is_some() => Self::Choice,
             Kind::String if TEXTS.contains(&name.as_str()) => Self::Text,
+            Kind::String if has_form(attribute, Form::Timestamp) && is_deadline(path) => {
+                Self::Deadline
+            }
+            Kind::String if is_plain => Self::Word,
             Kind::Boolean => Self::Flag,
             Kind::Integer | Kind::Number => Self::Number,
             Kind::List(element) | Kind::Set(element) | Kind::Map(element)
-                if **element == Kind::String
-                    && (has_example || COLLECTIONS.iter().any(|end| name.ends_with(end))) =>
+                if **element == Kind::String =>
             {
-                Self::Collection
+                match () {
+                    () if has_example || COLLECTIONS.iter().any(|end| name.ends_with(end)) => {
+                        Self::Labels
+                    }
+                    () if is_plain => Self::Words,
+                    () => Self::Other,
+                }
             }
             _ => Self::Other,
         }
     }
+}
 
-    /// How many arguments of the class are tried without `--attributes`.
-    fn quota(self) -> usize {
-        match self {
-            Self::Text | Self::Flag => 2,
-            Self::Collection | Self::Choice | Self::Number => 1,
-            Self::Other => 0,
+/// Limits the arguments of each class that are tried without `--attributes`.
+#[derive(Default)]
+pub struct Quotas {
+    tried: BTreeMap<Class, usize>,
+    tested: BTreeMap<Class, usize>,
+}
+
+impl Quotas {
+    pub fn allow(&self, probe: &Probe) -> bool {
+        let quota = match probe.class {
+            Class::Text | Class::Flag | Class::Word => 3,
+            Class::Labels | Class::Choice | Class::Number | Class::Words => 2,
+            Class::Deadline => 1,
+            Class::Other => usize::from(self.tested.is_empty()),
+        };
+        let count = |all: &BTreeMap<Class, usize>| all.get(&probe.class).copied().unwrap_or(0);
+        probe.is_given || count(&self.tested) < quota && count(&self.tried) < 3 * quota
+    }
+
+    /// A rejected sample leaves its turn to another argument.
+    pub fn count(&mut self, probe: &Probe, is_tested: bool) {
+        *self.tried.entry(probe.class).or_default() += 1;
+        if is_tested {
+            *self.tested.entry(probe.class).or_default() += usize::from(!probe.is_given);
         }
     }
 }
 
-pub fn is_relation(check: &Validator) -> bool {
-    matches!(
-        check,
-        Validator::OnlyWith { .. }
-            | Validator::NeededWith { .. }
-            | Validator::Requires(_)
-            | Validator::ConflictsWith(_)
-            | Validator::AtLeastOneOf(_)
-            | Validator::ExactlyOneOf(_)
-    )
-}
-
-pub fn probes(sampler: &Sampler, all: bool) -> Vec<Probe> {
-    let recipe = sampler.recipe;
-    let mut candidates = arguments(&recipe.resource.attributes, 1);
-    candidates.retain(|(path, _)| {
+/// The arguments that may be changed, in the order in which they are tried.
+pub fn candidates(recipe: &Recipe) -> Vec<String> {
+    let resource = &recipe.resource;
+    let mut all = arguments(&resource.attributes, 1);
+    all.retain(|(path, _)| {
         let is_excluded = ["create", "update"]
             .iter()
             .any(|step| recipe.overrides[step].get(path) == Some(&Json::Null));
         !is_excluded
             && Some(path) != recipe.name.as_ref()
             && !recipe.references.contains_key(path)
-            && !recipe.resource.import.contains(path)
-            && !recipe
-                .resource
+            && !resource.import.contains(path)
+            && !resource
                 .operations
                 .create
                 .path_parameters
@@ -141,63 +194,58 @@ pub fn probes(sampler: &Sampler, all: bool) -> Vec<Probe> {
                 .any(|one| one == path)
     });
     // An argument keeps its rank when the mapping changes it, so that a fix is tested on it.
-    candidates.sort_by_key(|(path, one)| {
+    all.sort_by_cached_key(|(path, one)| {
         let is_mapped = one
             .reasons
             .iter()
             .any(|reason| reason.rule.contains("mapping"));
         let is_plain = is_mapped || !one.replaces && one.returned == Returned::Always;
-        let name = normalised(path);
+        let (name, class) = (normalised(path), Class::of(path, one));
         (
-            Class::of(path, one),
-            !is_plain,
+            class,
             path.contains('.'),
-            one.example.is_none() && one.default.is_none() && Class::of(path, one) == Class::Number,
+            !is_plain,
+            one.example.is_none() && one.default.is_none() && class == Class::Number,
             TEXTS.iter().position(|text| *text == name),
         )
     });
-    let mut taken = BTreeMap::<Class, usize>::new();
-    let mut probes = Vec::new();
-    for (path, attribute) in candidates {
-        let class = Class::of(&path, attribute);
-        let given = ["update", "create"].map(|step| recipe.overrides[step].get(&path));
+    all.into_iter().map(|(path, _)| path).collect()
+}
+
+impl Sampler<'_> {
+    /// `None` if the overrides have no value for the argument, and none can safely be made up.
+    pub fn probe(&self, path: &str) -> Option<Probe> {
+        let attribute = self.recipe.attribute(path)?;
+        let class = Class::of(path, attribute);
+        let given = ["update", "create"].map(|step| self.recipe.overrides[step].get(path));
         let mut values: Vec<_> = given
             .into_iter()
             .flatten()
-            .map(|value| sampler.expand(value))
+            .map(|value| self.expand(value))
             .collect();
         let is_given = !values.is_empty();
-        let count = taken.entry(class).or_default();
-        let is_last_resort = probes.is_empty()
-            && matches!(attribute.kind, Kind::List(_) | Kind::Set(_) | Kind::Map(_));
-        let is_chosen = !is_given
-            && (all || is_last_resort || *count < class.quota())
-            && is_safe(sampler, &path, attribute);
-        if is_chosen || is_given && class == Class::Flag || is_given && class == Class::Text {
-            values.extend(generated(sampler, &path, attribute, class));
+        if is_given && matches!(class, Class::Flag | Class::Text)
+            || !is_given && is_safe(self.recipe, path, attribute)
+        {
+            values.extend(generated(self, path, attribute, class));
         }
-        if !values.is_empty() {
-            *count += usize::from(!is_given);
-            let in_create = attribute.sent != Sent::OnUpdate && !path.contains('.');
-            probes.push(Probe {
-                path: path.clone(),
-                values,
-                is_text: class == Class::Text && !path.contains('.'),
-                is_given,
-                in_create,
-            });
-        }
+        (!values.is_empty()).then(|| Probe {
+            path: path.to_owned(),
+            values,
+            class,
+            is_given,
+            in_create: attribute.sent != Sent::OnUpdate,
+        })
     }
-    probes
 }
 
-fn is_safe(sampler: &Sampler, path: &str, attribute: &Attribute) -> bool {
-    let (recipe, name) = (sampler.recipe, normalised(path));
+fn is_safe(recipe: &Recipe, path: &str, attribute: &Attribute) -> bool {
+    let name = normalised(path);
     // A member alone would make its object incomplete, or replace the one in the overrides.
     let is_in_simple_object = path.split_once('.').is_none_or(|(root, _)| {
         let object = recipe
             .attribute(root)
-            .filter(|one| !one.is_form() && !one.validators.iter().any(is_relation));
+            .filter(|one| !one.is_form() && !one.validators.iter().any(Validator::is_relation));
         let members = object.and_then(|one| one.kind.object());
         let is_named_here = recipe
             .name
@@ -217,7 +265,7 @@ fn is_safe(sampler: &Sampler, path: &str, attribute: &Attribute) -> bool {
         && !attribute.write_only
         && attribute.deprecated.is_empty()
         && attribute.sent != Sent::Never
-        && !attribute.validators.iter().any(is_relation)
+        && !attribute.validators.iter().any(Validator::is_relation)
         && !RISKY.iter().any(|word| name.contains(word))
         && !["id", "ids", "kind", "type", "version", "status", "state"]
             .iter()
@@ -249,14 +297,30 @@ fn generated(sampler: &Sampler, path: &str, attribute: &Attribute, class: Class)
                 .map(|one| json!(one.saturating_add(1)));
             first.into_iter().chain(next).collect()
         }
-        (Class::Collection, Kind::Map(_)) if attribute.validators.is_empty() => ["a", "b"]
-            .map(|end| json!({"tfacc": format!("{marker}{end}")}))
-            .into(),
+        (Class::Deadline, _) => [8, 9].map(|days| in_days(days).into()).into(),
+        // An example without the marker may name somebody else's object.
+        (Class::Word, _) => ["a", "b"]
+            .iter()
+            .filter_map(|end| {
+                let other = Sampler {
+                    marker: &format!("{marker}{end}"),
+                    ..*sampler
+                };
+                other
+                    .sample(path.rsplit('.').next()?, attribute)
+                    .filter(|value| body::mentions(value, marker))
+            })
+            .collect(),
+        (Class::Labels | Class::Words, Kind::Map(_)) if attribute.validators.is_empty() => {
+            ["a", "b"]
+                .map(|end| json!({"tfacc": format!("{marker}{end}")}))
+                .into()
+        }
         // In descending order, which shows a server that sorts.
-        (Class::Collection, Kind::List(_) | Kind::Set(_)) if options.len() > 1 => {
+        (Class::Labels | Class::Words, Kind::List(_) | Kind::Set(_)) if options.len() > 1 => {
             vec![json!([options[1], options[0]]), json!([options[0]])]
         }
-        (Class::Collection, Kind::List(_) | Kind::Set(_))
+        (Class::Labels | Class::Words, Kind::List(_) | Kind::Set(_))
             if attribute.validators.is_empty() && attribute.example.is_none() =>
         {
             vec![
@@ -264,6 +328,7 @@ fn generated(sampler: &Sampler, path: &str, attribute: &Attribute, class: Class)
                 json!([format!("{marker}c")]),
             ]
         }
+        (_, Kind::String) => Vec::new(),
         _ => sample().into_iter().collect(),
     }
 }

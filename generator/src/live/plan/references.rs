@@ -178,27 +178,40 @@ fn by_name(
     Some((other.clone(), attribute.to_owned()))
 }
 
-/// Overrides of the form `{acme_project.id}`.
-pub fn in_overrides(model: &Provider, values: &Json) -> BTreeMap<String, Reference> {
-    let reference = |(name, value): (&String, &Json)| {
-        let text = value.as_str().or(value[0].as_str())?;
-        let (type_name, attribute) = text.strip_prefix('{')?.strip_suffix('}')?.split_once('.')?;
-        model.resources.get(type_name)?;
-        let (type_name, attribute) = (type_name.to_owned(), attribute.to_owned());
-        Some((
-            name.clone(),
-            Reference {
-                type_name,
-                attribute,
-                is_needed: true,
-                is_parent: true,
-            },
-        ))
+/// Placeholders such as `{acme_project.id}`: by attribute if one is a whole value of `create`, else by their text.
+pub fn in_overrides(model: &Provider, overrides: &Json) -> BTreeMap<String, Reference> {
+    let reference = |text: &str| {
+        let (type_name, attribute) = text.split_once('.')?;
+        model.resources.contains_key(type_name).then(|| Reference {
+            type_name: type_name.to_owned(),
+            attribute: attribute.to_owned(),
+            is_needed: true,
+            is_parent: true,
+        })
     };
-    values
+    let whole = overrides["create"]
         .as_object()
         .into_iter()
         .flatten()
-        .filter_map(reference)
-        .collect()
+        .filter_map(|(name, value)| {
+            let text = value
+                .as_str()
+                .or(value[0].as_str().filter(|_| value[1].is_null()))?;
+            let inside = text
+                .strip_prefix('{')?
+                .strip_suffix('}')
+                .filter(|one| !one.contains('}'))?;
+            Some((name.clone(), reference(inside)?))
+        });
+    let text = overrides.to_string();
+    let embedded =
+        placeholders(&text).filter_map(|one| Some((format!("{{{one}}}"), reference(one)?)));
+    whole.chain(embedded).collect()
+}
+
+/// What stands between the innermost braces.
+pub fn placeholders(text: &str) -> impl Iterator<Item = &str> {
+    text.split('{')
+        .skip(1)
+        .filter_map(|rest| Some(rest.split_once('}')?.0))
 }

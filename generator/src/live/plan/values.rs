@@ -1,12 +1,15 @@
 //! The first configuration of a test object: the smallest valid one, made unique and harmless.
 
 use super::names::{self, random_letters};
-use super::{Recipe, is_argument, probes};
+use super::references::placeholders;
+use super::{Recipe, candidates, is_argument};
 use crate::live::body;
 use crate::model::{Attribute, AttributeMap, Form, Kind, Literal, Presence, Validator};
 use crate::view;
 use serde_json::Value as Json;
+use std::collections::BTreeMap;
 use std::hash::{BuildHasher, RandomState};
+use std::time::SystemTime;
 
 /// In an override, stands for the object's unique name.
 const UNIQUE: &str = "{unique}";
@@ -30,6 +33,8 @@ pub struct Sampler<'a> {
     pub marker: &'a str,
     /// Where sample URLs point.
     pub sink: &'a str,
+    /// The states of the objects that it may refer to, by type name.
+    pub parents: &'a BTreeMap<String, Json>,
 }
 
 pub fn choices(attribute: &Attribute) -> Option<&[String]> {
@@ -70,11 +75,10 @@ impl Sampler<'_> {
             .ok_or("no valid value was found for a required argument")?;
         self.personalise(&attributes, &mut config);
         if !self.adjustments.is_bare {
-            for probe in probes(self, false)
+            let probes = candidates(recipe)
                 .into_iter()
-                .filter(|one| one.is_text)
-                .take(2)
-            {
+                .filter_map(|path| self.probe(&path));
+            for probe in probes.take_while(super::Probe::is_text).take(2) {
                 if body::get(&config, &probe.path).is_null()
                     && probe.in_create
                     && given.get(&probe.path).is_none()
@@ -139,10 +143,23 @@ impl Sampler<'_> {
     /// A value of the overrides with its placeholders filled in.
     pub fn expand(&self, value: &Json) -> Json {
         match value {
-            Json::String(text) => text
-                .replace(UNIQUE, self.marker)
-                .replace("{sink}", self.sink)
-                .into(),
+            Json::String(text) => {
+                let referenced = placeholders(text).filter_map(|one| {
+                    let (type_name, attribute) = one.split_once('.')?;
+                    Some((
+                        format!("{{{one}}}"),
+                        body::text(body::get(self.parents.get(type_name)?, attribute))?,
+                    ))
+                });
+                let own = text
+                    .replace(UNIQUE, self.marker)
+                    .replace("{sink}", self.sink);
+                referenced
+                    .fold(own, |text, (placeholder, value)| {
+                        text.replace(&placeholder, &value)
+                    })
+                    .into()
+            }
             Json::Array(all) => all.iter().map(|one| self.expand(one)).collect(),
             Json::Object(all) => all
                 .iter()
@@ -173,9 +190,7 @@ impl Sampler<'_> {
             presence: Presence::Required,
             ..attribute.clone()
         };
-        required
-            .validators
-            .retain(|check| !probes::is_relation(check));
+        required.validators.retain(|check| !check.is_relation());
         let alone = AttributeMap::from_iter([(name.to_owned(), required)]);
         let mut config = view::configuration(&alone)?;
         self.personalise(&alone, &mut config);
@@ -241,10 +256,7 @@ impl Sampler<'_> {
                 .iter()
                 .any(|word| own.trim_end_matches('s').ends_with(word))
         };
-        let has = |form| {
-            attribute.validators.contains(&Validator::Form(form))
-                || attribute.equality == crate::model::Equality::Form(form)
-        };
+        let has = |form| has_form(attribute, form);
         if has(Form::Uuid) {
             let digits = format!(
                 "{:016x}{:016x}",
@@ -281,8 +293,10 @@ impl Sampler<'_> {
             () if ends(&["host", "hostname", "server", "addre", "domain"]) => {
                 vec![format!("{marker}.invalid")]
             }
-            () if has(Form::Timestamp) && own.contains("expir") => {
-                return Some("2099-01-01T00:00:00Z".to_owned());
+            // Servers reject periods that are over or empty, and cut long ones short.
+            () if has(Form::Timestamp) && is_deadline(name) => return Some(in_days(7)),
+            () if has(Form::Timestamp) => {
+                return Some(in_days(1)).filter(|_| own.contains("start") || own.contains("begin"));
             }
             () if sample.starts_with("example") && !is_default
                 || ends(&["name", "slug"])
@@ -296,6 +310,39 @@ impl Sampler<'_> {
             () => return None,
         };
         options.into_iter().find(|text| fits(attribute, text))
+    }
+}
+
+pub fn has_form(attribute: &Attribute, form: Form) -> bool {
+    attribute.validators.contains(&Validator::Form(form))
+        || attribute.equality == crate::model::Equality::Form(form)
+}
+
+pub fn is_deadline(name: &str) -> bool {
+    name.split(['_', '.'])
+        .any(|word| word.starts_with("expir") || ["end", "ends", "until", "due"].contains(&word))
+}
+
+/// Midnight in UTC, so many days after today.
+pub fn in_days(days: u64) -> String {
+    let now = SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default();
+    timestamp(now.as_secs() / 86_400 + days)
+}
+
+fn timestamp(mut days_since_1970: u64) -> String {
+    let (mut year, mut month) = (1970_u64, 1);
+    loop {
+        let is_leap =
+            year.is_multiple_of(4) && (!year.is_multiple_of(100) || year.is_multiple_of(400));
+        let length = match month {
+            2 => 28 + u64::from(is_leap),
+            4 | 6 | 9 | 11 => 30,
+            _ => 31,
+        };
+        let Some(rest) = days_since_1970.checked_sub(length) else {
+            return format!("{year}-{month:02}-{:02}T00:00:00Z", days_since_1970 + 1);
+        };
+        (days_since_1970, year, month) = (rest, year + month / 12, month % 12 + 1);
     }
 }
 
@@ -313,5 +360,21 @@ fn require(attributes: &mut AttributeMap, path: &str) {
         if let Kind::Object(members) = &mut attribute.kind {
             require(members, rest);
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn days_become_dates() {
+        let dates = [0, 364, 365, 11_016, 47_541].map(super::timestamp);
+        let expected = [
+            "1970-01-01",
+            "1970-12-31",
+            "1971-01-01",
+            "2000-02-29",
+            "2100-03-01",
+        ];
+        assert_eq!(dates, expected.map(|date| format!("{date}T00:00:00Z")));
     }
 }

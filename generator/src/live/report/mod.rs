@@ -3,6 +3,7 @@
 mod junit;
 mod text;
 
+use super::body;
 use super::fix::{Addition, Fixer};
 use super::outcome::{Cause, Failure, Outcome, Step, StepOutcome};
 use super::{Context, Selection};
@@ -80,6 +81,9 @@ pub struct Problem {
     pub suggestion: Vec<Entry>,
     /// The entry of the overrides file to fill in.
     pub r#override: Option<String>,
+    /// All requests of the step, with their responses.
+    #[serde(skip)]
+    pub traffic: Vec<String>,
 }
 
 /// One line for the mapping, or under `actions` for an overlay.
@@ -215,21 +219,31 @@ impl Writer<'_> {
             .steps
             .iter()
             .map(|(step, one)| (*step, self.verdict(*step, one)));
+        let doubtful = outcome
+            .failures()
+            .filter(|(.., failure)| failure.is_doubtful);
+        let doubtful = doubtful.map(|(_, path, failure)| failure.as_note(self.type_name, path));
         ResourceReport {
             skipped: None,
             steps: steps.collect(),
-            notes: outcome.notes.iter().map(|note| self.clean(note)).collect(),
+            notes: outcome
+                .notes
+                .iter()
+                .cloned()
+                .chain(doubtful)
+                .map(|note| self.clean(&note))
+                .collect(),
             unreturned: outcome.unreturned.clone(),
         }
     }
 
     fn verdict(&self, step: Step, outcome: &StepOutcome) -> Verdict {
-        match (&outcome.failures[..], outcome.passed.is_empty()) {
-            ([], false) => Verdict::Passed,
-            ([], true) => Verdict::NotApplicable(outcome.reason.clone().unwrap_or_default()),
-            (all, _) => {
-                Verdict::Failed(all.iter().map(|(_, one)| self.problem(step, one)).collect())
-            }
+        let failures = outcome.failures.iter().filter(|(_, one)| !one.is_doubtful);
+        let problems: Vec<_> = failures.map(|(_, one)| self.problem(step, one)).collect();
+        match (problems.is_empty(), outcome.passed.is_empty()) {
+            (true, false) => Verdict::Passed,
+            (true, true) => Verdict::NotApplicable(outcome.reason.clone().unwrap_or_default()),
+            (false, _) => Verdict::Failed(problems),
         }
     }
 
@@ -262,23 +276,45 @@ impl Writer<'_> {
             request: exchange.map(|one| self.with_body(&one.line(), &one.sent)),
             response: exchange.map(|one| self.with_body(&one.status.to_string(), &one.body)),
             suggestion: suggestion.iter().map(Entry::from).collect(),
-            r#override: wants_value.then(|| self.override_for(step, failure)),
+            r#override: match failure.cause {
+                _ if wants_value => Some(self.override_for(step, failure, "VALUE")),
+                Cause::NotStored | Cause::NotRemoved | Cause::SharedCollection
+                    if fault == Fault::Gen && step != Step::Create =>
+                {
+                    Some(self.override_for(step, failure, "null"))
+                }
+                _ => None,
+            },
+            traffic: failure
+                .traffic
+                .iter()
+                .flat_map(|one| {
+                    [
+                        self.with_body(&one.line(), &one.sent),
+                        format!("  {}", self.with_body(&one.status.to_string(), &one.body)),
+                    ]
+                })
+                .collect(),
         }
     }
 
     /// Names the argument that the server's message mentions.
-    fn override_for(&self, step: Step, failure: &Failure) -> String {
-        // The provider's message quotes the server's, without the keys of the error body.
-        let message = failure
-            .message
-            .rsplit(" returned ")
-            .next()
-            .unwrap_or_default()
-            .to_lowercase();
-        let words: Vec<_> = message
-            .split(|c: char| !c.is_alphanumeric() && c != '_')
-            .map(super::body::normalised)
-            .collect();
+    fn override_for(&self, step: Step, failure: &Failure, value: &str) -> String {
+        let error = failure
+            .rejection()
+            .map_or_else(|| failure.message.as_str().into(), |one| one.body.clone());
+        let mut words = body::words(&error);
+        // The keys of the error body name no argument.
+        for key in body::members(&error)
+            .iter()
+            .filter(|one| !one.value.is_array())
+            .map(body::Member::key)
+        {
+            words
+                .iter()
+                .position(|word| *word == key)
+                .map(|index| words.swap_remove(index));
+        }
         let attributes = self
             .fixer
             .analysis
@@ -288,22 +324,25 @@ impl Writer<'_> {
             .into_iter()
             .flat_map(|one| &*one.attributes);
         let mut mentioned: Vec<_> = attributes
-            .filter(|(_, one)| words.contains(&super::body::normalised(&one.wire)))
+            .filter(|(_, one)| words.contains(&body::normalised(&one.wire)))
             .map(|(name, _)| name.as_str())
             .collect();
         mentioned.sort_by_key(|name| failure.config.get(name).is_none());
-        let own = failure
-            .attribute
-            .split('.')
-            .next()
-            .filter(|name| !name.is_empty());
+        let own = match value {
+            "null" => Some(failure.attribute.as_str()),
+            _ => failure
+                .attribute
+                .split('.')
+                .next()
+                .filter(|name| !name.is_empty()),
+        };
         let key = if step == Step::Create {
             "create"
         } else {
             "update"
         };
         format!(
-            "resources: {{{}: {{{key}: {{{}: VALUE}}}}}}",
+            "resources: {{{}: {{{key}: {{{}: {value}}}}}}}",
             self.type_name,
             own.or(mentioned.first().copied()).unwrap_or("ARGUMENT")
         )

@@ -5,7 +5,7 @@ use crate::diagnostic::harmless;
 use crate::live::outcome::Step;
 
 impl Report {
-    /// `verbose` adds why steps do not apply.
+    /// `verbose` adds why steps do not apply, and all requests of a failed one.
     pub fn text(&self, verbose: bool) -> String {
         let mut text = String::new();
         if !self.resources.is_empty() {
@@ -88,7 +88,14 @@ fn details(resource: &ResourceReport, verbose: bool) -> Vec<String> {
         .collect();
     for (step, problem) in resource.problems() {
         lines.push(format!("{step}: {}: {}", problem.cause, problem.detail));
-        lines.extend(problem.lines().iter().map(|line| format!("  {line}")));
+        let traffic = problem.traffic.iter().filter(|_| verbose);
+        lines.extend(
+            problem
+                .lines()
+                .iter()
+                .chain(traffic)
+                .map(|line| format!("  {line}")),
+        );
     }
     lines.extend(resource.notes.iter().map(|note| format!("note: {note}")));
     if !resource.unreturned.is_empty() {

@@ -133,6 +133,7 @@ impl Server {
             // A mark such as `archived` may be an ordinary state, so the delete is still tried.
             Lookup::Found(found) => drop(self.delete(index, &found, patience).await),
             Lookup::Missing if !was_never_found => {}
+            Lookup::Unknown if object.was_deleted => {}
             Lookup::Unknown if object.read.is_none() && object.list.is_none() => {
                 let created = object.creation.as_ref().map(|one| one.body.clone());
                 self.delete(index, &created.unwrap_or_default(), patience)
@@ -217,18 +218,27 @@ impl Server {
         let started = Instant::now();
         // Only a server that says that it is at work gets the whole time.
         let patience = |found: &Lookup| match found {
+            Lookup::Found(found)
+                if is_deleting(found) && (is_accepted || deleted.status == 409) =>
+            {
+                patience
+            }
             _ if !is_accepted => Duration::ZERO,
-            Lookup::Found(found) if is_deleting(found) => patience,
             _ if deleted.status == 202 => patience,
             _ => patience.min(APPEARANCE),
         };
         let mut pause = POLL;
         loop {
-            match self.look(index).await {
+            let found = self.look(index).await;
+            if is_accepted && self.is_phantom(&object, &found).await {
+                return Ok(());
+            }
+            match found {
                 Lookup::Found(found) if object.is_soft_deleted(&found) => return Ok(()),
                 Lookup::Missing => return Ok(()),
                 Lookup::Unknown if deleted.is_success() => return Ok(()),
                 _ if deleted.is_success() && object.is_singleton() => return Ok(()),
+
                 found if started.elapsed() < patience(&found) => sleep(pause).await,
                 _ => {
                     return Err(format!(

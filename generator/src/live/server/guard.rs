@@ -20,7 +20,7 @@ impl Server {
 
     pub(super) async fn authorise(&self, request: &HttpRequest) -> Result<(), String> {
         if self.is_read(request) {
-            return Ok(());
+            return self.expect_findable(request).await;
         }
         let intent = self.state().intent.clone();
         let create =
@@ -38,6 +38,38 @@ impl Server {
                 exchange::line(request)
             )
         })
+    }
+
+    /// Spares the provider's long wait for a new object under an id that is provably not its own.
+    async fn expect_findable(&self, request: &HttpRequest) -> Result<(), String> {
+        let is_miss =
+            |one: &&Exchange| !one.is_raw && one.status == 404 && one.request.path == request.path;
+        let misses = self
+            .state()
+            .traffic
+            .iter()
+            .rev()
+            .take_while(is_miss)
+            .count();
+        let Some(index) = self.object_count().checked_sub(1).filter(|_| misses == 2) else {
+            return Ok(());
+        };
+        let object = self.object(index);
+        let is_its_read = object.ids.is_empty()
+            && object
+                .read
+                .as_ref()
+                .is_some_and(|read| read.matches(request).is_some());
+        match is_its_read
+            && self.search(index).await.found().is_some()
+            && self.object(index).paths().all(|path| path != request.path)
+        {
+            true => Err(format!(
+                "{} returns 404, and the new object has another id.",
+                exchange::line(request)
+            )),
+            false => Ok(()),
+        }
     }
 
     /// Whether the path has one of the run's names, or lies below an object that it created.
@@ -125,7 +157,9 @@ impl Server {
         } else if !intent.has_unique_name
             || !body::mentions(&exchange::parse(&request.body), &object.marker)
         {
-            object.others = self.list(&object).await.map(|(elements, _)| elements);
+            let listed = self.list(&object).await.map(|(elements, _)| elements);
+            // Nobody else has objects below a test object.
+            object.others = listed.or(is_own.then(Vec::new));
             let mut others = object.others.iter().flatten();
             let has_name = |other, name| members(other).iter().any(|one| one.value == name);
             if intent
@@ -156,10 +190,18 @@ impl Server {
         if exchange.is_success() {
             self.expect_create(None);
         }
+        // An upsert has returned an earlier object of the run, so there is no new one.
+        let is_repeated = self.remaining().into_iter().any(|other| {
+            let earlier = self.object(other).creation;
+            exchange.status == 200
+                && exchange.body.get("id").is_some()
+                && earlier.is_some_and(|one| one.body == exchange.body)
+        });
         self.update(index, |object| {
             object.creation = Some(exchange.clone());
             object.stage = match exchange.status {
                 400..500 => Stage::Rejected,
+                _ if is_repeated => Stage::Gone,
                 _ if object.stage == Stage::Borrowed => Stage::Borrowed,
                 200..300 if exchange.status != 202 => Stage::Created,
                 _ => Stage::Uncertain,

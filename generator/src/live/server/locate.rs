@@ -53,8 +53,20 @@ pub(super) fn is_absence(read: &Exchange) -> bool {
 }
 
 impl Server {
-    /// Notes the id under which the provider has read one of the run's objects.
+    /// Notes the id under which the provider has read one of the run's objects, or that it has deleted one.
     pub(super) fn recognise(&self, exchange: &Exchange) {
+        for object in self
+            .state()
+            .objects
+            .iter_mut()
+            .filter(|_| exchange.is_write() && exchange.is_success())
+        {
+            let id = object
+                .delete
+                .as_ref()
+                .and_then(|route| route.matches(&exchange.request));
+            object.was_deleted |= id.is_some_and(|id| object.ids.contains(&id));
+        }
         if !has_content(exchange) {
             return;
         }
@@ -166,7 +178,16 @@ impl Server {
                 .into_iter()
                 .chain([one.body.clone(), one.sent.clone()])
         });
-        if let Some(found) = self.first_proved(index, read, created.collect()).await {
+        let mut by_name = Lookup::Unknown;
+        if let Some(id) = object.id_by_name() {
+            by_name = self.read(&object, &id).await;
+            if let Lookup::Found(_) = by_name {
+                self.remember(index, id);
+                return by_name;
+            }
+        }
+        let sources = created.chain([object.task.clone()]).collect();
+        if let Some(found) = self.first_proved(index, read, sources).await {
             return found;
         }
         match self.find_listed(&object).await {
@@ -174,8 +195,19 @@ impl Server {
                 .first_proved(index, read, vec![element])
                 .await
                 .unwrap_or(Lookup::Unknown),
+            // A server that has confirmed the create may have respelled the name.
+            Lookup::Unknown if object.stage == Stage::Uncertain => by_name,
             other => other,
         }
+    }
+
+    /// Whether the server reads the deleted object as an empty one, and no longer lists it.
+    pub async fn is_phantom(&self, object: &Object, found: &Lookup) -> bool {
+        let Lookup::Found(found) = found else {
+            return false;
+        };
+        members(found).iter().any(|one| body::is_empty(one.value))
+            && matches!(self.find_listed(object).await, Lookup::Missing)
     }
 
     async fn first_proved(&self, index: usize, read: &Route, sources: Vec<Json>) -> Option<Lookup> {
@@ -272,7 +304,7 @@ impl Server {
                 .create
                 .attributes()
                 .pop()
-                .filter(|_| object.create.path.ends_with('}'));
+                .filter(|_| object.create.path.ends_with('}') && object.name.is_none());
             let key = last.and_then(|name| object.parents.get(name));
             key.is_some_and(|key| {
                 members(one)
@@ -297,7 +329,7 @@ impl Server {
     pub(super) async fn list(&self, object: &Object) -> Option<(Vec<Json>, bool)> {
         let mut request = object.list.as_ref()?.request(object.id())?;
         if request.method != tfsdk_rest::declaration::Method::Get {
-            request.body = b"{}".to_vec();
+            request.body = object.search.as_deref().unwrap_or("{}").into();
         }
         let mut all: Vec<Json> = Vec::new();
         for number in 2..MOST_PAGES {
@@ -329,8 +361,14 @@ impl Server {
             request.query = match next_query(&page) {
                 _ if is_found => return Some((all, false)),
                 Some(query) if count > 0 => query,
-                // A server that ignores `page` repeats its elements, which leaves the question open.
-                _ if count == 0 => return Some((all, found.is_empty())),
+                // A server that ignores `page` repeats its elements, which may be one page of a round size.
+                _ if count == 0 => {
+                    let is_round = known.is_multiple_of(5) || known.is_power_of_two();
+                    return Some((
+                        all,
+                        found.is_empty() || !is_round && !has_more(&page, known),
+                    ));
+                }
                 _ if number == 2 && count < SMALLEST_PAGE && !has_more(&page, count) => {
                     return Some((all, true));
                 }

@@ -233,6 +233,12 @@ impl Server {
         if let Some(reason) = state.access_failure(&exchange) {
             state.stopped.get_or_insert(reason);
         }
+        let creator = state.objects.last_mut();
+        if let Some(object) =
+            creator.filter(|one| exchange.is_success() && one.is_polled_by(&exchange))
+        {
+            object.task = exchange.body.clone();
+        }
         state.traffic.push(exchange);
     }
 }

@@ -3,7 +3,7 @@
 use super::exchange::Exchange;
 use super::route::{Parameters, Route};
 use crate::live::body::{self, covers, is_marked, members};
-use crate::model::{Method, OnDestroy, Resource, SoftDelete};
+use crate::model::{Body, Method, OnDestroy, Resource, SoftDelete};
 use serde::{Deserialize, Serialize};
 use serde_json::Value as Json;
 
@@ -26,6 +26,9 @@ pub struct Object {
     /// Unique to this object, and part of its name wherever the API allows that.
     pub marker: String,
     pub stage: Stage,
+    /// The attribute and the value of its name, if that has the marker.
+    #[serde(default)]
+    pub name: Option<(String, String)>,
     /// The path of the create request.
     pub created_at: String,
     /// The parameters of that request.
@@ -35,6 +38,9 @@ pub struct Object {
     pub create: Route,
     pub read: Option<Route>,
     pub list: Option<Route>,
+    /// The fixed body of a list that is a search.
+    #[serde(default)]
+    pub search: Option<String>,
     /// Only a request that needs no body.
     pub delete: Option<Route>,
     /// Every operation that changes it.
@@ -42,6 +48,12 @@ pub struct Object {
     pub soft_delete: Option<SoftDelete>,
     #[serde(skip)]
     pub creation: Option<Exchange>,
+    /// The latest response for the task that its create has started.
+    #[serde(skip)]
+    pub task: Json,
+    /// Whether the server has accepted a delete of it.
+    #[serde(skip)]
+    pub was_deleted: bool,
     /// The collection before the create, where the object's name is not unique to the run.
     #[serde(skip)]
     pub others: Option<Vec<Json>>,
@@ -71,16 +83,23 @@ impl Object {
             type_name: type_name.to_owned(),
             marker: marker.to_owned(),
             stage: Stage::Uncertain,
+            name: None,
             created_at: String::new(),
             parents: Parameters::new(),
             ids: Vec::new(),
             create: route(&operations.create),
             read: direct.into_iter().next().map(route),
             list: list.map(|list| Route::of(list, &[])),
+            search: list.and_then(|list| match &list.body {
+                Body::Fixed(text) => Some(text.clone()),
+                _ => None,
+            }),
             delete: operations.delete.as_ref().filter(|_| deletes).map(route),
             writes: writes.map(route).collect(),
             soft_delete: resource.soft_delete.clone(),
             creation: None,
+            task: Json::Null,
+            was_deleted: false,
             others: None,
         }
     }
@@ -128,7 +147,7 @@ impl Object {
             || if self.is_created_in_place() {
                 *id == self.parents
             } else {
-                self.is(body) || self.is_announced(id, body)
+                self.is(body) || self.is_announced(id, body) || self.is_result_of_task(id)
             }
     }
 
@@ -153,6 +172,53 @@ impl Object {
                     .ends_with(&format!("/{value}"))
         };
         id.iter().any(is_end) && self.is_new(found)
+    }
+
+    /// Whether the create's task has succeeded, and names `id` although the request did not.
+    fn is_result_of_task(&self, id: &Parameters) -> bool {
+        let sent = self
+            .creation
+            .as_ref()
+            .map(|one| one.sent.to_string())
+            .unwrap_or_default();
+        let is_named = |(name, value): (&String, &String)| {
+            !self.parents.contains_key(name)
+                && !sent.contains(value)
+                && members(&self.task).iter().any(|one| {
+                    // A plain `id` is the task's own.
+                    !is_id(&one.key()) && one.key() == body::normalised(name) && one.value == value
+                })
+        };
+        !body::mentions(&self.task, "\"fail") && id.iter().any(is_named)
+    }
+
+    /// Whether `read` polls the task of its create.
+    pub fn is_polled_by(&self, read: &Exchange) -> bool {
+        let accepted = self
+            .creation
+            .iter()
+            .filter(|one| one.status == 202 && self.ids.is_empty());
+        let ids = accepted
+            .flat_map(|one| members(&one.body))
+            .filter(|one| one.key().ends_with("id"));
+        let is_own_read = self
+            .read
+            .as_ref()
+            .is_some_and(|own| own.matches(&read.request).is_some());
+        !is_own_read
+            && ids
+                .filter_map(|one| body::text(one.value))
+                .any(|id| read.request.path.split('/').any(|segment| segment == id))
+    }
+
+    /// Its id, if the read finds it by its unique name.
+    pub fn id_by_name(&self) -> Option<Parameters> {
+        let (attribute, name) = self.name.clone()?;
+        let mut id = self.parents.clone();
+        (self.own_attributes(self.read.as_ref()?) == [attribute.as_str()]).then(|| {
+            id.insert(attribute, name);
+            id
+        })
     }
 
     fn is_new(&self, found: &Json) -> bool {

@@ -7,18 +7,6 @@ use std::collections::BTreeSet;
 
 pub const MASK: &str = "(sensitive)";
 
-const SECRET_WORDS: [&str; 9] = [
-    "authorization",
-    "cookie",
-    "credential",
-    "passphrase",
-    "passwd",
-    "password",
-    "secret",
-    "signature",
-    "token",
-];
-
 /// Shorter values of responses are masked by name only: as text, they would match ordinary words.
 const SHORTEST_LEARNED: usize = 8;
 const SHORTEST_TOKEN: usize = 16;
@@ -48,7 +36,7 @@ impl Secrets {
         let name = normalised(name);
         self.names.contains(&name)
             || name.ends_with("key")
-            || SECRET_WORDS.iter().any(|word| name.contains(word))
+            || tfsdk_rest::observe::is_secret_name(&name)
     }
 
     /// Flags, empty values and settings such as `token_ttl` are worth showing.
