@@ -13,6 +13,7 @@ mod generation;
 mod growth;
 mod large;
 mod lifecycle;
+mod live;
 mod plan;
 mod process;
 mod session;
@@ -77,8 +78,9 @@ fn bench() -> Result<()> {
                     "build" => build::measure(&root)?,
                     "corpus" => corpus::measure(&root)?,
                     "faults" => faults()?,
+                    "live" => live::measure(&root)?,
                     other => anyhow::bail!(
-                        "`{other}` is not a part: choose from {}, corpus, faults",
+                        "`{other}` is not a part: choose from {}, corpus, faults, live",
                         ALL.join(", ")
                     ),
                 }

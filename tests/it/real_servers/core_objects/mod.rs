@@ -71,13 +71,27 @@ fn assert_inferred(suite: &Suite, document: &Path, mapping: &Json) {
     }
 }
 
+/// `scripts/live` sets `FIXED_MAPPING` to the absolute path of what `gen test --live --fix` has written.
+fn short_mapping(name: &str, document: &Path) -> Json {
+    let Ok(fixed) = std::env::var("FIXED_MAPPING") else {
+        return read(&format!("{name}.mapping.yaml"));
+    };
+    let overlay = "live.overlay.yaml";
+    // Most mappings need none.
+    let _ = std::fs::copy(
+        Path::new(&fixed).with_file_name(overlay),
+        document.with_file_name(overlay),
+    );
+    read(&fixed)
+}
+
 /// The faults of each object. Only the objects' types are served, because large schemas slow every command.
 fn measure(name: &str, is_mapped: bool) {
     let suite: Suite = read(&format!("{name}.yaml"));
     let server = RealServer::start(name, &[]);
     let document = document(&server, &suite);
     let mut mapping = match is_mapped {
-        true => read(&format!("{name}.mapping.yaml")),
+        true => short_mapping(name, &document),
         false => json!({}),
     };
     mapping["provider"] = suite.authentication.clone();

@@ -1,0 +1,1 @@
+provider: {auth: {login: {call: POST /auth/token, undocumented: true, token: access_token}}}

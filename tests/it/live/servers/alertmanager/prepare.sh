@@ -1,0 +1,3 @@
+# shellcheck shell=bash
+cp "$SHARED/servers/alertmanager/openapi.yaml" document
+export RESOURCES=silence

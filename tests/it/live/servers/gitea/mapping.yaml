@@ -1,0 +1,1 @@
+provider: {auth: {token: {scheme: AuthorizationHeaderToken, prefix: "token "}}}

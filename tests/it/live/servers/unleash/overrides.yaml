@@ -1,0 +1,4 @@
+resources:
+  unleash_environment_strategy: {create: {environment: development, name: default}}
+  unleash_addon: {create: {addon_provider: teams, parameters: '{"url":"{sink}"}'}}
+  unleash_segment: {create: {constraints: [{context_name: userId, operator: IN, values: ["1"]}]}}

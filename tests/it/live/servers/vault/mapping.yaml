@@ -1,0 +1,1 @@
+provider: {auth: {token: {env: VAULT_TOKEN}}}
