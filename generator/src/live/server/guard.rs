@@ -159,7 +159,11 @@ impl Server {
         {
             let listed = self.list(&object).await.map(|(elements, _)| elements);
             // Nobody else has objects below a test object.
-            object.others = listed.or(is_own.then(Vec::new));
+            let is_nested = object
+                .read
+                .as_ref()
+                .is_some_and(|read| is_below(&read.path, &object.create.path));
+            object.others = listed.or((is_own && is_nested).then(Vec::new));
             let mut others = object.others.iter().flatten();
             let has_name = |other, name| members(other).iter().any(|one| one.value == name);
             if intent
@@ -192,7 +196,8 @@ impl Server {
         }
         // An upsert has returned an earlier object of the run, so there is no new one.
         let is_repeated = self.remaining().into_iter().any(|other| {
-            let earlier = self.object(other).creation;
+            let other = self.object(other);
+            let earlier = other.creation.filter(|_| !other.was_deleted);
             exchange.status == 200
                 && exchange.body.get("id").is_some()
                 && earlier.is_some_and(|one| one.body == exchange.body)
