@@ -3,4 +3,4 @@ resources:
   lamp:
     attributes:
       parts.spec: {type: dynamic}
-      watts: {type: string}
+      rooms: {type: string}

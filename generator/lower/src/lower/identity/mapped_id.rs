@@ -41,6 +41,10 @@ pub fn rebind(
     let last = &parameters[parameters.len() - names.len()..];
     for (parameter, name) in last.iter().zip(names) {
         if address::find_id(&before, name).is_none() {
+            // A parameter that no body has keeps the attribute that was added for it.
+            if bound.get(parameter) == Some(name) {
+                continue;
+            }
             let known = address::id_addresses(&before, "");
             unmatched(sink, &said.position, lacks("attribute", name), name, known);
             continue;

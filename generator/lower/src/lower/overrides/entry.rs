@@ -20,8 +20,7 @@ use std::rc::Rc;
 
 /// Applies the entries of `attributes` of one resource.
 pub fn apply(attributes: &mut AttributeMap, resource: &str, entries: &Entries, sink: &mut Sink) {
-    // What is inside comes first: its address has the old name of what is around it.
-    for (address, entry) in entries.iter().rev() {
+    for (address, entry) in super::renaming::in_order(entries) {
         let segments: Vec<&str> = address.split('.').collect();
         if entry.ignore {
             warn_if_required(attributes, (resource, address), &entry.position, sink);
@@ -129,6 +128,7 @@ fn change(
     if let Some(of) = entry.of {
         match retype(attribute, of, around) {
             Ok(()) => {}
+            Err(_) if !entry.typed_by_rule && retype::convert(attribute, of) => {}
             Err(why) if entry.typed_by_rule => attribute.reasons.push(infer::reason(
                 "kind.kept",
                 format!("the rule's `type` is skipped: {why}"),

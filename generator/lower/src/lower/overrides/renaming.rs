@@ -1,7 +1,31 @@
 //! The names that the mapping gives, and what follows them.
 
-use crate::mapping::ResourceMapping;
+use super::rules::Entries;
+use crate::mapping::{AttributeMapping, ResourceMapping};
 use crate::model::{Argument, Body, Operation, Resource, Whole};
+
+/// The order in which entries apply. Members precede their object, because their addresses have its old name, and
+/// a rename follows the entry that frees the new name.
+pub fn in_order(entries: &Entries) -> Vec<(&String, &AttributeMapping)> {
+    let mut order: Vec<_> = entries.iter().rev().collect();
+    for (address, entry) in entries {
+        let Some(name) = &entry.rename else { continue };
+        let outer = address.rfind('.').map_or("", |dot| &address[..=dot]);
+        let target = format!("{outer}{name}");
+        if target < *address
+            && entries
+                .get(&target)
+                .is_some_and(|other| other.ignore || other.rename.is_some())
+        {
+            let [from, to] =
+                [address, &target].map(|wanted| order.iter().position(|(one, _)| *one == wanted));
+            if let Some((from, to)) = from.zip(to).filter(|(from, to)| from < to) {
+                order[from..=to].rotate_left(1);
+            }
+        }
+    }
+    order
+}
 
 /// The name that the mapping gives to what is called `name` without it.
 pub fn renamed<'a>(own: Option<&'a ResourceMapping>, name: &'a str) -> &'a str {

@@ -4,7 +4,7 @@ use super::constraints;
 use crate::lower::attribute::{construct, kind};
 use crate::mapping::{Container, Primitive, Typed};
 use crate::model::{
-    Attribute, Equality, Kind, Literal, Presence, Returned, Scalar, Sent, Validator,
+    Attribute, Equality, Kind, Literal, Presence, Reset, Returned, Scalar, Sent, Validator,
 };
 
 /// What an attribute is part of.
@@ -55,6 +55,43 @@ pub fn retype(attribute: &mut Attribute, of: Typed, around: Around) -> Result<()
     attribute.validators.clear();
     attribute.example = None;
     Ok(())
+}
+
+/// Changes between strings and other scalars, also as elements; returns whether that applies. A string is sent as
+/// the document's number or boolean, and a number in place of the document's string as a number.
+pub fn convert(attribute: &mut Attribute, of: Typed) -> bool {
+    let scalar = |from: &Kind, to| match (from, to) {
+        (Kind::Integer | Kind::Number, Primitive::String) => {
+            Some(Kind::Scalar(Scalar::TextOrNumber))
+        }
+        (Kind::Boolean, Primitive::String) => Some(Kind::Scalar(Scalar::TextOrBoolean)),
+        (Kind::String, Primitive::Integer) => Some(Kind::Integer),
+        (Kind::String, Primitive::Number) => Some(Kind::Number),
+        _ => None,
+    };
+    let kind = match (&attribute.kind, of) {
+        (from, Typed::Text) => scalar(from, Primitive::String),
+        (from, Typed::Single(to)) => scalar(from, to),
+        (Kind::List(from) | Kind::Set(from), Typed::Many(Container::List, Some(to))) => {
+            scalar(from, to).map(Box::new).map(Kind::List)
+        }
+        (Kind::List(from) | Kind::Set(from), Typed::Many(Container::Set, Some(to))) => {
+            scalar(from, to).map(Box::new).map(Kind::Set)
+        }
+        (Kind::Map(from), Typed::Many(Container::Map, Some(to))) => {
+            scalar(from, to).map(Box::new).map(Kind::Map)
+        }
+        _ => None,
+    };
+    let Some(kind) = kind else { return false };
+    narrow(attribute, kind);
+    attribute
+        .validators
+        .retain(|check| !constraints::is_of_value(check));
+    if matches!(attribute.reset, Some(Reset::To(_))) {
+        attribute.reset = Some(Reset::Server);
+    }
+    true
 }
 
 /// A default of the document that was of another type: a text is quoted in JSON.
