@@ -16,6 +16,7 @@ pub(super) struct Node {
     pub wraps: bool,
     /// Terraform has no computed blocks, so it is presented as an attribute of a plain type.
     pub is_computed: bool,
+    is_read_only: bool,
     pub inside: Blocks,
 }
 
@@ -39,6 +40,7 @@ impl Blocks {
         node.nesting = Some(nesting);
         if let Some(attribute) = attribute {
             node.wraps = nesting != Nesting::Single && matches!(attribute.kind, Kind::Object(_));
+            node.is_read_only = attribute.presence == Presence::Computed;
             node.is_computed = matches!(
                 attribute.presence,
                 Presence::Computed | Presence::OptionalComputed
@@ -123,7 +125,7 @@ impl Node {
     /// Whether the presented value is a collection that is empty where the declared one is null.
     fn is_never_null(&self) -> bool {
         matches!(self.nesting, Some(Nesting::List | Nesting::Set))
-            && (self.wraps || !self.is_computed)
+            && (self.wraps || !self.is_computed || self.is_read_only)
     }
 
     fn collection(&self, element: Option<Value>) -> Value {
