@@ -4,7 +4,10 @@ use super::attribute::{self, Usage};
 use super::{Log, Rule, code, request};
 use crate::evolve::derive::{PARKED, derive};
 use crate::evolve::{pairs, simulate};
-use crate::model::{LifeStep, Migration, OnDestroy, Resource, Upgrade};
+use crate::model::{LifeStep, Migration, Nesting, OnDestroy, Predecessor, Resource, Upgrade};
+use std::collections::BTreeSet;
+
+const AGAIN: &str = "Remove its objects from the state and import them again.";
 
 pub(super) fn compare(old: &Resource, new: &Resource, log: &mut Log) {
     log.deprecation("", &old.deprecated, &new.deprecated);
@@ -39,12 +42,87 @@ pub(super) fn compare(old: &Resource, new: &Resource, log: &mut Log) {
     }
     attribute::compare(&renamed, &new.attributes, "", Usage::Managed, log);
     log.members("timeouts.", timeouts(old), timeouts(new));
+    layout(old, new, log);
     imports(&formats, &new.import_formats(), log);
     identity(old, new, log);
     destruction(old, new, log);
     let is_relocated = relocation(old, new, log);
     request::resource(old, new, is_relocated, log);
     state(old, new, log);
+}
+
+fn layout(old: &Resource, new: &Resource, log: &mut Log) {
+    let (from, to) = (&old.state, &new.state);
+    let exists = |resource: &Resource, address: &str| match address {
+        "timeouts" => !resource.waiting.timeouts.is_empty(),
+        _ => simulate::find(&resource.attributes, address).is_ok(),
+    };
+    for address in BTreeSet::from_iter(from.blocks.keys().chain(to.blocks.keys())) {
+        let [was, is] = [from, to].map(|state| match state.blocks.get(address) {
+            None => "an attribute",
+            Some(Nesting::List) => "a list block",
+            Some(Nesting::Set) => "a set block",
+            Some(_) => "a single block",
+        });
+        if was != is && exists(old, address) && exists(new, address) {
+            let advice = "Rewrite it in configurations and references.";
+            log.breaking(
+                address,
+                Rule::Type,
+                &format!("is {is} instead of {was}"),
+                advice,
+            );
+        }
+    }
+    for (name, template) in &from.derived {
+        match to.derived.get(name) {
+            Some(other) if other == template => {}
+            Some(other) => {
+                let what = format!(
+                    "has the format {} instead of {}",
+                    code(other),
+                    code(template)
+                );
+                log.breaking(name, Rule::Id, &what, "Update what depends on its format.");
+            }
+            None if new.attributes.contains_key(name) => {
+                log.breaking(
+                    name,
+                    Rule::Id,
+                    "is no longer derived",
+                    "Update what depends on its value.",
+                );
+            }
+            None => log.removed(name),
+        }
+    }
+    for name in to
+        .derived
+        .keys()
+        .filter(|name| !from.derived.contains_key(*name))
+    {
+        match old.attributes.contains_key(name) {
+            true => log.breaking(
+                name,
+                Rule::Id,
+                "is now derived",
+                "Update what depends on its value.",
+            ),
+            false => log.added(name),
+        }
+    }
+    // Without it the identity's version falls, and stored zero values become changes.
+    if from.takes_over.is_some()
+        && to.takes_over != from.takes_over
+        && to.takes_over != Some(Predecessor::SdkV2)
+    {
+        log.breaking(
+            "",
+            Rule::State,
+            "no longer takes over the states of its predecessor",
+            AGAIN,
+        );
+    }
 }
 
 fn identity(old: &Resource, new: &Resource, log: &mut Log) {
@@ -152,7 +230,6 @@ fn imports(old: &[String], new: &[String], log: &mut Log) {
 }
 
 fn state(old: &Resource, new: &Resource, log: &mut Log) {
-    const AGAIN: &str = "Remove its objects from the state and import them again.";
     let (from, to) = (old.schema_version, new.schema_version);
     if to < from {
         let what = format!("cannot read old states: its schema version fell from {from} to {to}");
