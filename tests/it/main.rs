@@ -25,5 +25,6 @@ mod protocol_codegen;
 mod publishing;
 mod real_documents;
 mod real_servers;
+mod takeover;
 mod tidy;
 mod vocabulary;

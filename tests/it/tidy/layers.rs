@@ -23,6 +23,7 @@ const CRATES: [(&str, &[&[&str]]); 5] = [
         "generator/src/",
         &[
             &["declared", "mock_moves"],
+            &["provider_schema"],
             &["draft", "lifecycle"],
             &["adopt", "live"],
             &["cli"],
