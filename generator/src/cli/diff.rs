@@ -5,8 +5,8 @@ use super::{DIFFERS, DONE, WRONG, input, regenerate, report};
 use crate::diagnostic::Sink;
 use crate::evolve::{self, Change, Lock, changelog};
 use crate::model::Provider;
-use crate::replay;
 use crate::source::Sources;
+use crate::{provider_schema, replay};
 use clap::Args;
 use std::path::{Path, PathBuf};
 
@@ -14,6 +14,7 @@ const EXAMPLES: &str = "\
 Examples:
   gen diff released/model.yaml terraform-provider-acme
   gen diff terraform-provider-acme --spec openapi.yaml --format markdown
+  gen diff schema.json --spec openapi.yaml
 
 Exit codes: 0 nothing breaks, 1 the input has errors, 2 usage, 3 there are breaking changes";
 
@@ -26,7 +27,7 @@ Exit codes: 0 nothing breaks, 1 the input has errors, 2 usage, 3 there are break
     mut_arg("strict", |strict| strict.hide(true).conflicts_with("old")),
 )]
 pub struct DiffArguments {
-    /// The earlier `model.yaml`, or the folder of its crate
+    /// The earlier `model.yaml`, the folder of its crate, or the output of `terraform providers schema -json`
     old: PathBuf,
 
     /// The later `model.yaml`, or the folder of its crate
@@ -56,20 +57,60 @@ pub fn diff(arguments: &DiffArguments) -> u8 {
 
 fn changes(arguments: &DiffArguments) -> Option<Vec<Change>> {
     let input = &arguments.input;
-    let lock = Lock::preview(load(&arguments.old, input)?);
-    let new = match &arguments.new {
-        Some(path) => load(path, input)?,
-        None => input::understand(input, &lock, &mut Vec::new())?.model,
+    let successor = |lock: &Lock| match &arguments.new {
+        Some(path) => read(path, input, |sources, number, sink| {
+            replay::read(sources, number, sink).ok()
+        }),
+        None => Some(input::understand(input, lock, &mut Vec::new())?.model),
     };
-    Some(evolve::diff(lock.previous()?, &new))
+    let old =
+        read(
+            &arguments.old,
+            input,
+            |sources, number, sink| match provider_schema::is_schema_file(
+                &sources.file(number).tree,
+            ) {
+                true => Some(Earlier::Schema(sources.clone(), number)),
+                false => Some(Earlier::Model(
+                    replay::read(sources, number, sink).ok()?.into(),
+                )),
+            },
+        )?;
+    match old {
+        Earlier::Model(old) => {
+            let lock = Lock::preview(*old);
+            let new = successor(&lock)?;
+            Some(evolve::diff(lock.previous()?, &new))
+        }
+        Earlier::Schema(sources, number) => {
+            let new = successor(&input::lock(input))?;
+            let old =
+                provider_schema::read(&sources.file(number).tree, number, |name| name == new.name);
+            let mut sink = Sink::default();
+            let old = old.map_err(|error| sink.push(*error));
+            report::diagnostics(&sink, &sources, input);
+            Some(provider_schema::compare(&old.ok()?, &new))
+        }
+    }
 }
 
-fn load(path: &Path, input: &InputArguments) -> Option<Provider> {
+enum Earlier {
+    Model(Box<Provider>),
+    /// Read later, because the new provider's name selects one of the file's providers.
+    Schema(Sources, usize),
+}
+
+/// Opens a file, or the model in a crate's folder, and prints the diagnostics.
+fn read<T>(
+    path: &Path,
+    input: &InputArguments,
+    read: impl FnOnce(&Sources, usize, &mut Sink) -> Option<T>,
+) -> Option<T> {
     let (sources, mut sink) = (Sources::default(), Sink::default());
     let number = regenerate::open(path, &sources, &mut sink);
-    let model = number.and_then(|number| replay::read(&sources, number, &mut sink).ok());
+    let content = number.and_then(|number| read(&sources, number, &mut sink));
     report::diagnostics(&sink, &sources, input);
-    model
+    content
 }
 
 fn text(changes: &[Change]) -> String {

@@ -3,18 +3,21 @@
 use super::arguments::{Format, InputArguments};
 use super::progress::Progress;
 use super::{DONE, WRONG, input, regenerate, report};
-use crate::Inputs;
 use crate::diagnostic::{Code, Diagnostic, Severity, Sink};
 use crate::draft::{self, Draft, Origin, SCHEMA_FILE};
 use crate::files::Problem;
+use crate::provider_schema::{self, ProviderSchema};
 use crate::report::{Analysis, one_line};
-use crate::source::{Sources, stream_name};
+use crate::source::{SourceFile, Sources, stream_name};
+use crate::{Inputs, naming};
 use std::path::{Path, PathBuf};
+use std::rc::Rc;
 
 const EXAMPLES: &str = "\
 Examples:
   gen init --spec openapi.yaml
   gen init --spec openapi.yaml --name acme --mapping acme/mapping.yaml
+  gen init --spec openapi.yaml --from schema.json
   gen init --spec openapi.yaml --from generator_config.yml
   gen init --spec openapi.yaml --from speakeasy --print";
 
@@ -29,7 +32,7 @@ pub struct Arguments {
     #[command(flatten)]
     input: InputArguments,
 
-    /// Convert HashiCorp's generator_config.yml, or the document's `speakeasy` or `dikhan` annotations
+    /// Convert the output of `terraform providers schema -json`, HashiCorp's generator_config.yml, or the document's `speakeasy` or `dikhan` annotations
     #[arg(long, value_name = "FILE|speakeasy|dikhan")]
     from: Option<PathBuf>,
 
@@ -71,36 +74,28 @@ fn init(arguments: &Arguments) -> Result<u8, Problem> {
         });
     }
     let config;
+    let mut predecessor = None;
     let origin = match arguments.from.as_deref() {
         None => Origin::Inference,
         Some(word) if word == "speakeasy" => Origin::Speakeasy,
         Some(word) if word == "dikhan" => Origin::Dikhan,
-        Some(file) => {
-            config = match sources.read(file) {
-                Ok(number) => sources.file(number),
-                Err(diagnostic) => {
-                    let mut sink = Sink::default();
-                    sink.push(diagnostic.help(FROM));
-                    report::diagnostics(&sink, &sources, input);
-                    return Ok(WRONG);
-                }
-            };
-            if config
-                .tree
-                .get("resources")
-                .or(config.tree.get("data_sources"))
-                .is_none()
-            {
-                return Err(Problem {
-                    sentence: format!(
-                        "`{}` has neither `resources` nor `data_sources`",
-                        file.display()
-                    ),
-                    help: FROM.to_owned(),
-                });
+        Some(file) => match open(file, &sources, &inputs) {
+            Ok((_, Some(schema))) => {
+                predecessor = Some(schema);
+                Origin::Inference
             }
-            Origin::HashiCorp(&config.tree)
-        }
+            Ok((file, None)) => {
+                config = file;
+                check_generator_config(&config)?;
+                Origin::HashiCorp(&config.tree)
+            }
+            Err(diagnostic) => {
+                let mut sink = Sink::default();
+                sink.push(*diagnostic);
+                report::diagnostics(&sink, &sources, input);
+                return Ok(WRONG);
+            }
+        },
     };
     let trial = Trial {
         input,
@@ -108,18 +103,27 @@ fn init(arguments: &Arguments) -> Result<u8, Problem> {
         inputs: &inputs,
         path: &path,
     };
-    let mut draft = Draft::start(origin);
+    let mut draft = predecessor
+        .as_ref()
+        .map_or_else(|| Draft::start(origin), Draft::succeeding);
     if let Some(version) = inputs.lock.mapping_version(&regenerate::likely_name(input)) {
         draft.keep_version(version);
     }
     let Some((analysis, _)) = trial.settle(&mut draft)? else {
         return Ok(WRONG);
     };
-    draft.add_resources(origin, &analysis);
+    match &predecessor {
+        Some(old) => draft.add_predecessor(old, &analysis),
+        None => draft.add_resources(origin, &analysis),
+    }
+    drop(analysis);
     let Some((analysis, sink)) = trial.settle(&mut draft)? else {
         return Ok(WRONG);
     };
     draft.add_advice(&analysis, &sink);
+    if let Some(old) = &predecessor {
+        draft.add_remaining_changes(old, &analysis.model);
+    }
     if !arguments.print {
         write(&path, &draft.text())?;
         write(
@@ -139,7 +143,43 @@ fn init(arguments: &Arguments) -> Result<u8, Problem> {
     Ok(report::strictly(input, draft.not_carried.is_empty(), DONE))
 }
 
-const FROM: &str = "`--from` takes the path of a generator_config.yml, `speakeasy` or `dikhan`";
+const FROM: &str = "`--from` takes the path of a generator_config.yml or of the output of \
+                    `terraform providers schema -json`, `speakeasy` or `dikhan`";
+
+/// The file, and the provider that it describes if it is a schema. Of several providers, that is the one that
+/// `--name` or else the document's title names.
+fn open(
+    path: &Path,
+    sources: &Sources,
+    inputs: &Inputs,
+) -> Result<(Rc<SourceFile>, Option<ProviderSchema>), Box<Diagnostic>> {
+    let number = sources.read(path).map_err(|error| error.help(FROM))?;
+    let (file, document) = (sources.file(number), sources.file(inputs.document));
+    let title = document
+        .tree
+        .get("info")
+        .and_then(|info| info.get("title")?.as_str());
+    let is_wanted = |name: &str| match &inputs.name {
+        Some(wanted) => wanted == name,
+        None => naming::fold(title.unwrap_or_default()).contains(&naming::fold(name)),
+    };
+    let is_schema = provider_schema::is_schema_file(&file.tree);
+    let schema = is_schema.then(|| provider_schema::read(&file.tree, number, is_wanted));
+    Ok((file.clone(), schema.transpose()?))
+}
+
+fn check_generator_config(file: &SourceFile) -> Result<(), Problem> {
+    match file.tree.get("resources").or(file.tree.get("data_sources")) {
+        Some(_) => Ok(()),
+        None => Err(Problem {
+            sentence: format!(
+                "`{}` has neither `resources` nor `data_sources`",
+                file.path.display()
+            ),
+            help: FROM.to_owned(),
+        }),
+    }
+}
 
 /// Runs the pipeline on a draft that is not written yet.
 struct Trial<'a> {

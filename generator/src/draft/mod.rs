@@ -5,6 +5,7 @@ mod dikhan;
 mod hashicorp;
 mod inferred;
 mod node;
+mod predecessor;
 mod speakeasy;
 
 use crate::diagnostic::{Severity, Sink, Target};

@@ -1,7 +1,7 @@
 //! YAML with comments and commented-out entries, which no serialiser writes.
 
 use crate::report::one_line;
-use crate::source::quote::{list, scalar};
+use crate::source::quote::{flow, list, scalar};
 
 const WIDTH: usize = 100;
 
@@ -16,6 +16,7 @@ pub struct Node {
     /// Comments after the entries.
     below: Vec<Remark>,
     commented_out: bool,
+    is_flow: bool,
 }
 
 #[derive(Debug)]
@@ -52,6 +53,22 @@ impl Node {
 
     pub fn list<T: AsRef<str>>(&mut self, texts: impl IntoIterator<Item = T>) {
         self.raw(&list(texts));
+    }
+
+    /// Prints its entries on one line. Their values must be fit for that.
+    pub fn in_flow_style(&mut self) -> &mut Self {
+        self.is_flow = true;
+        self
+    }
+
+    pub fn take_value(&mut self) -> Option<String> {
+        self.value.take()
+    }
+
+    /// Adds `node` as the entry `key`.
+    pub fn adopt(&mut self, key: &str, node: Self) {
+        let key = key.to_owned();
+        self.entries.push(Self { key, ..node });
     }
 
     pub fn suggested(&mut self) -> &mut Self {
@@ -107,6 +124,23 @@ impl Node {
             .join("\n")
     }
 
+    /// Entries that are commented out follow the map, unless no other is left.
+    fn flow_map(&self) -> String {
+        let [active, withdrawn] = [false, true].map(|commented_out| {
+            let entries = self
+                .entries
+                .iter()
+                .filter(|one| one.commented_out == commented_out);
+            let pairs = entries
+                .filter_map(|one| Some(format!("{}: {}", flow(&one.key), one.value.as_ref()?)));
+            pairs.collect::<Vec<_>>().join(", ")
+        });
+        match active.is_empty() || withdrawn.is_empty() {
+            true => format!("{{{active}{withdrawn}}}"),
+            false => format!("{{{active}}} # {withdrawn}"),
+        }
+    }
+
     fn print(&self, margin: &str) -> String {
         let mut text: String = self
             .above
@@ -132,6 +166,9 @@ impl Node {
         text += &format!("{margin}{mark}{}:", scalar(&self.key));
         if let Some(value) = value {
             return format!("{text} {value}\n");
+        }
+        if self.is_flow {
+            return format!("{text} {}\n", self.flow_map());
         }
         text.push('\n');
         let margin = format!("{margin}{mark}  ");
