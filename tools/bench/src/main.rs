@@ -19,6 +19,7 @@ mod process;
 mod session;
 mod share;
 mod start;
+mod takeover;
 mod types;
 
 use anyhow::Result;
@@ -78,9 +79,10 @@ fn bench() -> Result<()> {
                     "build" => build::measure(&root)?,
                     "corpus" => corpus::measure(&root)?,
                     "faults" => faults()?,
+                    "takeover" => takeover::measure(&root)?,
                     "live" => live::measure(&root)?,
                     other => anyhow::bail!(
-                        "`{other}` is not a part: choose from {}, corpus, faults, live",
+                        "`{other}` is not a part: choose from {}, corpus, faults, takeover, live",
                         ALL.join(", ")
                     ),
                 }
