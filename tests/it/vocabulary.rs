@@ -23,6 +23,7 @@ const UNUSED: &[(&str, &str)] = &[
         "Form::Quantity",
         "inferred by mapping version 2; see `awkward::conventions`",
     ),
+    ("Operation::supplies", "see `awkward::several_requests`"),
     ("Body::ByMethod", "the default, which is left out"),
     ("Equality::Exact", "the default, which is left out"),
     (

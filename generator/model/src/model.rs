@@ -71,7 +71,7 @@ pub use server::{Endpoint, Server, Variable};
 pub use setting::Setting;
 pub use share::Known;
 pub use state::{LAST_VERSION, Migration, State, Upgrade, import_names};
-pub use update::{Body, Clear, Mask, Then, When, mentioned};
+pub use update::{Body, Clear, Mask, Then, When, mentioned, set_of_element};
 pub use validator::{Form, Validator};
 pub use waiting::{Consistency, LifeStep, Sign, Wait, Waiting};
 

@@ -8,6 +8,7 @@ use crate::failure::Failure;
 use crate::hooks::{Known, Owner};
 use crate::parameters;
 use crate::request::{Content, Phase};
+use crate::resource::further_reads;
 use crate::response::{Weight, decode_value, is_disguised, is_excluded, unwrap};
 use crate::schema::{self, Sets};
 use crate::{pointer, reconcile};
@@ -25,12 +26,29 @@ use tfsdk::{AttributePath, Value};
 #[derive(Clone, Copy, Debug)]
 pub struct RestDataSourceType {
     declaration: &'static declaration::DataSource,
+    resource: Option<&'static declaration::Resource>,
 }
 
 impl RestDataSourceType {
     /// Creates the data source type from its declaration.
     pub fn new(declaration: &'static declaration::DataSource) -> Self {
-        Self { declaration }
+        Self {
+            declaration,
+            resource: None,
+        }
+    }
+
+    /// Shares the further reads of the resource that it looks up, if that is among `resources`.
+    pub(crate) fn beside(mut self, resources: &[&'static declaration::Resource]) -> Self {
+        let source = self.declaration;
+        let is_shown = |name: &&str| source.attributes.iter().any(|one| one.name == *name);
+        self.resource = resources.iter().copied().find(|resource| {
+            resource.type_name == source.type_name
+                && (resource.binding.read).is_some_and(|read| read.path == source.read.path)
+                && further_reads::of(resource)
+                    .any(|read| further_reads::supplied(read).iter().any(is_shown))
+        });
+        self
     }
 }
 
@@ -76,6 +94,7 @@ impl DataSourceType<Client> for RestDataSourceType {
     fn data_source(&self, data: Option<Arc<Client>>) -> Box<dyn DataSource> {
         Box::new(RestDataSource {
             declaration: self.declaration,
+            resource: self.resource,
             client: data,
         })
     }
@@ -85,6 +104,7 @@ impl DataSourceType<Client> for RestDataSourceType {
 #[derive(Clone, Debug)]
 pub struct RestDataSource {
     declaration: &'static declaration::DataSource,
+    resource: Option<&'static declaration::Resource>,
     client: Option<Arc<Client>>,
 }
 
@@ -232,9 +252,12 @@ impl RestDataSource {
             }
             Some(object) if crate::projection::is_object(declaration.attributes, object) => {
                 let base = pointer::of(read.unwraps);
-                let decoded = exchange.decoded(declaration.attributes, object, &base)?;
+                let mut decoded = exchange.decoded(declaration.attributes, object, &base)?;
                 if is_disguised(declaration.attributes, &decoded, &accepted.answer.body) {
                     return Err(exchange.disguised(&accepted, "the object"));
+                }
+                if let Some(resource) = self.resource {
+                    further_reads::complete(resource, exchange, arguments, &mut decoded).await?;
                 }
                 fitting(exchange, &decoded)?;
                 Ok(shown(declaration.attributes, &decoded.value))

@@ -323,7 +323,10 @@ impl Provider for RestProvider {
     fn data_source_types(&self) -> Vec<Box<dyn DataSourceType<Client>>> {
         let data_sources = self.declaration.data_sources.iter();
         data_sources
-            .map(|data_source| Box::new(RestDataSourceType::new(data_source)) as _)
+            .map(|data_source| {
+                Box::new(RestDataSourceType::new(data_source).beside(self.declaration.resources))
+                    as _
+            })
             .chain(
                 self.own(|custom| custom.data_sources)
                     .iter()

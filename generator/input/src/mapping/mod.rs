@@ -19,6 +19,7 @@ pub use operation::OperationMapping;
 pub use operation::envelope::EnvelopeMapping;
 pub use operation::etag::Etag;
 pub use operation::pagination::{PagingMapping, Place};
+pub use operation::parts::{FurtherRead, MembersMapping, PartsMapping};
 pub use operation::then::ThenMapping;
 pub use operation::wait::WaitingMapping;
 pub use provider::auth::{AuthMapping, FLOWS, Variables};
@@ -196,6 +197,7 @@ pub struct ResourceMapping {
     pub deprecated: Option<String>,
     /// Calls that follow the making or changing of an object.
     pub then: Vec<ThenMapping>,
+    pub parts: PartsMapping,
     pub on_destroy: Option<OnDestroy>,
     /// Whether an attribute has to be set to false before objects are destroyed.
     pub protect: bool,
@@ -240,6 +242,7 @@ impl ResourceMapping {
             page: PageMapping::default(),
             deprecated: None,
             then: Vec::new(),
+            parts: PartsMapping::default(),
             on_destroy: None,
             protect: false,
             gone: Vec::new(),

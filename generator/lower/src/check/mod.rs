@@ -81,7 +81,7 @@ fn check_resource(name: &str, resource: &Resource, findings: &mut Findings) {
         operation::check(name, "then", &then.call, &resource.attributes, findings);
         // Another call than the update tells of their changes.
         if then.when.is_after_update() {
-            for carried in then.carried() {
+            for carried in then.carried().into_iter().chain(then.edited()) {
                 findings.excuse(&format!("{name}.{carried}"), "replace");
             }
         }

@@ -1,7 +1,9 @@
 //! Calls: every parameter of the path stands for an attribute that exists.
 
 use super::findings::{Findings, type_words};
-use crate::model::{Argument, Attribute, AttributeMap, Body, Kind, Operation, mentioned};
+use crate::model::{
+    Argument, Attribute, AttributeMap, Body, Kind, Operation, mentioned, set_of_element,
+};
 
 pub(super) fn check(
     owner: &str,
@@ -118,6 +120,11 @@ fn there<'a>(
     attributes: &'a AttributeMap,
     findings: &mut Findings,
 ) -> Option<&'a Kind> {
+    if let Some(set) = set_of_element(name).and_then(|set| attributes.get(set))
+        && let Kind::Set(element) | Kind::List(element) = &set.kind
+    {
+        return Some(element);
+    }
     let found = at(name, attributes);
     if found.is_none() {
         findings.add(

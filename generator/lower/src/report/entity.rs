@@ -48,7 +48,15 @@ impl<'a> Entity<'a> {
                 ("list", own.list.as_ref()),
                 ("find", resource.find.as_ref()),
             ]);
-            calls.extend(own.then.iter().map(|then| ("then", &then.call)));
+            calls.extend(
+                own.then
+                    .iter()
+                    .map(|then| match (then.supplied(), then.edited()) {
+                        ([], None) => ("then", &then.call),
+                        ([], Some(_)) => ("members", &then.call),
+                        _ => ("read", &then.call),
+                    }),
+            );
             Self {
                 mode: Mode::Resource,
                 name,

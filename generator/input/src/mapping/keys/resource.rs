@@ -2,7 +2,8 @@
 
 use super::Value::{Any, Either, Flag, List, Map, Object, Scalar, Text, Whole, Words};
 use super::{
-    ATTRIBUTES, Block, CALL, COUNT, Key, OPERATION, RELATION, STATUSES, TEXTS, THEN, Value, WAITS,
+    ATTRIBUTES, Block, CALL, COUNT, Key, MEMBERS, OPERATION, READS, RELATION, STATUSES, TEXTS,
+    THEN, Value, WAITS,
 };
 
 blocks! {
@@ -10,12 +11,13 @@ blocks! {
     RESOURCE + PAGE: "One resource. State only what differs from what is inferred." {
         "at": Text => "The path of the collection or singleton.";
         "create": OPERATION => "The operation that creates the object: `METHOD /path`, an `operationId`, or an object.";
-        "read": OPERATION => "The operation that reads it.";
+        "read": READS => "The operation that reads it, or a list of it and further reads whose responses are merged into the object.";
         "update": OPERATION => "The operation that updates it.";
         "delete": OPERATION => "The operation that deletes it.";
         "list": OPERATION => "The operation that lists all objects.";
         "skip": List(&Words(&["update", "delete"])) => "Operations not to use.";
         "then": List(&Either(&[Text, Object(&THEN)])) => "Follow-up requests, in order.";
+        "members": Map(&Object(&MEMBERS)) => "Sets whose elements are added and removed by one request each, by attribute name.";
         "data_sources": Either(&[Value::False, Words(&["auto"]), Object(&LOOKUPS)]) => "Its data sources; `false` drops both.";
         "on_destroy": Either(&[Words(&["delete", "forget", "error"]), Object(&RESET)]) => "Destroying deletes the object (the default), only removes it from the state, is refused, or resets attributes.";
         "protect": Flag => "Adds `deletion_protection`, which must be applied as `false` before the object is destroyed or replaced.";

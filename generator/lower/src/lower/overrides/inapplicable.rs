@@ -16,6 +16,7 @@ pub fn of_element(own: &ResourceMapping, sink: &mut Sink) {
         ("id", own.identity.id.is_some()),
         ("find", own.identity.find.is_some()),
         ("then", !own.then.is_empty()),
+        ("members", !own.parts.members.is_empty()),
         ("hooks", !own.hooks.is_empty()),
         ("skip", !own.skip.is_empty()),
         ("soft_delete", own.soft_delete.is_some()),
@@ -40,10 +41,12 @@ pub fn of_association(own: &ResourceMapping, is_read: bool, sink: &mut Sink) {
     };
     let etag = own.etag.as_ref().map(|said| &said.value);
     let said = [
+        ("read", !own.parts.reads.is_empty()),
         ("update", own.update.is_some()),
         ("id", own.identity.id.is_some()),
         ("find", own.identity.find.is_some()),
         ("then", !own.then.is_empty()),
+        ("members", !own.parts.members.is_empty()),
         ("soft_delete", own.soft_delete.is_some()),
         ("variants", own.variants.is_some()),
         ("etag", matches!(etag, Some(Etag::Field(_)))),

@@ -63,6 +63,7 @@ pub fn follow_call(operation: &mut Operation, own: &ResourceMapping) {
     let renamed = |name: &mut String| *name = followed(name, own);
     operation.path_parameters.values_mut().for_each(renamed);
     operation.among.values_mut().for_each(renamed);
+    operation.always.iter_mut().for_each(renamed);
     operation
         .arguments_mut()
         .filter_map(Argument::attribute_mut)
@@ -73,7 +74,9 @@ pub fn follow_call(operation: &mut Operation, own: &ResourceMapping) {
     if let Body::Fixed(text) = &mut operation.body {
         for (old, entry) in &own.attributes {
             if let Some(new) = &entry.rename {
-                *text = text.replace(&format!("\"{{{old}}}\""), &format!("\"{{{new}}}\""));
+                for end in ["}\"", ".added}\"", ".removed}\""] {
+                    *text = text.replace(&format!("\"{{{old}{end}"), &format!("\"{{{new}{end}"));
+                }
             }
         }
     }
