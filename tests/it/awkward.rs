@@ -11,6 +11,7 @@ mod envelopes;
 mod identity;
 mod parts;
 mod rules;
+mod several_requests;
 mod unknown;
 pub(crate) mod widgets;
 

@@ -60,6 +60,18 @@ pub fn document(request: &Json, response: &Json) -> Json {
 
 /// The model, and the messages.
 pub fn model(document: &Json, mapping: &str) -> (Provider, String) {
+    let (model, messages) = understand(document, mapping);
+    (model.unwrap_or_else(|| panic!("{messages}")), messages)
+}
+
+/// The messages of a mapping that is refused.
+pub fn messages(document: &Json, mapping: &str) -> String {
+    let (model, messages) = understand(document, mapping);
+    assert!(model.is_none(), "accepted: {mapping}");
+    messages
+}
+
+fn understand(document: &Json, mapping: &str) -> (Option<Provider>, String) {
     let (sources, mut sink) = (Sources::default(), Sink::default());
     let add = |name, text| sources.add(Path::new(name), text).unwrap();
     let inputs = Inputs {
@@ -69,7 +81,7 @@ pub fn model(document: &Json, mapping: &str) -> (Provider, String) {
     };
     let model = generator::understand(sources, &inputs, &mut sink).1;
     let messages = format!("{:?}", sink.diagnostics());
-    (model.unwrap_or_else(|_| panic!("{messages}")), messages)
+    (model.ok(), messages)
 }
 
 pub fn widget(request: Json, response: Json, mapping: &str) -> Resource {

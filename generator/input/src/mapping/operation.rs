@@ -4,6 +4,7 @@ mod applicable_keys;
 pub(super) mod envelope;
 pub(super) mod etag;
 pub(super) mod pagination;
+pub(super) mod parts;
 pub(super) mod then;
 pub(super) mod wait;
 

@@ -1,6 +1,6 @@
 //! How changes are told to the API, and what follows.
 
-use super::Operation;
+use super::{Argument, Method, Operation};
 use serde::{Deserialize, Serialize};
 
 /// What a request body holds.
@@ -94,6 +94,39 @@ impl Then {
             _ => Vec::new(),
         }
     }
+
+    /// The attributes that it returns, if it is a further read.
+    pub fn supplied(&self) -> &[String] {
+        match self.call.method {
+            Method::Get => &self.call.always,
+            _ => &[],
+        }
+    }
+
+    /// The set of which it adds or removes one element: `NAME.added` or `NAME.removed` stands for that.
+    pub fn edited(&self) -> Option<&str> {
+        let in_body = match &self.call.body {
+            Body::Fixed(text) => text.as_str(),
+            _ => "",
+        };
+        let in_body = in_body.split("\"{").skip(1);
+        let in_body = in_body.filter_map(|rest| Some(rest.split_once("}\"")?.0));
+        let in_query = self.call.query.values().filter_map(|one| match one {
+            Argument::Attribute(name) => Some(name.as_str()),
+            _ => None,
+        });
+        let in_path = self.call.path_parameters.values().map(String::as_str);
+        in_path
+            .chain(in_query)
+            .chain(in_body)
+            .find_map(set_of_element)
+    }
+}
+
+/// `NAME` of the placeholders `NAME.added` and `NAME.removed`.
+pub fn set_of_element(placeholder: &str) -> Option<&str> {
+    let (name, edit) = placeholder.split_once('.')?;
+    matches!(edit, "added" | "removed").then_some(name)
 }
 
 /// The attributes for which texts of a fixed body stand.

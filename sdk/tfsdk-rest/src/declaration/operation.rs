@@ -102,7 +102,8 @@ pub struct Operation {
     pub if_match: Option<IfMatch>,
     /// The name of the idempotency key header; empty for none.
     pub idempotency_key: &'static str,
-    /// Attributes that a partial body includes even if unchanged.
+    /// Attributes that a partial body includes even if unchanged. For a `GET`, see
+    /// [`Operation::supplies`].
     pub always: &'static [&'static str],
 }
 
@@ -302,5 +303,14 @@ impl Operation {
     pub const fn always(mut self, attributes: &'static [&'static str]) -> Self {
         self.always = attributes;
         self
+    }
+
+    /// Makes the `GET` of a [`Then`](super::Then) a further read, which follows every read of the
+    /// object and returns these attributes.
+    ///
+    /// The response is merged into the object, or is the property that [`Operation::wraps`] names.
+    /// With `wraps("/members/*")` it is a list, of which all pages are read.
+    pub const fn supplies(self, attributes: &'static [&'static str]) -> Self {
+        self.always(attributes)
     }
 }

@@ -21,6 +21,10 @@ pub enum When {
 ///
 /// It is sent if an attribute in its body is configured (create) or changed (update). It is always
 /// sent if its body has no attributes, and on every delete.
+///
+/// A request whose path parameters, query or fixed body refer to `NAME.added` or `NAME.removed` is
+/// instead sent once for each element that the set `NAME` gains or loses. One that
+/// [supplies](Operation::supplies) attributes follows each read.
 #[derive(Clone, Copy, Debug)]
 pub struct Then {
     /// When the request is sent.

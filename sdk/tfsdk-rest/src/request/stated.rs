@@ -95,7 +95,14 @@ fn fill(
                 let member = encode::member(attribute, known(part), step.phase)?;
                 return Ok(member.or_else(|| removed(attribute, part, method)));
             }
-            None => Json::String(text),
+            None => match edited(&text, attributes) {
+                // The plan of such a request has only the element that it adds or removes.
+                Some(set) => match encode::member(set, step.of(set.name).wanted, step.phase)? {
+                    Some(Json::Array(mut elements)) => return Ok(elements.pop()),
+                    _ => return Ok(None),
+                },
+                None => Json::String(text),
+            },
         },
         Json::Array(elements) => {
             let filled = elements
@@ -129,6 +136,13 @@ fn known<'a>(part: Step<'a>) -> &'a Value {
 fn named<'a>(text: &str, attributes: &'a [Attribute]) -> Option<&'a Attribute> {
     let name = text.strip_prefix('{')?.strip_suffix('}')?;
     attributes.iter().find(|attribute| attribute.name == name)
+}
+
+/// The set for whose element `{name.added}` or `{name.removed}` stands.
+fn edited<'a>(text: &str, attributes: &'a [Attribute]) -> Option<&'a Attribute> {
+    let (name, edit) = text.strip_prefix('{')?.split_once('.')?;
+    let set = attributes.iter().find(|attribute| attribute.name == name);
+    set.filter(|_| matches!(edit, "added}" | "removed}"))
 }
 
 /// Whether the fixed body in `text` has the value of `attribute`.

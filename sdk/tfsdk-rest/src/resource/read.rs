@@ -1,7 +1,7 @@
 //! Reading an object.
 
-use super::RestResource;
 use super::identity::{nothing, put};
+use super::{RestResource, further_reads};
 use crate::exchange::{Exchange, Reply, fitting, other_forms};
 use crate::failure::Failure;
 use crate::hooks::Known;
@@ -79,6 +79,45 @@ impl RestResource {
         exchange: &Exchange<'_>,
         known: &Value,
     ) -> Result<Lookup, Failure> {
+        let mut lookup = self.main_read(exchange, known).await?;
+        if let Lookup::Found(object) = &mut lookup
+            && self.has_further_reads()
+        {
+            let resource = self.declaration;
+            Box::pin(further_reads::complete(resource, exchange, known, object)).await?;
+        }
+        Ok(lookup)
+    }
+
+    /// Whether no single response has the whole object.
+    pub(super) fn has_further_reads(&self) -> bool {
+        further_reads::of(self.declaration).next().is_some()
+    }
+
+    /// The object without what further reads supply, which may fail until it is ready.
+    pub(super) async fn fetch_main(
+        &self,
+        exchange: &Exchange<'_>,
+        known: &Value,
+    ) -> Result<Option<Decoded>, Failure> {
+        Ok(self.main_read(exchange, known).await?.found())
+    }
+
+    /// The object with at least the attribute at `address`.
+    pub(super) async fn fetch_with(
+        &self,
+        exchange: &Exchange<'_>,
+        known: &Value,
+        address: &str,
+    ) -> Result<Option<Decoded>, Failure> {
+        let mut supplied = further_reads::of(self.declaration).flat_map(further_reads::supplied);
+        match supplied.any(|name| address.split('.').next() == Some(name)) {
+            true => self.fetch(exchange, known).await,
+            false => self.fetch_main(exchange, known).await,
+        }
+    }
+
+    async fn main_read(&self, exchange: &Exchange<'_>, known: &Value) -> Result<Lookup, Failure> {
         let Some(read) = &self.declaration.binding.read else {
             return Ok(Lookup::Absent);
         };

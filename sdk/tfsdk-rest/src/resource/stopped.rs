@@ -64,6 +64,9 @@ impl RestResource {
                 );
             }
         }
+        if self.changed_members(content.plan, content.prior).is_due() {
+            due.push("the operations for its members");
+        }
         match due.is_empty() {
             true => Ok(()),
             false => Err(Failure::new(format!(

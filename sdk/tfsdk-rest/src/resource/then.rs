@@ -1,10 +1,10 @@
 //! Calls that go with the making, changing or deleting of an object: fields with an endpoint of their
 //! own, steps that complete it.
 
-use super::RestResource;
 use super::identity::put;
 use super::update::{is_silent, settled};
 use super::waiting::Trouble;
+use super::{RestResource, further_reads, members};
 use crate::declaration::{Attribute, Step, Then, When};
 use crate::exchange::{Exchange, Reply};
 use crate::failure::Failure;
@@ -20,10 +20,15 @@ pub(super) enum Main {
 
 impl RestResource {
     pub(super) fn after(&self, when: When) -> impl Iterator<Item = &'static Then> {
-        let all = self.declaration.binding.then.iter();
-        all.filter(move |then| match then.when {
+        let resource = self.declaration;
+        let all = resource.binding.then.iter();
+        let due = all.filter(move |then| match then.when {
             When::Either => matches!(when, When::Create | When::Update),
             own => own == when,
+        });
+        due.filter(move |Then { operation, .. }| {
+            let edits = |attribute| members::edits(resource, operation, attribute);
+            further_reads::supplied(operation).is_empty() && !resource.attributes.iter().any(edits)
         })
     }
 
@@ -36,6 +41,7 @@ impl RestResource {
     pub(super) fn follows(&self, when: When, attribute: &Attribute) -> bool {
         let mut calls = self.after(when);
         calls.any(|then| carries(&then.operation, attribute, Phase::Update))
+            || self.has_members(attribute)
     }
 
     /// Waits for the operations that a call has begun, as for those of the main call of `step`.

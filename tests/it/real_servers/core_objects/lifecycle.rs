@@ -47,6 +47,18 @@ pub fn run(
     run.terraform.faults
 }
 
+pub fn write_provider(suite: &Suite, server: &RealServer, workspace: &Workspace) {
+    let name = &suite.name;
+    let certificate = server.optional_setting("CA_FILE").unwrap_or_default();
+    let own = suite.provider.replace("$CA_FILE", &certificate);
+    let (url, token) = (server.url(), server.setting("TOKEN"));
+    let text = format!(
+        "terraform {{\n required_providers {{\n {name} = {{ source = \"acme/{name}\" }}\n }}\n}}\n\
+             provider {name:?} {{\n endpoint = {url:?}\n token = {token:?}\n {own}\n}}\n"
+    );
+    workspace.write("provider.tf", &text);
+}
+
 impl<'a> Run<'a> {
     fn objects(&self) -> Vec<(&'a str, &'a Object)> {
         let all = self.suite.objects.iter();
@@ -60,15 +72,7 @@ impl<'a> Run<'a> {
         for request in &self.suite.setup {
             self.change("", request);
         }
-        let (server, name) = (self.server, &self.suite.name);
-        let certificate = server.optional_setting("CA_FILE").unwrap_or_default();
-        let own = self.suite.provider.replace("$CA_FILE", &certificate);
-        let (url, token) = (server.url(), server.setting("TOKEN"));
-        let text = format!(
-            "terraform {{\n required_providers {{\n {name} = {{ source = \"acme/{name}\" }}\n }}\n}}\n\
-             provider {name:?} {{\n endpoint = {url:?}\n token = {token:?}\n {own}\n}}\n"
-        );
-        self.terraform.workspace.write("provider.tf", &text);
+        write_provider(self.suite, self.server, self.terraform.workspace);
     }
 
     fn write(&self, name: &str, object: &Object, stage: &Stage, more: &str) {

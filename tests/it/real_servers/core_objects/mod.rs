@@ -4,6 +4,7 @@
 //! `SERVER.yaml` has the objects and which of them are not clean; `SERVER.mapping.yaml` is the short mapping.
 
 mod lifecycle;
+mod members;
 mod suite;
 mod terraform;
 

@@ -110,7 +110,11 @@ pub fn operation(operation: &model::Operation) -> Expression {
     }
     if !operation.always.is_empty() {
         let names = operation.always.iter().map(|name| string(name));
-        words = words.method("always", [slice(names.collect())]);
+        let method = match operation.method {
+            model::Method::Get => "supplies",
+            _ => "always",
+        };
+        words = words.method(method, [slice(names.collect())]);
     }
     if !operation.gone.is_empty() {
         words = words.method("gone", [super::destroy::gone(&operation.gone)]);

@@ -1,7 +1,13 @@
 //! The keys of operations: requests, pagination and polling.
 
 use super::Value::{Any, Either, Flag, List, Map, Object, Scalar, Text, Whole, Words};
-use super::{Block, CONSTANTS, COUNT, Key, STATUSES, TEXTS, Value};
+use super::{Block, CONSTANTS, COUNT, Key, OPERATION, STATUSES, TEXTS, Value};
+
+pub(super) const READS: Value = Either(&[
+    Text,
+    Object(&CALL),
+    List(&Either(&[Text, Object(&FURTHER_READ)])),
+]);
 
 blocks! {
     OPERATION_BLOCKS =>
@@ -22,6 +28,15 @@ blocks! {
     }
     THEN + CALL ["call"]: "A follow-up request." {
         "when": Words(&["create", "update", "before_delete", "delete"]) => "The lifecycle step that sends it. Default: create and update.";
+    }
+    FURTHER_READ + CALL: "An entry of a list under `read`. Those after the first must be `GET`s." {
+        "into": Text => "After the first: the property that holds the whole response. Default: an object is merged, and anything else is named after the path.";
+    }
+    MEMBERS ["add", "remove"]: "A set with one request for each added or removed element." {
+        "list": OPERATION => "The `GET` that lists the elements. Default: the read returns them under the attribute's name.";
+        "key": Text => "The property path of the value that identifies an element, if the elements are objects.";
+        "add": OPERATION => "The operation that adds one. `\"{NAME}\"` in `body` or `query` is the element. Default: the last path parameter, or the only property of the body.";
+        "remove": OPERATION => "The operation that removes one, in the same way.";
     }
     PAGINATION: "How to get the next page. Parameters are in the query, or `body:PATH`; property paths use dots or are JSON pointers." {
         "cursor": Text => "The parameter that takes the cursor.";

@@ -15,17 +15,32 @@ const OWNERS: [(&str, &[&str]); 6] = [
     ("gone", &["read", "update", "delete", ""]),
 ];
 
+const FURTHER_READ: &str = "further read";
+
 impl Reader<'_> {
     /// Tells of words that say nothing of this call.
     pub(crate) fn astray(&mut self, tree: &Tree, at: &Position) {
         let segments: Vec<String> = at.pointer.segments().collect();
-        let verb = match segments.as_slice() {
-            [block, _, verb] if block == "resources" => verb.as_str(),
-            [block, _] if block == "data_sources" => "list",
-            _ => "",
-        };
+        let verb =
+            match segments.as_slice() {
+                [block, _, verb] if block == "resources" => verb.as_str(),
+                [block, _, verb, index] if block == "resources" && verb == "read" => {
+                    if index == "0" { "read" } else { FURTHER_READ }
+                }
+                [block, _, key, _, verb]
+                    if block == "resources" && key == "members" && verb == "list" =>
+                {
+                    "list"
+                }
+                [block, _] if block == "data_sources" => "list",
+                _ => "",
+            };
         for (word, owners) in OWNERS {
-            if tree.get(word).is_none() || owners.contains(&verb) {
+            let applies = match verb {
+                FURTHER_READ => ["call", "pagination", "gone"].contains(&word),
+                verb => owners.contains(&verb),
+            };
+            if tree.get(word).is_none() || applies {
                 continue;
             }
             let owners: Vec<&str> = owners
@@ -34,7 +49,7 @@ impl Reader<'_> {
                 .filter(|one| !one.is_empty())
                 .collect();
             let message = match verb {
-                "" => format!("`{word}` does not apply to this operation"),
+                "" | FURTHER_READ => format!("`{word}` does not apply to this operation"),
                 verb => format!("`{word}` does not apply to the `{verb}` operation"),
             };
             self.tell(

@@ -3,6 +3,7 @@
 pub mod destroy;
 pub mod hooks;
 mod lock;
+mod members;
 pub mod polling;
 pub mod soft_delete;
 pub mod then;
@@ -16,7 +17,7 @@ use crate::lower::field::Fields;
 use crate::lower::identity::id_source;
 use crate::lower::operation::bodies::Bodies;
 use crate::lower::operation::crud::Crud;
-use crate::lower::operation::{conditional_headers, import_id};
+use crate::lower::operation::{conditional_headers, further_reads, import_id};
 use crate::lower::overrides::{layout, ownership, write_only_version};
 use crate::mapping::ResourceMapping;
 use crate::mapping::version::Rule;
@@ -31,6 +32,7 @@ pub fn decide(
     resource: &mut Resource,
     sink: &mut Sink,
 ) {
+    further_reads::drop_unused(resource);
     import_id::complete(
         &mut resource.import,
         &resource.operations,

@@ -1,5 +1,6 @@
 //! Calls that follow the making or changing of an object, and the attributes that they set.
 
+use super::members;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer;
 use crate::lower::attribute::object;
@@ -8,6 +9,7 @@ use crate::lower::body::envelope;
 use crate::lower::context::{Context, Subject};
 use crate::lower::field::per_body::Shapes;
 use crate::lower::operation::arguments::Parameters;
+use crate::lower::operation::further_reads::Part;
 use crate::lower::operation::parameter_names::Names;
 use crate::lower::operation::request;
 use crate::lower::reference::lookup::{find, unmatched};
@@ -28,22 +30,30 @@ pub struct Followed<'a> {
     pub read: &'a Operation,
     /// The schema of what a read answers.
     pub answer: &'a Position,
+    pub parts: &'a [Part<'a>],
+    pub shapes: &'a Shapes,
     /// Attributes by parameters of queries, headers and cookies.
     pub names: &'a Names,
     /// Attributes by parameters of paths.
     pub bound: &'a BTreeMap<String, String>,
 }
 
-/// The operations that the mapping names in `then`.
+/// The operations that the mapping names in `then` and `members`, and as further reads.
 pub fn used(api: &Api, own: Option<&ResourceMapping>) -> Vec<usize> {
     let mut unread = Sink::default();
-    let calls = own.into_iter().flat_map(|own| &own.then);
-    calls
-        .filter_map(|then| find(api, &then.operation, &mut unread))
+    let Some(own) = own else {
+        return Vec::new();
+    };
+    let reads = own.parts.reads.iter().map(|read| &read.operation);
+    let sets = own.parts.members.values();
+    let edits = sets.flat_map(|set| [&set.add, &set.remove].into_iter().chain(&set.list));
+    let calls = own.then.iter().map(|then| &then.operation);
+    let all = calls.chain(reads).chain(edits);
+    all.filter_map(|call| find(api, call, &mut unread))
         .collect()
 }
 
-impl Followed<'_> {
+impl<'a> Followed<'a> {
     /// The calls that follow, as the mapping says. Attributes that only they set become such that
     /// can be configured.
     pub fn lower(
@@ -78,13 +88,83 @@ impl Followed<'_> {
             names.collect::<BTreeSet<String>>()
         };
         let (changed, made) = (carried(true), carried(false));
-        for (name, attribute) in attributes {
+        for (name, attribute) in &mut *attributes {
             if changed.contains(name) {
                 attribute.replaces = false;
             } else if made.contains(name) && attribute.sent == Sent::Never {
                 attribute.replaces = true;
             }
         }
+        self.lower_parts(&mut operations.then, attributes, sink);
+    }
+
+    /// Members and further reads.
+    fn lower_parts(&self, then: &mut Vec<Then>, attributes: &mut AttributeMap, sink: &mut Sink) {
+        let sets = self.subject.own.iter().flat_map(|own| &own.parts.members);
+        for (name, set) in sets {
+            then.extend(
+                self.members((name, set), attributes, sink)
+                    .unwrap_or_default(),
+            );
+        }
+        for part in self.parts {
+            let supplied = part.attributes(attributes);
+            if !supplied.is_empty() {
+                then.push(self.further_read(part, supplied, attributes, sink));
+            }
+        }
+    }
+
+    pub(super) fn further_read(
+        &self,
+        part: &Part<'_>,
+        supplied: Vec<String>,
+        attributes: &mut AttributeMap,
+        sink: &mut Sink,
+    ) -> Then {
+        let mut bound = self.shared_parameters(part.call);
+        for parameter in infer::parameters(&part.call.path) {
+            if let Some(name) = members::by_name(&parameter, attributes) {
+                bound.entry(parameter).or_insert(name);
+            }
+        }
+        for name in &supplied {
+            let because = format!("`{}` returns it", part.call.call());
+            if let Some(attribute) = attributes.get_mut(name) {
+                attribute
+                    .reasons
+                    .push(infer::reason("mapping.read", because));
+            }
+        }
+        let mut then = part.lower(self.subject.context, &bound, supplied, sink);
+        self.parameters
+            .bind(part.call, &mut then.call, attributes, self.names);
+        then
+    }
+
+    /// The attributes for the path parameters that identify the object, also under other names:
+    /// the first `{id}` of `/teams/{id}/users/{user}` beside a read at `/teams/{team_id}`.
+    pub(super) fn shared_parameters(&self, call: &Operation) -> BTreeMap<String, String> {
+        let (known, own) = (after_nouns(&self.read.path), after_nouns(&call.path));
+        let mut bound = BTreeMap::new();
+        for (noun, name) in &known {
+            let free = || own.iter().filter(|one| !bound.contains_key(&one.1));
+            let found = free()
+                .find(|one| one.0 == *noun)
+                .or_else(|| free().find(|one| one.1 == *name));
+            if let Some((found, attribute)) = found.zip(self.bound.get(name)) {
+                bound.insert(found.1.clone(), attribute.clone());
+            }
+        }
+        for (_, parameter) in own {
+            // A read in a list has no parameter for the object itself.
+            if let Some(attribute) = self.bound.get(&parameter)
+                && !bound.values().any(|taken| taken == attribute)
+            {
+                bound.entry(parameter).or_insert_with(|| attribute.clone());
+            }
+        }
+        bound
     }
 
     fn one(
@@ -170,7 +250,10 @@ impl Followed<'_> {
         };
         let shapes = Shapes {
             update: Some(schema.clone()),
-            read: Some(infer::flat(api, self.answer)),
+            read: match self.parts {
+                [] => Some(infer::flat(api, self.answer)),
+                _ => self.shapes.read.clone(),
+            },
             ..Shapes::default()
         };
         let scope = Scope {
@@ -183,6 +266,19 @@ impl Followed<'_> {
         all.retain(|_, attribute| schema.property(&attribute.request_property()).is_some());
         all
     }
+}
+
+/// Each parameter of a path, after the last fixed segment before it.
+fn after_nouns(path: &str) -> Vec<(String, String)> {
+    let (mut noun, mut all) = ("", Vec::new());
+    for segment in path.split('/') {
+        let parameters = infer::parameters(segment);
+        if parameters.is_empty() {
+            noun = segment;
+        }
+        all.extend(parameters.into_iter().map(|name| (noun.to_owned(), name)));
+    }
+    all
 }
 
 /// The attribute `name`, which can be configured from here on.

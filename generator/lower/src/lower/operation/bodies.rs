@@ -1,6 +1,7 @@
 //! The bodies pass: the object in each request and response of a resource, without envelopes.
 
 use super::crud::Crud;
+use super::further_reads::{self, Part};
 use crate::diagnostic::Sink;
 use crate::infer::{self, json_pointer, responses};
 use crate::lower::attribute::examples;
@@ -14,6 +15,7 @@ use crate::mapping::version::Rule;
 use crate::model::{AttributeMap, Body, Reason};
 use crate::openapi::{Api, Method, Operation, Property, Schema, Shape};
 use crate::source::Position;
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 /// The bodies of one resource.
@@ -33,6 +35,8 @@ pub struct Bodies<'a> {
     /// The property with the operations, if the update takes a JSON Patch; empty for the whole body.
     pub json_patch: Option<String>,
     pub shapes: Shapes,
+    /// The reads after the main one. `shapes.read` includes their properties.
+    pub parts: Vec<Part<'a>>,
     /// Variants of the bodies that are not objects.
     pub dropped: Vec<Reason>,
     /// Set if the read response is a list that stands for one attribute.
@@ -88,6 +92,7 @@ impl<'a> Bodies<'a> {
         let mut bodies = Self {
             object: infer::flat(api, &position),
             shapes: Shapes::default(),
+            parts: Vec::new(),
             inside,
             create,
             update,
@@ -120,6 +125,7 @@ impl<'a> Bodies<'a> {
                 sink,
             );
         }
+        bodies.parts = further_reads::merge(subject, &mut bodies.shapes, sink);
         match bodies.object.shape {
             Shape::Object(_) => Ok(bodies),
             _ => Err(format!(
@@ -134,6 +140,15 @@ impl<'a> Bodies<'a> {
         if let Some(list) = &self.bare_list {
             list.place(attributes);
         }
+    }
+
+    /// The attributes that hold the whole response of a further read. The mapping asks for them, so they are no noise.
+    pub fn named_parts(&self, attributes: &AttributeMap) -> BTreeSet<String> {
+        let whole = self
+            .parts
+            .iter()
+            .filter(|part| part.properties().len() == 1);
+        whole.flat_map(|part| part.attributes(attributes)).collect()
     }
 
     /// The object's schema in each body, with that body's example.

@@ -5,6 +5,7 @@ pub mod bodies;
 pub mod conditional_headers;
 pub mod crud;
 pub mod filters;
+pub mod further_reads;
 pub mod import_id;
 pub mod pagination;
 pub mod parameter;

@@ -199,6 +199,8 @@ impl<'a> Binder<'a> {
             parameters,
             read,
             answer: &self.bodies.position,
+            parts: &self.bodies.parts,
+            shapes: &self.bodies.shapes,
             names: &names,
             bound: &self.identity.bound,
         };

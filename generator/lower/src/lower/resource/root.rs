@@ -55,8 +55,9 @@ impl<'a> Root<'a> {
         } = tree;
         max_depth::report(&scope, &attributes, name, own, sink);
         let named = settings.named(&attributes);
+        let supplied = bodies.named_parts(&attributes);
         reasons.extend(noise::leave_out(&mut attributes, &scope, &|address| {
-            named.contains(address)
+            named.contains(address) || supplied.contains(address)
         }));
         let is_setting = proposal.form != Form::Item
             && crud

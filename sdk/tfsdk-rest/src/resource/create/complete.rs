@@ -91,6 +91,24 @@ impl RestResource {
         Ok(true)
     }
 
+    /// Adds the configured members. Returns whether there is such a set.
+    pub(super) async fn add_members(
+        &self,
+        creation: &Creation<'_>,
+        created: &Value,
+        response: &mut CreateResponse,
+    ) -> Result<bool, Failure> {
+        let (exchange, content) = (creation.exchange, creation.content);
+        let mut applied = self.changed_members(content.plan, &Value::Null);
+        let written = Box::pin(self.write_members(exchange, content, created, &mut applied)).await;
+        if written.is_err() {
+            let mut state = created.clone();
+            applied.keep_in(&mut state);
+            response.created(state);
+        }
+        written
+    }
+
     /// The object as the API has it now. It is read unless a response already showed all of it.
     pub(super) async fn read_back(
         &self,
@@ -106,9 +124,10 @@ impl RestResource {
             .is_some_and(|decoded| decoded.lacks.is_empty())
             && !object.underway.has_operations()
             && !self.reads_must_agree();
-        let read = object.read.take().filter(|_| !followed);
+        let is_stale = followed || self.has_further_reads();
+        let read = object.read.take().filter(|_| !is_stale);
         let last = if self.declaration.binding.read.is_none()
-            || is_complete && !followed && read.is_none()
+            || is_complete && !is_stale && read.is_none()
         {
             returned
         } else {

@@ -84,7 +84,7 @@ impl RestResource {
             .any(|wait| wait.is_after(Step::Create) && !wait.is_of_operation());
         let mut retries = self.read_retries(exchange);
         loop {
-            let mut read = self.fetch(exchange, &object.state).await;
+            let mut read = self.fetch_main(exchange, &object.state).await;
             let is_match = matches!(&read, Ok(Some(read)) if likeness(read).different == 0 && (link.is_none() || likeness(read).same > 0));
             if !is_match
                 && let Some(other) = self
@@ -93,7 +93,7 @@ impl RestResource {
             {
                 // Both ids may be valid, and the first read too early.
                 if !matches!(read, Ok(Some(_))) {
-                    read = self.fetch(exchange, &object.state).await;
+                    read = self.fetch_main(exchange, &object.state).await;
                 }
                 match &read {
                     Ok(Some(read))
@@ -170,7 +170,7 @@ impl RestResource {
         for candidate in candidates {
             // APIs refuse an id of the wrong format with all kinds of statuses.
             if let Some(state) = self.with_id(evidence, candidate, state)
-                && let Ok(Some(read)) = self.fetch(exchange, &state).await
+                && let Ok(Some(read)) = self.fetch_main(exchange, &state).await
                 && Likeness::of(
                     self.declaration.attributes,
                     evidence.name,

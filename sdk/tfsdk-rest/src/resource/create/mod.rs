@@ -100,7 +100,8 @@ impl RestResource {
         let followed = self.follow_up(&exchange, &request, &object.state).await?
             | self
                 .then_after_create(&exchange, content, &object.state)
-                .await?;
+                .await?
+            | self.add_members(&creation, &object.state, response).await?;
         if let Some(last) = self
             .read_back(&creation, &mut object, followed, &mut response.diagnostics)
             .await?

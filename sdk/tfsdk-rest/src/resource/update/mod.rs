@@ -5,6 +5,7 @@ mod repair;
 mod request;
 
 use super::identity::fill;
+use super::members::Applied;
 use super::settle::Written;
 use super::then::Main;
 use super::{RestResource, versions};
@@ -44,6 +45,20 @@ impl RestResource {
     pub(super) async fn change_in_turn(
         &self,
         request: UpdateRequest<'_>,
+        response: &mut UpdateResponse,
+    ) -> Result<(), Failure> {
+        let mut members = self.changed_members(request.plan, request.prior);
+        let updated = self.update_in_steps(request, &mut members, response).await;
+        if updated.is_err() {
+            members.keep_in(&mut response.state);
+        }
+        updated
+    }
+
+    async fn update_in_steps(
+        &self,
+        request: UpdateRequest<'_>,
+        members: &mut Applied,
         response: &mut UpdateResponse,
     ) -> Result<(), Failure> {
         let attributes = self.declaration.attributes;
@@ -116,10 +131,10 @@ impl RestResource {
         self.confirm_rename(&exchange, &request, &mut response.state)
             .await?;
         let known = self.known_after(&request, &progress, &response.state);
-        let Some(stored) = self
-            .read_updated(&exchange, &known, progress.returned, main)
-            .await?
-        else {
+        let has_members = Box::pin(self.write_members(&exchange, planned, &known, members)).await?;
+        let is_stale = has_members || self.has_further_reads();
+        let returned = progress.returned.filter(|_| !is_stale);
+        let Some(stored) = self.read_updated(&exchange, &known, returned, main).await? else {
             response.state = settled(attributes, request.plan, request.prior);
             return Ok(());
         };

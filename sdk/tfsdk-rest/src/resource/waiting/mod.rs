@@ -273,8 +273,12 @@ impl RestResource {
         let started = Instant::now();
         let retry = self.declaration.binding.consistency;
         let retry = retry.map_or(NOT_FOUND, |consistency| consistency.read_retry);
+        let watched = match looks.wait.sign {
+            Sign::Attribute(name) => name,
+            _ => "",
+        };
         let ask = || async {
-            let decoded = match self.fetch(exchange, known).await {
+            let decoded = match self.fetch_with(exchange, known, watched).await {
                 Err(failure) => return pending_or(exchange, failure),
                 Ok(None) if looks.step == Step::Delete => return Ok(Poll::Done(Ok(None))),
                 Ok(None) if started.elapsed() < retry => {

@@ -1,0 +1,133 @@
+//! Parts of an object that have operations of their own: further reads, and sets of members.
+
+use crate::mapping::read::{Reader, shape};
+use crate::mapping::{OperationMapping, Placed, ResourceMapping, keys};
+use crate::model::Body;
+use crate::naming;
+use crate::source::{Position, Tree};
+use std::collections::BTreeMap;
+
+/// The entries of `read` after the first, and `members`.
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct PartsMapping {
+    pub reads: Vec<FurtherRead>,
+    /// By attribute name.
+    pub members: BTreeMap<String, MembersMapping>,
+}
+
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct FurtherRead {
+    pub operation: OperationMapping,
+    /// The property that holds the whole response.
+    pub into: Option<String>,
+}
+
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct MembersMapping {
+    pub position: Position,
+    /// Absent where the main read returns the members.
+    pub list: Option<OperationMapping>,
+    /// The property that identifies an element.
+    pub key: Option<Placed<String>>,
+    pub add: OperationMapping,
+    pub remove: OperationMapping,
+}
+
+impl Reader<'_> {
+    /// One operation, or a list of the main read and further ones.
+    pub(crate) fn reads(&mut self, tree: &Tree, at: &Position, resource: &mut ResourceMapping) {
+        let Some((main, further)) = tree.elements().split_first() else {
+            resource.read = Some(self.operation(tree, at));
+            return;
+        };
+        resource.read = Some(self.operation(main, &at.child("0")));
+        for (index, element) in further.iter().enumerate() {
+            let place = at.child(&(index + 1).to_string());
+            resource
+                .parts
+                .reads
+                .extend(self.further_read(element, &place));
+        }
+    }
+
+    fn further_read(&mut self, tree: &Tree, at: &Position) -> Option<FurtherRead> {
+        let operation = match tree {
+            Tree::Object(_) => {
+                self.members(tree, at, &keys::FURTHER_READ);
+                self.called(&shape::part(tree, &keys::CALL), at)
+            }
+            other => self.called(other, at),
+        };
+        let into = tree.get("into");
+        let into = into.and_then(|name| self.text(name, &at.child("into")));
+        Some(FurtherRead {
+            operation: operation?,
+            into,
+        })
+    }
+
+    pub(crate) fn member_sets(
+        &mut self,
+        tree: &Tree,
+        at: &Position,
+    ) -> BTreeMap<String, MembersMapping> {
+        let mut sets = BTreeMap::new();
+        for (name, value) in self.entries_of(tree, at, "an object with an entry for each set") {
+            let place = at.child(name);
+            if !naming::is_legal(name) {
+                let wanted = "named like an attribute, in `snake_case`";
+                self.wrong(&place, &Tree::String(name.clone()), wanted);
+            } else if let Some(set) = self.member_set(value, &place) {
+                sets.insert(name.to_string(), set);
+            }
+        }
+        sets
+    }
+
+    fn member_set(&mut self, tree: &Tree, at: &Position) -> Option<MembersMapping> {
+        let (mut list, mut key, mut add, mut remove) = (None, None, None, None);
+        for (name, value, position) in self.members(tree, at, &keys::MEMBERS) {
+            match name {
+                "list" => list = self.called(value, &position),
+                "add" => add = self.edit(value, &position),
+                "remove" => remove = self.edit(value, &position),
+                _ => {
+                    let text = self.text(value, &position);
+                    key = text.map(|value| Placed { value, position });
+                }
+            }
+        }
+        if matches!(tree, Tree::Object(_)) && tree.get("add").and(tree.get("remove")).is_none() {
+            self.wrong(at, tree, "an object with `add` and `remove`");
+        }
+        Some(MembersMapping {
+            position: at.clone(),
+            list,
+            key,
+            add: add?,
+            remove: remove?,
+        })
+    }
+
+    fn edit(&mut self, tree: &Tree, at: &Position) -> Option<OperationMapping> {
+        let operation = self.called(tree, at)?;
+        if !matches!(operation.body, None | Some(Body::Fixed(_) | Body::None)) {
+            let found = tree.get("body").unwrap_or(&Tree::Null);
+            self.wrong(&at.child("body"), found, "the body as an object, or `none`");
+            return None;
+        }
+        Some(operation)
+    }
+
+    /// An operation that nothing infers, so it must have a `call`.
+    fn called(&mut self, tree: &Tree, at: &Position) -> Option<OperationMapping> {
+        let operation = self.operation(tree, at);
+        if operation.call.is_none() && matches!(tree, Tree::Object(_)) {
+            self.wrong(at, tree, "an object with a `call`");
+        }
+        operation.call.is_some().then_some(operation)
+    }
+}

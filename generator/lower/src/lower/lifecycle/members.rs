@@ -1,0 +1,274 @@
+//! Sets whose elements are added and removed by one request each.
+
+use super::then::Followed;
+use crate::diagnostic::{Code, Diagnostic, Sink};
+use crate::infer::{self, json_pointer};
+use crate::lower::attribute::construct;
+use crate::lower::body::list_response;
+use crate::lower::operation::further_reads::{self, Part, Place, refuse};
+use crate::lower::operation::request;
+use crate::lower::reference::lookup::{self, unmatched};
+use crate::mapping::{MembersMapping, OperationMapping};
+use crate::model::{
+    Argument, Attribute, AttributeMap, Body, Kind, PlanRule, Presence, Returned, Sent, Then, When,
+};
+use crate::naming;
+use crate::openapi::{Api, Location, Operation, Property, Shape};
+use crate::source::Position;
+use serde_json::{Value as Json, json};
+
+/// Where a read has the members.
+struct Listing<'a> {
+    /// The property of the object that holds them.
+    property: String,
+    element: Position,
+    /// Absent where the main read returns them.
+    part: Option<Part<'a>>,
+}
+
+impl<'a> Followed<'a> {
+    /// Adds the attribute `name`, and returns the requests that list, add and remove its elements.
+    pub(super) fn members(
+        &self,
+        (name, own): (&str, &'a MembersMapping),
+        attributes: &mut AttributeMap,
+        sink: &mut Sink,
+    ) -> Option<Vec<Then>> {
+        let context = self.subject.context;
+        let listing = self.listing(name, own, sink)?;
+        let (key, kind) = key(context.api, &listing.element, own, sink)?;
+        let wire = json_pointer::of(&[&listing.property]) + "/*" + &key;
+        let attribute = attribute(attributes.get(name), wire, kind);
+        attributes.insert(name.to_owned(), attribute);
+        let mut requests = vec![
+            self.edit((name, "added"), &own.add, attributes, sink)?,
+            self.edit((name, "removed"), &own.remove, attributes, sink)?,
+        ];
+        if let Some(part) = &listing.part {
+            requests.push(self.further_read(part, vec![name.to_owned()], attributes, sink));
+        }
+        Some(requests)
+    }
+
+    fn listing(&self, name: &str, own: &'a MembersMapping, sink: &mut Sink) -> Option<Listing<'a>> {
+        let api = self.subject.context.api;
+        let Some(list) = &own.list else {
+            let listing = self.listing_in_object(name);
+            if listing.is_none() {
+                let message = format!("`{}` returns no list `{name}`", self.read.call());
+                sink.push(
+                    Diagnostic::error(Code::MappingUnmatched, message)
+                        .at(&own.position, "")
+                        .help("add `list` with the operation that lists the members"),
+                );
+            }
+            return listing;
+        };
+        let (call, _) = further_reads::get(self.subject, list, sink)?;
+        let found = list_response::elements(api, call, Some(list))
+            .or_else(|| list_response::values(api, call, Some(list)));
+        let Some((unwraps, element)) = found else {
+            let help = "name the list in its response with `unwrap`";
+            refuse(call, list, "does not return a list", help, sink);
+            return None;
+        };
+        Some(Listing {
+            property: name.to_owned(),
+            element,
+            part: Some(Part {
+                call,
+                own: list,
+                unwraps,
+                place: Place::List(name.to_owned()),
+            }),
+        })
+    }
+
+    fn listing_in_object(&self, name: &str) -> Option<Listing<'a>> {
+        let api = self.subject.context.api;
+        let object = infer::flat(api, self.answer);
+        let is_named = |one: &&Property| naming::fold(&one.name) == naming::fold(name);
+        let property = object.properties().iter().find(is_named)?;
+        match &infer::flat(api, &property.schema).shape {
+            Shape::Array(Some(element)) => Some(Listing {
+                property: property.name.clone(),
+                element: element.clone(),
+                part: None,
+            }),
+            _ => None,
+        }
+    }
+
+    /// The request for one element. The mapping writes `{NAME}` for it.
+    fn edit(
+        &self,
+        (name, edit): (&str, &str),
+        own: &OperationMapping,
+        attributes: &mut AttributeMap,
+        sink: &mut Sink,
+    ) -> Option<Then> {
+        let (context, element) = (self.subject.context, format!("{name}.{edit}"));
+        let api = context.api;
+        let operation = &api.operations[lookup::find(api, own, sink)?];
+        let mut call = request::lower(
+            api,
+            context.servers,
+            operation,
+            &Default::default(),
+            Some(own),
+        );
+        let mut is_placed = false;
+        if let Body::Fixed(text) = &mut call.body {
+            let placeholder = format!("\"{{{name}}}\"");
+            is_placed = text.contains(&placeholder);
+            *text = text.replace(&placeholder, &format!("\"{{{element}}}\""));
+        }
+        for argument in call.query.values_mut() {
+            if *argument == Argument::Constant(format!("{{{name}}}")) {
+                (*argument, is_placed) = (Argument::Attribute(element.clone()), true);
+            }
+        }
+        let mut bound = self.shared_parameters(operation);
+        let mut others = infer::parameters(&operation.path);
+        others.retain(|parameter| !bound.contains_key(parameter));
+        // Beside a body that has the element, the path may repeat it.
+        if let Some(last) = others.pop_if(|last| !is_placed || by_name(last, attributes).is_none())
+        {
+            bound.insert(last, element.clone());
+            is_placed = true;
+        }
+        bound.extend(others.into_iter().filter_map(|parameter| {
+            let attribute = by_name(&parameter, attributes)?;
+            Some((parameter, attribute))
+        }));
+        call.path_parameters = bound;
+        if !is_placed && own.body.is_none() {
+            if let Some(body) = body_for(api, operation, &element) {
+                (call.body, is_placed) = (Body::Fixed(body.to_string()), true);
+            } else if let Some(parameter) = only_required_query(operation) {
+                call.query.insert(parameter, Argument::Attribute(element));
+                is_placed = true;
+            }
+        }
+        if !is_placed {
+            let help = format!(
+                "write `\"{{{name}}}\"` for it in `body` or `query`, such as `body: {{id: \"{{{name}}}\"}}`"
+            );
+            refuse(
+                operation,
+                own,
+                "has no obvious place for the member",
+                &help,
+                sink,
+            );
+            return None;
+        }
+        if call.body == Body::ByMethod {
+            call.body = Body::None;
+        }
+        self.parameters
+            .bind(operation, &mut call, attributes, self.names);
+        Some(Then {
+            when: When::Either,
+            call,
+        })
+    }
+}
+
+/// The attribute that is named like a path parameter.
+pub(super) fn by_name(parameter: &str, attributes: &AttributeMap) -> Option<String> {
+    let name = naming::attribute(parameter).ok()?;
+    attributes.contains_key(&name).then_some(name)
+}
+
+/// JSON Pointer to the value that identifies an element, and its type.
+fn key(
+    api: &Api,
+    element: &Position,
+    own: &MembersMapping,
+    sink: &mut Sink,
+) -> Option<(String, Kind)> {
+    let schema = infer::flat(api, element);
+    let pointer = match &own.key {
+        Some(key) => json_pointer::of(&json_pointer::steps(&key.value)),
+        None => String::new(),
+    };
+    let found = json_pointer::schema_at(api, element, &pointer);
+    match found.map(|found| infer::flat(api, &found).shape.clone()) {
+        Some(Shape::String | Shape::Scalar(_)) => return Some((pointer, Kind::String)),
+        Some(Shape::Integer) => return Some((pointer, Kind::Integer)),
+        Some(Shape::Number) => return Some((pointer, Kind::Number)),
+        _ => {}
+    }
+    let known = schema.properties().iter().map(|one| one.name.clone());
+    match &own.key {
+        Some(key) => {
+            let message = format!("the members have no string or number `{}`", key.value);
+            unmatched(sink, &key.position, message, &key.value, known.collect());
+        }
+        None => sink.push(
+            Diagnostic::error(Code::MappingValue, "the members are not strings or numbers")
+                .at(&own.position, "")
+                .help("add `key` with the property whose value `add` and `remove` take"),
+        ),
+    }
+    None
+}
+
+/// Leaving the set out of the configuration leaves its elements to others.
+fn attribute(known: Option<&Attribute>, wire: String, element: Kind) -> Attribute {
+    let is_created = |one: &&Attribute| {
+        one.presence != Presence::Computed
+            && matches!(one.sent, Sent::Always | Sent::OnCreate)
+            && matches!(&one.kind, Kind::List(own) | Kind::Set(own) if **own == element)
+    };
+    let created = known.filter(is_created);
+    let (presence, plan) = match created.map(|one| one.presence) {
+        Some(Presence::Required) => (Presence::Required, PlanRule::AsConfigured),
+        _ => (Presence::OptionalComputed, PlanRule::KeepsPriorValue),
+    };
+    let sent_at = |one: &Attribute| match one.sent_at.as_str() {
+        "" => json_pointer::normalize(&one.wire),
+        other => other.to_owned(),
+    };
+    let because = "the mapping names the requests that add and remove an element";
+    Attribute {
+        wire,
+        sent_at: created.map(sent_at).unwrap_or_default(),
+        sent: created.map_or(Sent::Never, |_| Sent::OnCreate),
+        kind: Kind::Set(Box::new(element)),
+        presence,
+        plan,
+        returned: Returned::Always,
+        description: known.map(|one| one.description.clone()).unwrap_or_default(),
+        reasons: vec![infer::reason("mapping.members", because)].into(),
+        ..construct::plain()
+    }
+}
+
+/// A body that takes nothing but the element: a list, or an object with one property or one required one.
+fn body_for(api: &Api, operation: &Operation, element: &str) -> Option<Json> {
+    let value = |schema: &Position| match &infer::flat(api, schema).shape {
+        Shape::Array(Some(inner)) if infer::is_single(&infer::flat(api, inner).shape) => {
+            Some(json!([format!("{{{element}}}")]))
+        }
+        shape => infer::is_single(shape).then(|| json!(format!("{{{element}}}"))),
+    };
+    let body = operation.body()?.schema.as_ref()?;
+    let schema = infer::flat(api, body);
+    let mut properties: Vec<_> = schema.properties().iter().collect();
+    if properties.len() > 1 {
+        properties.retain(|one| one.required);
+    }
+    match properties[..] {
+        [only] => Some(json!({&only.name: value(&only.schema)?})),
+        _ => value(body),
+    }
+}
+
+fn only_required_query(operation: &Operation) -> Option<String> {
+    let all = operation.parameters.iter();
+    let mut required = all.filter(|one| one.required && one.location == Location::Query);
+    let only = required.next().filter(|_| required.next().is_none())?;
+    Some(only.name.clone())
+}

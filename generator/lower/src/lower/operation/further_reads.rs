@@ -1,0 +1,202 @@
+//! Reads after the main one: their responses become properties of the object that a read returns.
+
+use super::{pagination, request};
+use crate::diagnostic::{Code, Diagnostic, Sink};
+use crate::infer::{self, json_pointer};
+use crate::lower::body::envelope;
+use crate::lower::context::{Context, Subject};
+use crate::lower::field::per_body::Shapes;
+use crate::lower::reference::lookup;
+use crate::mapping::{FurtherRead, OperationMapping};
+use crate::model::{Attribute, AttributeMap, Resource, Returned, Then, When};
+use crate::openapi::{Method, Operation, Property, Shape};
+use crate::source::Position;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+/// One further read.
+pub struct Part<'a> {
+    pub call: &'a Operation,
+    pub own: &'a OperationMapping,
+    /// JSON Pointer to the value in the response.
+    pub unwraps: String,
+    pub place: Place,
+}
+
+/// Where the object has the response.
+pub enum Place {
+    /// These of its properties are the object's.
+    Merged(Vec<String>),
+    Value(String),
+    List(String),
+}
+
+impl Part<'_> {
+    pub fn properties(&self) -> &[String] {
+        match &self.place {
+            Place::Merged(names) => names,
+            Place::Value(name) | Place::List(name) => std::slice::from_ref(name),
+        }
+    }
+
+    /// The names of the attributes that it returns.
+    pub fn attributes(&self, attributes: &AttributeMap) -> Vec<String> {
+        let supplied = attributes.iter().filter(|(_, one)| self.supplies(one));
+        supplied.map(|(name, _)| name.clone()).collect()
+    }
+
+    fn supplies(&self, attribute: &Attribute) -> bool {
+        let path = json_pointer::normalize(&attribute.wire);
+        let is_inside = |name: &String| {
+            let rest = path.strip_prefix(&json_pointer::of(&[name]));
+            rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
+        };
+        attribute.returned == Returned::Always
+            && !attribute.inline
+            && self.properties().iter().any(is_inside)
+    }
+
+    /// The request, which supplies `attributes`.
+    pub fn lower(
+        &self,
+        context: Context<'_>,
+        bound: &BTreeMap<String, String>,
+        attributes: Vec<String>,
+        sink: &mut Sink,
+    ) -> Then {
+        let (api, own) = (context.api, Some(self.own));
+        let mut call = request::lower(api, context.servers, self.call, bound, own);
+        call.unwraps.clone_from(&self.unwraps);
+        call.always = attributes;
+        call.wraps = match &self.place {
+            Place::Merged(_) => String::new(),
+            Place::Value(name) => json_pointer::of(&[name]),
+            Place::List(name) => {
+                pagination::decide(api, Default::default(), self.call, own, &mut call, sink);
+                json_pointer::of(&[name]) + "/*"
+            }
+        };
+        Then {
+            when: When::Either,
+            call,
+        }
+    }
+}
+
+/// Adds what the mapping's further reads return to the read's schema.
+pub fn merge<'a>(subject: Subject<'a>, shapes: &mut Shapes, sink: &mut Sink) -> Vec<Part<'a>> {
+    let reads = subject.own.map_or(&[][..], |own| &own.parts.reads);
+    let Some(main) = shapes.read.as_deref().filter(|_| !reads.is_empty()) else {
+        return Vec::new();
+    };
+    let mut merged = main.clone();
+    // Lowered objects are cached by position.
+    merged.position = main.position.child(&subject.proposal.name);
+    let Shape::Object(object) = &mut merged.shape else {
+        return Vec::new();
+    };
+    let add = |read| add(subject, read, &mut object.properties, sink);
+    let parts = reads.iter().filter_map(add).collect();
+    object.properties.sort_by(|a, b| a.name.cmp(&b.name));
+    shapes.read = Some(Rc::new(merged));
+    parts
+}
+
+fn add<'a>(
+    subject: Subject<'a>,
+    read: &'a FurtherRead,
+    properties: &mut Vec<Property>,
+    sink: &mut Sink,
+) -> Option<Part<'a>> {
+    let (api, own) = (subject.context.api, &read.operation);
+    let (call, response) = get(subject, own, sink)?;
+    envelope::report(api, call, Some(own), sink);
+    let noun = infer::fixed_segments(&call.path).pop().unwrap_or_default();
+    let (unwraps, position) = envelope::answer(api, response, &noun.into(), Some(own));
+    let schema = infer::flat(api, &position);
+    let name = || read.into.as_deref().unwrap_or(noun).to_owned();
+    let place = match &schema.shape {
+        Shape::Array(Some(_)) => Place::List(name()),
+        Shape::Object(object) if read.into.is_none() && !object.properties.is_empty() => {
+            let mut new = object.properties.clone();
+            new.retain(|one| properties.iter().all(|known| known.name != one.name));
+            let names = new.iter().map(|one| one.name.clone()).collect();
+            properties.append(&mut new);
+            Place::Merged(names)
+        }
+        _ => Place::Value(name()),
+    };
+    if own.pagination.is_some() && !matches!(place, Place::List(_)) {
+        let problem = "does not return a list, so `pagination` does not apply";
+        refuse(call, own, problem, "name the list with `unwrap`", sink);
+    }
+    match &place {
+        Place::Merged(names) if names.is_empty() => {
+            let problem = "returns only properties that an earlier read has";
+            let help = "add `into: NAME` to keep its response in an attribute, or remove it";
+            refuse(call, own, problem, help, sink);
+            return None;
+        }
+        Place::Merged(_) => {}
+        Place::Value(name) | Place::List(name) => {
+            properties.retain(|one| one.name != *name);
+            properties.push(Property {
+                name: name.clone(),
+                required: false,
+                schema: position,
+            });
+        }
+    }
+    Some(Part {
+        call,
+        own,
+        unwraps,
+        place,
+    })
+}
+
+/// The `GET` that `own` names, and the schema of its response.
+pub fn get<'a>(
+    subject: Subject<'a>,
+    own: &OperationMapping,
+    sink: &mut Sink,
+) -> Option<(&'a Operation, &'a Position)> {
+    let api = subject.context.api;
+    let call = &api.operations[lookup::find(api, own, sink)?];
+    let (problem, help) = match call.success() {
+        _ if call.method != Method::Get => ("is not a `GET`", "name an operation that reads"),
+        None => ("has no response schema", "add the schema with an overlay"),
+        Some(response) => return Some((call, response)),
+    };
+    refuse(call, own, problem, help, sink);
+    None
+}
+
+pub fn refuse(
+    call: &Operation,
+    own: &OperationMapping,
+    problem: &str,
+    help: &str,
+    sink: &mut Sink,
+) {
+    sink.push(
+        Diagnostic::error(Code::MappingValue, format!("`{}` {problem}", call.call()))
+            .at(&own.position, "")
+            .help(help),
+    );
+}
+
+/// Stops reading attributes that overrides have ignored or made unread.
+pub fn drop_unused(resource: &mut Resource) {
+    let attributes = &resource.attributes;
+    let is_read = |name: &String| {
+        let attribute = attributes.get(name);
+        attribute.is_some_and(|one| one.returned == Returned::Always)
+    };
+    resource.operations.then.retain_mut(|then| {
+        let call = &mut then.call;
+        let was_used = !call.always.is_empty();
+        call.always.retain(is_read);
+        !was_used || !call.always.is_empty()
+    });
+}

@@ -1,0 +1,264 @@
+//! Sets whose elements are added and removed by one request each.
+
+use super::RestResource;
+use super::identity::put;
+use super::waiting::Trouble;
+use crate::convergence::member;
+use crate::declaration::{Attribute, Body, Kind, Operation, Resource, Step};
+use crate::equality::identifying;
+use crate::exchange::{Exchange, Refusal, Reply, fitting};
+use crate::failure::Failure;
+use crate::request::{Content, Phase, changed, parameter_attribute, path};
+use std::collections::BTreeSet;
+use tfsdk::Value;
+
+/// What a request does with one element.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Edit {
+    Add,
+    Remove,
+}
+
+impl Edit {
+    /// What follows the attribute's name in a placeholder for the element.
+    fn placeholder(self) -> &'static str {
+        match self {
+            Self::Add => "added",
+            Self::Remove => "removed",
+        }
+    }
+}
+
+/// The elements that each set has on the server so far, as far as they belong in the state.
+#[derive(Debug)]
+pub(super) struct Applied(Vec<(&'static Attribute, Value)>);
+
+impl Applied {
+    pub(super) fn is_due(&self) -> bool {
+        !self.0.is_empty()
+    }
+
+    /// After a failure, the state has the changes that succeeded and no others.
+    pub(super) fn keep_in(self, state: &mut Value) {
+        for (attribute, value) in self.0 {
+            put(state, attribute.name, value);
+        }
+    }
+}
+
+/// Whether `operation` adds or removes one element of `attribute`.
+pub(super) fn edits(resource: &Resource, operation: &Operation, attribute: &Attribute) -> bool {
+    [Edit::Add, Edit::Remove]
+        .into_iter()
+        .any(|edit| performs(resource, operation, attribute, edit))
+}
+
+fn performs(resource: &Resource, operation: &Operation, attribute: &Attribute, edit: Edit) -> bool {
+    if !matches!(attribute.kind, Kind::Set(_) | Kind::List(_)) {
+        return false;
+    }
+    let placeholder = format!("{}.{}", attribute.name, edit.placeholder());
+    let bound = resource.binding.path_parameters;
+    let in_path = path::parameters(operation.path)
+        .filter_map(|parameter| parameter_attribute(parameter, resource.attributes, bound));
+    let in_query = operation.query.iter().filter_map(|(_, one)| one.source());
+    in_path.chain(in_query).any(|name| name == placeholder)
+        || matches!(operation.body, Body::Fixed(text) if text.contains(&format!("\"{{{placeholder}}}\"")))
+}
+
+fn elements(value: &Value) -> &[Value] {
+    match value {
+        Value::Set(elements) | Value::List(elements) => elements,
+        _ => &[],
+    }
+}
+
+fn collection(attribute: &Attribute, elements: Vec<Value>) -> Value {
+    match attribute.kind {
+        Kind::List(_) => Value::list(elements),
+        _ => Value::set(elements),
+    }
+}
+
+/// The elements of `all` that `others` has, and those that it lacks, by the attribute's equality.
+fn partition(attribute: &Attribute, all: &[Value], others: &[Value]) -> (Vec<Value>, Vec<Value>) {
+    let key = |value: &Value| match attribute.kind {
+        Kind::Set(element) | Kind::List(element) => identifying(attribute, element, value),
+        _ => value.clone(),
+    };
+    let others: BTreeSet<Value> = others.iter().map(key).collect();
+    all.iter()
+        .cloned()
+        .partition(|one| others.contains(&key(one)))
+}
+
+/// The requests that lead from `stored` to `planned`, and remove nothing but `removable` elements.
+/// Additions come first, because APIs refuse to remove the last owner.
+fn edits_between(
+    attribute: &Attribute,
+    [stored, planned, removable]: [&[Value]; 3],
+) -> Vec<(Edit, Value)> {
+    let added = partition(attribute, planned, stored).1;
+    let unwanted = partition(attribute, stored, planned).1;
+    let removed = partition(attribute, &unwanted, removable).0;
+    let added = added.into_iter().map(|one| (Edit::Add, one));
+    added
+        .chain(removed.into_iter().map(|one| (Edit::Remove, one)))
+        .collect()
+}
+
+impl RestResource {
+    fn member_request(&self, attribute: &Attribute, edit: Edit) -> Option<&'static Operation> {
+        let then = self.declaration.binding.then.iter();
+        then.map(|then| &then.operation)
+            .find(|operation| performs(self.declaration, operation, attribute, edit))
+    }
+
+    pub(super) fn has_members(&self, attribute: &Attribute) -> bool {
+        self.member_request(attribute, Edit::Add).is_some()
+    }
+
+    /// The sets that `plan` changes, with their elements in `prior`.
+    pub(super) fn changed_members(&self, plan: &Value, prior: &Value) -> Applied {
+        let attributes = self.declaration.attributes.iter();
+        let sets = attributes.filter(|one| self.has_members(one));
+        let changes = |one: &&Attribute| {
+            let (plan, prior) = (member(plan, one.name), member(prior, one.name));
+            // On create, an empty set removes the elements that the server adds.
+            let is_set = prior.is_null() && !plan.is_null();
+            !plan.is_unknown() && (is_set || changed(one, plan, prior))
+        };
+        let before = |one: &'static Attribute| (one, member(prior, one.name).clone());
+        Applied(sets.filter(changes).map(before).collect())
+    }
+
+    /// Brings the sets in `applied` to their planned elements. Returns whether there was such a set.
+    pub(super) async fn write_members(
+        &self,
+        exchange: &Exchange<'_>,
+        content: Content<'_>,
+        known: &Value,
+        applied: &mut Applied,
+    ) -> Result<bool, Failure> {
+        if !applied.is_due() {
+            return Ok(false);
+        }
+        // The main request may have added elements, such as the creator.
+        let stored = self.find_made(exchange, known).await?.ok_or_else(|| {
+            Failure::new(
+                "The API reports that the object does not exist, so its members were not \
+                 changed. Run `terraform plan` to refresh the state.",
+            )
+        })?;
+        fitting(exchange, &stored)?;
+        for (attribute, applied) in &mut applied.0 {
+            let stored = elements(member(&stored.value, attribute.name));
+            let planned = elements(member(content.plan, attribute.name));
+            let is_shared = self
+                .declaration
+                .binding
+                .owns_listed
+                .contains(&attribute.name);
+            // An update removes only what its plan showed.
+            let removable = match content.phase == Phase::Create && !is_shared {
+                true => stored.to_vec(),
+                false => elements(applied).to_vec(),
+            };
+            let mut present = partition(attribute, stored, &[planned, &removable].concat()).0;
+            for (edit, element) in edits_between(attribute, [stored, planned, &removable]) {
+                *applied = collection(attribute, present.clone());
+                self.edit_member(exchange, content, known, (attribute, edit, &element))
+                    .await?;
+                match edit {
+                    Edit::Add => present.push(element),
+                    Edit::Remove => present.retain(|one| *one != element),
+                }
+            }
+            *applied = member(content.plan, attribute.name).clone();
+        }
+        Ok(true)
+    }
+
+    async fn edit_member(
+        &self,
+        exchange: &Exchange<'_>,
+        content: Content<'_>,
+        known: &Value,
+        (attribute, edit, element): (&'static Attribute, Edit, &Value),
+    ) -> Result<(), Failure> {
+        let Some(operation) = self.member_request(attribute, edit) else {
+            return Ok(());
+        };
+        let step = match content.phase {
+            Phase::Create => Step::Create,
+            Phase::Update => Step::Update,
+        };
+        let (mut arguments, mut plan) = (known.clone(), known.clone());
+        let one = Value::object([(edit.placeholder(), element.clone())]);
+        put(&mut arguments, attribute.name, one);
+        let one = collection(attribute, vec![element.clone()]);
+        put(&mut plan, attribute.name, one);
+        let content = Content {
+            phase: Phase::Update,
+            plan: &plan,
+            prior: &Value::Null,
+            ..content
+        };
+        let request = async {
+            let reply = exchange.call(operation, &arguments, Some(content)).await?;
+            let accepted = match (edit, reply) {
+                (Edit::Remove, Reply::Gone(_)) => return Ok(()),
+                // A retry finds what its first attempt added. The read that follows confirms it.
+                (Edit::Add, Reply::Refused(_, Refusal::Conflict)) if exchange.is_doubtful() => {
+                    return Ok(());
+                }
+                (_, reply) => reply.carried_out()?,
+            };
+            let underway = self.underway(step, exchange, &accepted, known);
+            let waited = self.wait_for_operations(exchange, &underway).await;
+            waited.map(|_| ()).map_err(Trouble::failure)
+        };
+        request.await.map_err(|failure: Failure| {
+            let verb = match edit {
+                Edit::Add => "added to",
+                Edit::Remove => "removed from",
+            };
+            failure.and(&format!(
+                "{} was not {verb} `{}`. The state has the changes that succeeded before it.",
+                exchange.shown(element),
+                attribute.name
+            ))
+        })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::declaration::{STRING, set};
+    use proptest::collection::btree_set;
+    use proptest::prelude::*;
+
+    proptest! {
+        #[test]
+        fn edits_reach_the_plan_and_spare_foreign_elements(
+            stored in btree_set("[a-f]", 0..6),
+            planned in btree_set("[a-f]", 0..6),
+            removable in btree_set("[a-f]", 0..6),
+        ) {
+            let values = [&stored, &planned, &removable]
+                .map(|all| all.iter().map(Value::string).collect::<Vec<_>>());
+            let mut server = stored.clone();
+            let edits = edits_between(&set("users", &STRING), values.each_ref().map(Vec::as_slice));
+            for (edit, element) in edits {
+                let name = element.as_str().unwrap();
+                let has_effect = match edit {
+                    Edit::Add => server.insert(name.to_owned()),
+                    Edit::Remove => server.remove(name),
+                };
+                prop_assert!(has_effect);
+            }
+            prop_assert_eq!(server, &planned | &(&stored - &removable));
+        }
+    }
+}
