@@ -69,6 +69,9 @@ pub fn load(
     mapping.version = mapping
         .version
         .or_else(|| inputs.lock.mapping_version(&name));
+    if mapping.follows(mapping::version::Rule::ConventionalOperations) {
+        infer::keep_slashes(&mut api);
+    }
     api.has_short_reports = mapping.follows(mapping::version::Rule::FieldConventions);
     match sink.has_errors() {
         true => Err(Box::new(api.into_sources())),

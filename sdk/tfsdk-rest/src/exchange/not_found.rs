@@ -54,8 +54,12 @@ fn says_missing(message: &str, id: &str) -> bool {
     let names_id = message.match_indices(&id).any(|(start, id)| {
         !message[..start].ends_with(is_part) && !message[start + id.len()..].starts_with(is_part)
     });
+    let is_its_path = |rest: &str| {
+        let path = rest.split(' ').next().unwrap_or_default();
+        rest.starts_with(&id) || path.contains(&format!("/{id}"))
+    };
     let is_absent = PHRASES.iter().any(|phrase| message.contains(phrase))
-        || message.starts_with("no ") && message.contains(&format!(" at {id}"));
+        || message.starts_with("no ") && message.split(" at ").skip(1).any(is_its_path);
     !id.is_empty()
         && names_id
         && is_absent
@@ -68,6 +72,7 @@ mod tests {
     fn a_message_must_name_the_id_and_its_absence() {
         for (message, is_missing) in [
             ("No secret engine mount at beta/", true),
+            ("No secret engine mount at team/beta/", true),
             ("Widget 'beta' does not exist", true),
             ("Widget 'beta-2' does not exist", false),
             ("Tenant not found", false),

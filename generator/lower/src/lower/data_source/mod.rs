@@ -6,7 +6,7 @@ mod search;
 mod singular;
 
 use crate::diagnostic::Sink;
-use crate::infer::reason;
+use crate::infer::{reason, whole_set};
 use crate::lower::attribute::{address, construct};
 use crate::lower::context::Subject;
 use crate::lower::lifecycle::hooks;
@@ -23,6 +23,10 @@ pub fn of_one(subject: Subject<'_>, provider: &mut Provider, resource: &Resource
         .own
         .is_some_and(|own| matches!(own.data_sources.one, Lookups::None))
     {
+        return;
+    }
+    // The data source of the listed objects has this name.
+    if subject.proposal.follows(whole_set::RULE) {
         return;
     }
     let type_name = subject.type_name(provider);
