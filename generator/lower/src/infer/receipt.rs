@@ -1,7 +1,7 @@
 //! Responses that are only the receipt of a task, such as `{"taskId": 7}` beside `GET /tasks/{taskId}`.
 
+use super::key;
 use super::long_running::{self, NOUNS};
-use super::{key, parameters};
 use crate::model::{Sign, Wait};
 use crate::naming;
 use crate::openapi::{Api, Method, Operation, Schema, Shape};
@@ -69,25 +69,29 @@ fn task_id(
 /// The GET of one task whose collection is nearest to `call`.
 fn poll_of<'a>(api: &'a Api, call: &Operation, noun: &str) -> Option<&'a Operation> {
     let own = key(&call.path);
-    let polls = api
+    // Parents would have to be filled from attributes.
+    let fixed = own.split('{').next().unwrap_or_default();
+    let bases = fixed.rmatch_indices('/').map(|(end, _)| &fixed[..end]);
+    let collections = bases.flat_map(|base| ["s", ""].map(|end| format!("{base}/{noun}{end}")));
+    collections
+        .filter(|collection| own != *collection && !own.starts_with(&format!("{collection}/")))
+        .find_map(|collection| {
+            let is_poll = |one: &&Operation| {
+                let path = key(&one.path);
+                let item = path.strip_suffix("/status").unwrap_or(&path);
+                one.method == Method::Get && item.strip_suffix("/{}") == Some(&collection)
+            };
+            starting_with(api, &format!("{collection}/{{"))
+                .iter()
+                .rfind(is_poll)
+        })
+}
+
+/// The operations whose path starts with `prefix`. They are sorted by path.
+fn starting_with<'a>(api: &'a Api, prefix: &str) -> &'a [Operation] {
+    let start = api
         .operations
-        .iter()
-        .filter(|one| one.method == Method::Get)
-        .filter_map(|one| {
-            let path = key(&one.path);
-            let collection = path
-                .strip_suffix("/status")
-                .unwrap_or(&path)
-                .strip_suffix("/{}")?;
-            let (base, last) = collection.rsplit_once('/')?;
-            let is_above = own.starts_with(&format!("{base}/"))
-                && !own.starts_with(&format!("{collection}/"))
-                && own != collection;
-            // Parents would have to be filled from attributes.
-            (is_above && last.trim_end_matches('s') == noun && parameters(&one.path).len() == 1)
-                .then_some((base.len(), one))
-        });
-    polls
-        .max_by_key(|(length, one)| (*length, &one.path))
-        .map(|(_, one)| one)
+        .partition_point(|one| one.path.as_str() < prefix);
+    let rest = &api.operations[start..];
+    &rest[..rest.partition_point(|one| one.path.starts_with(prefix))]
 }
