@@ -24,6 +24,7 @@ mod read;
 mod replacement;
 mod settle;
 mod stopped;
+mod system_keys;
 mod then;
 pub(crate) mod time_limits;
 mod turns;

@@ -1,8 +1,8 @@
 //! Lists, sets and maps of which only the configured elements are Terraform's: the others are not
 //! seen on reads, and sent back as they are on writes.
 
-use super::RestResource;
 use super::identity::{put, put_into};
+use super::{RestResource, system_keys};
 use crate::declaration::{Attribute, Body, Kind, Operation};
 use crate::equality::identifying;
 use crate::exchange::Exchange;
@@ -24,15 +24,34 @@ pub(super) struct Completed {
 impl RestResource {
     /// With their addresses, which may lead into objects.
     fn owned(&self) -> impl Iterator<Item = (&'static str, &'static Attribute)> {
-        let attributes = self.declaration.attributes;
-        let names = self.declaration.binding.owns_listed.iter();
-        names.filter_map(move |name| Some((*name, declared(attributes, name)?)))
+        let (attributes, listed) = (
+            self.declaration.attributes,
+            self.declaration.binding.owns_listed,
+        );
+        let shared = system_keys::maps(attributes).filter(|name| !listed.contains(name));
+        let names = listed.iter().copied().chain(shared);
+        names.filter_map(move |name| Some((name, declared(attributes, name)?)))
+    }
+
+    /// What `stored` has of Terraform's and of others, at the address `name`.
+    fn split(
+        &self,
+        (name, attribute): (&str, &Attribute),
+        known: &[&Value],
+        stored: &Value,
+    ) -> (Value, Value) {
+        match self.declaration.binding.owns_listed.contains(&name) {
+            true => parted(attribute, known, stored),
+            false => system_keys::split(known, stored),
+        }
     }
 
     /// Takes out of an answer what is not Terraform's.
     pub(super) fn take_foreign(&self, expected: &Value, answer: &mut Value) {
         for (name, attribute) in self.owned() {
-            let own = parted(attribute, &[at(expected, name)], at(answer, name)).0;
+            let own = self
+                .split((name, attribute), &[at(expected, name)], at(answer, name))
+                .0;
             put(answer, name, own);
         }
     }
@@ -82,7 +101,9 @@ impl RestResource {
         };
         for (name, attribute) in due {
             let (plan, prior) = (at(content.plan, name), at(content.prior, name));
-            let foreign = parted(attribute, &[plan, prior], at(&current.value, name)).1;
+            let foreign = self
+                .split((name, attribute), &[plan, prior], at(&current.value, name))
+                .1;
             for (object, own) in [(&mut completed.plan, plan), (&mut completed.prior, prior)] {
                 let all = joined(own.clone(), &foreign);
                 if !all.is_null() {

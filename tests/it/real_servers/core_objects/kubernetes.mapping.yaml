@@ -1,2 +1,1 @@
-rules:
-  - {match: "{namespace,deployment}:metadata.{labels,annotations}", own: listed}
+version: 2

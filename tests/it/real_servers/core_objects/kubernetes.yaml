@@ -66,8 +66,5 @@ objects:
       has: {/spec/replicas: 2, /spec/template/spec/containers/0/env: null}
     drift: PUT /apis/apps/v1/namespaces/home/deployments/zeta/scale {"metadata":{"name":"zeta","namespace":"home"},"spec":{"replicas":5}}
 not_clean:
-  inferred:
-    deployment: the controller adds an annotation after the create
-    namespace: the server adds a label, which an import plans to remove
-  mapped:
-    namespace: with `own` on labels, an import plans an update of them
+  inferred: {}
+  mapped: {}

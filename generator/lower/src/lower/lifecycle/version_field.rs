@@ -7,7 +7,7 @@ use crate::lower::attribute::address;
 use crate::lower::field::{Field, Fields};
 use crate::lower::reference::lookup::unmatched;
 use crate::mapping::{Etag, ResourceMapping};
-use crate::model::{Attribute, IfMatch, PlanRule, Presence, Resource, Sent};
+use crate::model::{Attribute, AttributeMap, IfMatch, PlanRule, Presence, Resource, Sent};
 
 /// What such a property is called, without regard to how words are joined.
 const NAMES: [&str; 8] = [
@@ -62,12 +62,18 @@ pub fn settle(
                         .get(&one.wire)
                         .is_some_and(Field::is_only_for_updates)
             };
-            let Some((name, _)) = attributes.iter().find(certain) else {
-                return;
+            let (name, because) = match attributes.iter().find(certain) {
+                Some((name, _)) => (
+                    name.as_str(),
+                    "updates require it, the create does not accept it, and responses return it",
+                ),
+                None if has_version_in_metadata(attributes) => (
+                    IN_METADATA,
+                    "the server maintains it, and refuses an update with an older one",
+                ),
+                None => return,
             };
-            let because =
-                "updates require it, the create does not accept it, and responses return it";
-            (name.clone(), because.to_owned())
+            (name.to_owned(), because.to_owned())
         }
     };
     let Some(update) = &mut operations.update else {
@@ -83,6 +89,19 @@ pub fn settle(
     }
     update.if_match = Some(IfMatch::Field(name));
     reasons.push(infer::reason("update.version_field", because));
+}
+
+const IN_METADATA: &str = "metadata.resource_version";
+
+/// Whether the object has Kubernetes-style metadata whose version is no argument.
+fn has_version_in_metadata(attributes: &AttributeMap) -> bool {
+    let metadata = attributes.get("metadata").and_then(|one| one.kind.object());
+    let version = metadata.and_then(|members| members.get("resource_version"));
+    version.is_some_and(|one| {
+        let mut reasons = one.reasons.iter();
+        one.presence == Presence::Computed
+            && reasons.any(|reason| reason.rule == "field.server_owned")
+    })
 }
 
 fn is_version(wire: &str) -> bool {

@@ -37,12 +37,13 @@ const MODIFICATION: [&str; 13] = [
     "updated_by",
     "updated_on",
 ];
-const OBJECT_META: [&str; 7] = [
+const OBJECT_META: [&str; 8] = [
     "creation_timestamp",
     "deletion_grace_period_seconds",
     "deletion_timestamp",
     "generation",
     "managed_fields",
+    "resource_version",
     "self_link",
     "uid",
 ];
