@@ -43,6 +43,36 @@ paths:
           application/json:
             schema: {type: object, properties: {tier: {type: string}}}
       responses: {"204": {description: Changed.}}
+  /sites/{id}/usage:
+    parameters: [{$ref: "#/components/parameters/Id"}]
+    get:
+      tags: [sites]
+      responses:
+        "200":
+          description: The usage.
+          content:
+            application/json:
+              schema: {type: object, properties: {visits: {type: integer}}}
+  /sites/{id}/editors:
+    parameters: [{$ref: "#/components/parameters/Id"}]
+    get:
+      tags: [sites]
+      responses:
+        "200":
+          description: The editors.
+          content:
+            application/json:
+              schema: {type: array, items: {type: object, properties: {login: {type: string}}}}
+  /sites/{id}/editors/{login}:
+    parameters:
+      - {$ref: "#/components/parameters/Id"}
+      - {name: login, in: path, required: true, schema: {type: string}}
+    put:
+      tags: [sites]
+      responses: {"204": {description: Added.}}
+    delete:
+      tags: [sites]
+      responses: {"204": {description: Removed.}}
   /settings:
     get:
       tags: [settings]

@@ -1,6 +1,7 @@
 //! Scores, names, doubts and the threshold of confidence, on one document with a path family for each rule.
 
 mod conventions;
+mod large_apis;
 mod truth;
 
 use generator::diagnostic::{Sink, Style, render};

@@ -380,3 +380,40 @@ fn a_resource_whose_arguments_are_mostly_unread_has_a_doubt() {
     let resource = widget(request, json!({"id": "string", "a": "string"}), "");
     assert!(resource.doubts.iter().any(|one| one.rule == "read.partial"));
 }
+
+#[test]
+fn a_parameter_that_is_a_path_keeps_its_slashes_unless_it_is_described_as_encoded() {
+    for (name, description, version, expected) in [
+        ("path", "", 2, "/widgets/{path+}"),
+        ("path", "", 1, "/widgets/{path}"),
+        ("file_path", "URL-encoded.", 2, "/widgets/{file_path}"),
+        ("id_or_path", "", 2, "/widgets/{id_or_path}"),
+    ] {
+        let (mut declared, note) = (parameters(&[name]), body(&json!({"note": "string"})));
+        declared[0]["description"] = description.into();
+        let document = api(json!({format!("/widgets/{{{name}}}"): {
+            "parameters": declared,
+            "get": {"responses": {"200": note}},
+            "put": {"requestBody": note, "responses": {"200": note}},
+        }}));
+        let provider = model(&document, &format!("version: {version}")).0;
+        assert_eq!(
+            provider.resources["acme_widget"].operations.create.path,
+            expected
+        );
+    }
+}
+
+#[test]
+fn allow_lists_are_sets_unless_their_name_implies_an_order() {
+    let lists = json!({"allowed_headers": ["string"], "allowed_ciphers": ["string"]});
+    let resource = widget(lists.clone(), lists, "");
+    assert!(matches!(
+        resource.attributes["allowed_headers"].kind,
+        Kind::Set(_)
+    ));
+    assert!(matches!(
+        resource.attributes["allowed_ciphers"].kind,
+        Kind::List(_)
+    ));
+}

@@ -1,6 +1,7 @@
 //! A team whose limits and members have operations of their own.
 
 use super::widgets::{api, body, messages, model, parameters};
+use generator::declared;
 use generator::model::Body;
 use serde_json::{Value as Json, json};
 use std::collections::BTreeSet;
@@ -9,7 +10,9 @@ use std::sync::{Arc, Mutex};
 use tests::build;
 use tests::preview::Preview;
 use tests::scripted::Scripted;
+use tfsdk_rest::RestProvider;
 use tfsdk_testing::terraform::Workspace;
+use tfsdk_testing::{Action, Core, Failure};
 
 const MAPPING: &str = r#"
 generate: {resources: listed}
@@ -302,4 +305,54 @@ fn mistakes_are_errors_that_name_the_fix() {
         let found = messages(&document(), &MAPPING.replace(right, wrong));
         assert!(found.contains(message), "{wrong}: {found}");
     }
+}
+
+#[tokio::test]
+async fn a_whole_set_is_written_as_ids_and_read_from_all_pages() -> Result<(), Failure> {
+    let page = json!({"total_count": "integer", "rooms": [{"id": "integer", "name": "string"}]});
+    let number =
+        json!({"name": "page", "in": "query", "schema": {"type": "integer", "default": 1}});
+    let document = api(json!({"/teams/{team}/rooms": {
+        "parameters": parameters(&["team"]),
+        "get": {"parameters": [number], "responses": {"200": body(&page)}},
+        "put": {"requestBody": body(&json!({"room_ids": ["integer"]})), "responses": {"204": {"description": ""}}},
+    }}));
+    let stored = Arc::new(Mutex::new(vec![json!(9)]));
+    let shared = Arc::clone(&stored);
+    let server = Scripted::start(move |line, body| {
+        let mut ids = shared.lock().unwrap();
+        if let Some(sent) = body["room_ids"].as_array() {
+            ids.clone_from(sent);
+            return (204, Json::Null);
+        }
+        let page = line
+            .split_once("page=")
+            .map_or(1, |(_, page)| page.parse().unwrap());
+        let rooms = ids
+            .iter()
+            .rev()
+            .skip(usize::saturating_sub(page, 1) * 2)
+            .take(2);
+        let rooms: Json = rooms.map(|id| json!({"id": id})).collect();
+        (200, json!({"total_count": ids.len(), "rooms": rooms}))
+    })
+    .await;
+    let provider = declared::provider(&model(&document, "").0);
+    let mut core = Core::direct(tfsdk::serve::service(RestProvider::new(provider))).await?;
+    core.configure(json!({"endpoint": server.url})).await?;
+    let (address, config) = (
+        "acme_team_rooms.r",
+        json!({"team": "7", "room_ids": [1, 2, 3]}),
+    );
+    core.apply(address, config.clone()).await?;
+    core.set_state(address, None);
+    core.import(address, "7").await?;
+    core.plan(address, config.clone()).await?.expect_empty();
+    stored.lock().unwrap().remove(0);
+    core.refresh(address).await?;
+    core.apply(address, config).await?.expect(Action::Update);
+    assert_eq!(stored.lock().unwrap().len(), 3);
+    core.destroy(address).await?;
+    assert!(stored.lock().unwrap().is_empty());
+    Ok(())
 }

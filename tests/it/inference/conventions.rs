@@ -74,13 +74,13 @@ fn document(calls: &str) -> Value {
     document
 }
 
-fn mapped(calls: &str, mapping: &str) -> Provider {
+pub fn mapped(calls: &str, mapping: &str) -> Provider {
     let sources = Sources::default();
     let file = sources.add(Path::new("openapi.json"), document(calls).to_string());
     model(sources, &[file.expect("JSON")], mapping).unwrap_or_else(|messages| panic!("{messages}"))
 }
 
-fn inferred(calls: &str) -> Provider {
+pub fn inferred(calls: &str) -> Provider {
     mapped(calls, "version: 2")
 }
 

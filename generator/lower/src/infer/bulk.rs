@@ -16,11 +16,19 @@ pub fn is_bulk(api: &Api, operation: &Operation) -> bool {
 }
 
 /// Whether the request has nothing but one list of scalars: `{"usernames": ["a", "b"]}`.
-pub fn takes_only_keys(api: &Api, operation: &Operation) -> bool {
+fn takes_only_keys(api: &Api, operation: &Operation) -> bool {
     let request = operation.body().and_then(|body| body.schema.as_ref());
     request.is_some_and(|request| match super::flat(api, request).properties() {
         [only] => is_list_of_scalars(api, &api.schema(&only.schema)),
         _ => false,
+    })
+}
+
+/// The same for a list of anything.
+pub fn takes_only_a_list(api: &Api, operation: &Operation) -> bool {
+    let request = operation.body().and_then(|body| body.schema.as_ref());
+    request.is_some_and(|request| {
+        matches!(super::flat(api, request).properties(), [only] if matches!(api.schema(&only.schema).shape, Shape::Array(_)))
     })
 }
 

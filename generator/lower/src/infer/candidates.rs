@@ -3,7 +3,7 @@
 
 use super::paths::Paths;
 use super::request_fields::Taken;
-use super::{Form, Proposal, bulk, create, key, names, path, path_template, wording};
+use super::{Form, Proposal, bulk, create, key, names, path, path_template, settings, wording};
 use crate::model::{Confidence, Doubt};
 use crate::naming;
 use crate::openapi::{Api, Method};
@@ -108,6 +108,8 @@ impl Document<'_> {
             ("create.bulk", "adds several members at once")
         } else if create.deprecated && self.is_established {
             ("create.deprecated", "is deprecated")
+        } else if self.is_established {
+            settings::doubt(self.api, self.paths, proposal, index)?
         } else {
             return None;
         };
@@ -155,7 +157,11 @@ impl Document<'_> {
 
     /// A singleton without a delete, whose fields the update of the resource above it takes too.
     fn is_view(&self, proposal: &Proposal, create: usize) -> bool {
-        if proposal.form != Form::Singleton || proposal.delete.is_some() {
+        // The parent's read does not return a whole set, even if its update takes one.
+        if proposal.form != Form::Singleton
+            || proposal.delete.is_some()
+            || proposal.follows(super::whole_set::RULE)
+        {
             return false;
         }
         let own = key(path(self.api, proposal));
@@ -201,12 +207,12 @@ impl Document<'_> {
         !is_main(proposal) && self.creatable.values().any(|other| is_main(other))
     }
 
-    /// The create takes a list of keys, of which the item's path has one.
+    /// The create takes a list of members, of which the item's path has one.
     fn adds_keys(&self, proposal: &Proposal, create: usize) -> bool {
         let create = &self.api.operations[create];
         let returns_list = create
             .success()
             .is_some_and(|response| super::elements(self.api, response).is_some());
-        proposal.read.is_none() && returns_list && bulk::takes_only_keys(self.api, create)
+        proposal.read.is_none() && returns_list && bulk::takes_only_a_list(self.api, create)
     }
 }

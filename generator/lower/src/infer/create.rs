@@ -198,7 +198,9 @@ impl Search<'_> {
 
     /// Whether a create, by its description, mostly takes what the read returns.
     fn takes_object_fields(&self, index: usize) -> bool {
-        if !self.around.is_conventional || !wording::creates(&self.api.operations[index]) {
+        let create = &self.api.operations[index];
+        let is_import = self.read.is_some_and(|read| imports_into(create, read));
+        if !self.around.is_conventional || !wording::creates(create) && !is_import {
             return false;
         }
         let taken = Taken::of(self.api, index);
@@ -257,6 +259,14 @@ fn is_plural_of(create: &Operation, read: &Operation) -> bool {
     let item = key(&read.path);
     let collection = item.strip_suffix("/{}").unwrap_or(&item);
     create.method == Method::Post && key(&create.path) == format!("{collection}s")
+}
+
+/// `POST /models/import` beside `GET /models/{id}`.
+fn imports_into(create: &Operation, read: &Operation) -> bool {
+    let (own, item) = (key(&create.path), key(&read.path));
+    own.rsplit_once('/').is_some_and(|(collection, verb)| {
+        ["import", "register", "upload"].contains(&verb) && item == format!("{collection}/{{}}")
+    })
 }
 
 /// Whether each parameter of the create is either the read's at the same place or has a name of its own.

@@ -213,8 +213,22 @@ fn envelope(
         Shape::Union(_) => known,
         _ => false,
     };
-    let found = (named || known) && is_object;
+    let found = (named || known || is_short_noun(api, only, noun)) && is_object;
     found.then(|| (only.name.clone(), only.schema.clone()))
+}
+
+/// Whether `property` is an object with an id, under the last word of the noun: the `model` of a `custom_model`.
+pub fn is_short_noun(api: &Api, property: &Property, noun: &str) -> bool {
+    let has_id = || {
+        ["id", "uuid"]
+            .iter()
+            .any(|id| api.schema(&property.schema).property(id).is_some())
+    };
+    api.has_short_reports
+        && noun
+            .rsplit_once('_')
+            .is_some_and(|(_, last)| last == property.name)
+        && has_id()
 }
 
 /// The object in an answer that has the status code of the call and only reports beside it. It may be

@@ -27,11 +27,14 @@ pub(crate) mod roles;
 mod score;
 pub(crate) mod secret_description;
 pub(crate) mod server_fields;
+mod settings;
+mod slashes;
 mod split_items;
 pub(crate) mod status;
 mod unions;
 mod version;
 mod vocabulary;
+pub(crate) mod whole_set;
 pub(crate) mod wording;
 
 pub use actions::actions;
@@ -46,12 +49,13 @@ pub use operations::{is_single, takes_object};
 pub use pagination::{is_page_parameter, paging, paging_by_pair};
 pub(crate) use path_template::without_format;
 pub use path_template::{fixed_segments, key, parameters, shared_parameters};
+pub(crate) use slashes::keep_slashes;
 pub(crate) use split_items::UPDATE_BELOW;
 pub use unions::flat;
 pub use version::{pin_versions, with_version_of};
 
 use crate::model::{Doubt, Reason};
-use crate::openapi::Api;
+use crate::openapi::{Api, Method};
 use std::collections::HashSet;
 
 /// One kind of object and the operations on it, as indexes into [`Api::operations`].
@@ -121,6 +125,7 @@ pub(crate) fn propose_by(api: &Api, conventions: Conventions) -> Vec<Proposal> {
     for proposal in &mut proposals {
         proposal.at = path_template::selector(path(api, proposal)).to_owned();
     }
+    whole_set::separate(api, &mut proposals);
     everywhere(api, &mut proposals);
     if conventions.candidates {
         candidates::doubt(api, &paths, &mut proposals);
@@ -152,6 +157,15 @@ fn group(api: &Api, paths: &paths::Paths<'_>) -> Vec<Proposal> {
     let listed: HashSet<usize> = proposals.iter().filter_map(|one| one.list).collect();
     for (key, group) in &paths.by_key {
         let is_in = |known: &HashSet<usize>| group.values().any(|index| known.contains(index));
+        let is_written = |method| group.get(&method).is_some_and(|one| used.contains(one));
+        let may_be_set = paths.is_conventional && !key.ends_with("/{}") && !is_written(Method::Put);
+        if let Some(set) = may_be_set.then(|| whole_set::propose(api, group)).flatten() {
+            proposals.push(set);
+            if !collections.contains(key.as_str()) && !is_in(&listed) {
+                proposals.extend(operations::collection_only(api, group));
+            }
+            continue;
+        }
         if key.ends_with("/{}") || collections.contains(key.as_str()) || is_in(&listed) {
             continue;
         }

@@ -15,7 +15,7 @@ pub struct Paths<'a> {
     pub by_key: BTreeMap<String, Group>,
     /// Operations that may create something and are no POST above items, by noun.
     strays: BTreeMap<String, Vec<usize>>,
-    is_conventional: bool,
+    pub is_conventional: bool,
     /// Keys with a format suffix, and the keys without it that stand for them.
     stems: BTreeMap<String, String>,
     /// The operations whose paths have a fragment, by key.

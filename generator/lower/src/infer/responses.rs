@@ -1,7 +1,7 @@
 //! Where responses have the object, when a plain envelope does not explain them.
 
 use super::{json_pointer, keywords};
-use crate::openapi::{Api, Operation, Schema, Shape};
+use crate::openapi::{Api, Operation, Property, Schema, Shape};
 use crate::source::Position;
 use crate::{infer, naming};
 use std::collections::BTreeSet;
@@ -17,6 +17,13 @@ pub fn of_write(
     let found = infer::unwrap(api, response, object).0;
     if !found.is_empty() {
         return found;
+    }
+    let outer = api.schema(response);
+    let is_object = |one: &&Property| {
+        read.property(&one.name).is_none() && super::envelope::is_short_noun(api, one, object.noun)
+    };
+    if let Some(inner) = outer.properties().iter().find(is_object) {
+        return json_pointer::normalize(&inner.name);
     }
     let of_forms = keywords::choice(read)
         .into_iter()

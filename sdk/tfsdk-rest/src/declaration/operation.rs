@@ -310,7 +310,8 @@ impl Operation {
     ///
     /// The response is merged into the object, or is the property that [`Operation::wraps`] names.
     /// With `wraps("/members/*")` it is a list, of which all pages are read.
-    pub const fn supplies(self, attributes: &'static [&'static str]) -> Self {
-        self.always(attributes)
+    pub const fn supplies(mut self, attributes: &'static [&'static str]) -> Self {
+        self.always = attributes;
+        self
     }
 }

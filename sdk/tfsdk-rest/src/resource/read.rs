@@ -136,7 +136,12 @@ impl RestResource {
             return Ok(Lookup::Absent);
         }
         let attributes = self.declaration.attributes;
-        if attributes.iter().all(|attribute| !attribute.returned) {
+        let supplied = || further_reads::of(self.declaration).flat_map(further_reads::supplied);
+        let is_elsewhere = |name| supplied().any(|one| *one == name);
+        if attributes
+            .iter()
+            .all(|one| !one.returned || is_elsewhere(one.name))
+        {
             // That it is there is all that can be known.
             return Ok(Lookup::Found(Decoded {
                 value: nothing(attributes),

@@ -10,13 +10,13 @@ objects:
     remove: {with: 'policy = "# b"', has: {/data/policy: "# b"}}
     drift: 'POST /sys/policies/acl/alpha {"policy":"# x"}'
   mount:
-    path: /sys/mounts/beta
-    import: beta
-    always: {with: "path = \"beta\"\ntype = \"transit\"", has: {/data/type: transit}}
+    path: /sys/mounts/team/beta
+    import: team/beta
+    always: {with: "path = \"team/beta\"\ntype = \"transit\"", has: {/data/type: transit}}
     create: {with: description = "a", has: {/data/description: a}}
     update: {with: description = "b", has: {/data/description: b}}
     remove: {with: "", has: {/data/description: ""}}
-    drift: POST /sys/mounts/beta/tune {"description":"x"}
+    drift: POST /sys/mounts/team/beta/tune {"description":"x"}
   auth:
     path: /sys/auth/gamma
     import: gamma
@@ -34,13 +34,13 @@ objects:
     remove: {with: secret_id_num_uses = 2, has: {/data/secret_id_num_uses: 2, /data/token_policies: []}}
     drift: POST /auth/approle/role/delta {"secret_id_num_uses":5}
   data:
-    path: /secret/data/epsilon
-    import: secret/epsilon
-    always: {with: "secret_mount_path = \"secret\"\npath = \"epsilon\""}
+    path: /secret/data/app/epsilon
+    import: secret/app/epsilon
+    always: {with: "secret_mount_path = \"secret\"\npath = \"app/epsilon\""}
     create: {with: 'data = jsonencode({ a = "1", b = "1" })', has: {/data/data: {a: "1", b: "1"}}}
     update: {with: 'data = jsonencode({ a = "2", b = "1" })', has: {/data/data: {a: "2", b: "1"}}}
     remove: {with: 'data = jsonencode({ a = "2" })', has: {/data/data: {a: "2"}}}
-    drift: POST /secret/data/epsilon {"data":{"a":"x"}}
+    drift: POST /secret/data/app/epsilon {"data":{"a":"x"}}
   identity_group:
     path: /identity/group/id/$id
     import: $id

@@ -31,8 +31,10 @@ const MEMBERSHIPS: [&str; 17] = [
 ];
 
 /// The same, of scalars only.
-const SCALARS: [&str; 29] = [
+const SCALARS: [&str; 34] = [
+    "accessors",
     "allowlist",
+    "assignments",
     "audiences",
     "blacklist",
     "blocklist",
@@ -48,9 +50,11 @@ const SCALARS: [&str; 29] = [
     "ips",
     "keywords",
     "methods",
+    "namespaces",
     "origins",
     "policies",
     "privileges",
+    "ranges",
     "regions",
     "slugs",
     "topics",
@@ -59,8 +63,22 @@ const SCALARS: [&str; 29] = [
     "uris",
     "usernames",
     "uuids",
+    "verbs",
     "whitelist",
     "words",
+];
+
+/// Words of lists that are only tested for membership, such as `allowed_headers`.
+const FILTERS: [&str; 9] = [
+    "allowed",
+    "blocked",
+    "denied",
+    "disallowed",
+    "excluded",
+    "exempt",
+    "ignored",
+    "supported",
+    "trusted",
 ];
 
 /// Words of sequences.
@@ -105,12 +123,17 @@ pub fn because(api: &Api, field: &Field, name: &str, shapes: &Shapes) -> Option<
         return None;
     };
     let element = api.schema(element);
-    let is_scalar = matches!(element.shape, Shape::String | Shape::Integer);
+    let is_scalar = matches!(
+        element.shape,
+        Shape::String | Shape::Integer | Shape::Scalar(_)
+    );
     let last = name.rsplit('_').next().unwrap_or_default();
     let because = if prose::is_unordered(&array.description) {
         return Some("its description says that the order does not matter");
     } else if MEMBERSHIPS.contains(&last) || is_scalar && SCALARS.contains(&last) {
         "servers often reorder collections of this name"
+    } else if is_scalar && name.split('_').any(|word| FILTERS.contains(&word)) {
+        "its name suggests that only membership matters"
     } else if is_scalar && field.wire.contains("/*/") {
         "it refers to other objects, which servers often reorder"
     } else if element.shape == Shape::String && element.values.len() > 1 {

@@ -3,7 +3,7 @@
 use super::crud::Crud;
 use super::further_reads::{self, Part};
 use crate::diagnostic::Sink;
-use crate::infer::{self, json_pointer, responses};
+use crate::infer::{self, json_pointer, responses, whole_set};
 use crate::lower::attribute::examples;
 use crate::lower::body::bare_list::BareList;
 use crate::lower::body::{envelope, unsupported};
@@ -37,6 +37,8 @@ pub struct Bodies<'a> {
     pub shapes: Shapes,
     /// The reads after the main one. `shapes.read` includes their properties.
     pub parts: Vec<Part<'a>>,
+    /// Set if the object is a list of other objects, and is written as their ids.
+    pub whole_set: Option<whole_set::Ids>,
     /// Variants of the bodies that are not objects.
     pub dropped: Vec<Reason>,
     /// Set if the read response is a list that stands for one attribute.
@@ -93,6 +95,7 @@ impl<'a> Bodies<'a> {
             object: infer::flat(api, &position),
             shapes: Shapes::default(),
             parts: Vec::new(),
+            whole_set: None,
             inside,
             create,
             update,
@@ -104,6 +107,9 @@ impl<'a> Bodies<'a> {
             bare_list: None,
         };
         bodies.shapes = bodies.schemas(subject, crud);
+        if proposal.follows(whole_set::RULE) {
+            bodies.read_as_sent(api, crud);
+        }
         if subject.context.mapping.follows(Rule::BareLists)
             && crud.reading.listed.is_none()
             && !read.path.ends_with('}')
@@ -139,6 +145,16 @@ impl<'a> Bodies<'a> {
     pub fn place_bare_list(&self, attributes: &mut AttributeMap) {
         if let Some(list) = &self.bare_list {
             list.place(attributes);
+        }
+    }
+
+    /// Takes the request of a whole set for its response, whose elements are other objects.
+    fn read_as_sent(&mut self, api: &Api, crud: &Crud<'_>) {
+        self.whole_set = whole_set::ids(api, crud.create, crud.reading.call);
+        if let (Some(_), Some(request)) = (&self.whole_set, &self.shapes.create) {
+            self.object = Rc::clone(request);
+            self.read_pointer.clear();
+            (self.shapes.read, self.shapes.created) = (Some(Rc::clone(request)), None);
         }
     }
 

@@ -7,6 +7,7 @@ pub mod list_resource;
 pub mod missing_create;
 mod root;
 mod secrets;
+mod whole_set;
 
 use self::binding::Binder;
 use self::root::Root;
@@ -63,6 +64,9 @@ fn from_crud<'a>(
     let identity = Identity::of(subject, &crud, &fields, &mut root.attributes, sink);
     let binder = Binder::new(subject, &crud, &bodies, &identity);
     let mut resource = binder.resource(root.attributes, root.reasons, sink)?;
+    if let Some(ids) = &bodies.whole_set {
+        whole_set::settle(subject, &crud, ids, &mut resource, sink);
+    }
     soft_delete::decide(subject, &bodies.shapes, &mut resource, sink);
     id_source::decide(subject, &crud, &fields, &identity, &mut resource, sink);
     if subject

@@ -1,0 +1,108 @@
+//! Settings and links that can be written, but that the author of a large provider would not offer as resources.
+
+use super::paths::Paths;
+use super::request_fields::Taken;
+use super::{Form, Proposal, create, is_single, names, path, wording};
+use crate::naming::fold;
+use crate::openapi::{Api, Method, Operation};
+use std::collections::BTreeSet;
+
+/// The rule of the doubt, and how it describes the create.
+pub fn doubt(
+    api: &Api,
+    paths: &Paths<'_>,
+    proposal: &Proposal,
+    create: usize,
+) -> Option<(&'static str, &'static str)> {
+    let (operation, own) = (&api.operations[create], path(api, proposal));
+    let key = paths.key(own);
+    let is_setting = proposal.form == Form::Singleton || proposal.follows(create::ASSOCIATION);
+    let is_permanent = proposal.delete.is_none()
+        && paths
+            .below(&key)
+            .is_none_or(|items| !items.contains_key(&Method::Delete))
+        && !proposal.follows(super::whole_set::RULE);
+    if is_setting && is_personal(operation, own) {
+        Some((
+            "create.personal",
+            "changes a preference of the authenticated user",
+        ))
+    } else if proposal.form == Form::Singleton && is_permanent && takes_one_scalar(api, operation) {
+        Some((
+            "create.switch",
+            "sets one value that cannot be deleted, which `then` and `read` can add to its parent",
+        ))
+    } else if is_permanent && operation.path == own && is_command(api, proposal, create) {
+        Some((
+            "create.command",
+            "takes instructions that the read does not return",
+        ))
+    } else if is_permanent
+        && proposal.form == Form::Item
+        && operation.path == own
+        && wording::only_updates(operation)
+    {
+        Some((
+            "create.only_updates",
+            "updates objects that it cannot create or delete",
+        ))
+    } else if proposal.form == Form::Singleton && is_one_of_the_items(paths, &key) {
+        Some(("create.alias", "addresses one object of another resource"))
+    } else {
+        None
+    }
+}
+
+/// `/user/blocks/{name}`, `/profile`, or a subscription to notifications.
+fn is_personal(create: &Operation, path: &str) -> bool {
+    let mut segments = path.split('/').take_while(|one| !one.contains('{'));
+    let own = segments.find(|one| ["user", "me", "profile"].contains(one));
+    let noun = names::noun_of(path);
+    own.is_some_and(|own| !path.contains(&format!("/{own}/{{")))
+        || create.summary.contains("authenticated user")
+        || noun.ends_with("subscription") && create.method == Method::Put
+}
+
+fn takes_one_scalar(api: &Api, create: &Operation) -> bool {
+    let request = create.body().and_then(|body| body.schema.as_ref());
+    request.is_some_and(|request| {
+        matches!(super::flat(api, request).properties(), [only] if is_single(&super::flat(api, &only.schema).shape))
+    })
+}
+
+/// Whether the read returns less than half of the request's properties, at the top or one level down.
+fn is_command(api: &Api, proposal: &Proposal, create: usize) -> bool {
+    let Some(response) = proposal
+        .read
+        .and_then(|read| api.operations[read].success())
+    else {
+        return false;
+    };
+    let response = super::flat(api, response);
+    let mut returned = BTreeSet::new();
+    for property in response.properties() {
+        let inner = super::flat(api, &property.schema);
+        returned.extend(
+            inner
+                .properties()
+                .iter()
+                .chain([property])
+                .map(|one| fold(&one.name)),
+        );
+    }
+    let taken = Taken::of(api, create);
+    let unread = taken
+        .fields()
+        .iter()
+        .filter(|name| !returned.contains(&fold(name)));
+    taken.fields().len() > 1 && unread.count() * 2 > taken.fields().len()
+}
+
+/// `/projects/default` beside `/projects/{id}`.
+fn is_one_of_the_items(paths: &Paths<'_>, key: &str) -> bool {
+    key.rsplit_once('/').is_some_and(|(collection, last)| {
+        ["default", "current", "self", "latest"].contains(&last)
+            && paths.at(collection, Method::Post).is_some()
+            && paths.below(collection).is_some()
+    })
+}

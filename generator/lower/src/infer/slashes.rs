@@ -1,0 +1,35 @@
+//! Path parameters that are paths themselves, such as the `app/db` of `/secrets/{path}`.
+
+use crate::naming::fold;
+use crate::openapi::{Api, Location, Parameter, Written};
+
+/// Keeps the slashes in their values, unless the document asks for one encoded segment.
+pub fn keep_slashes(api: &mut Api) {
+    let parameters = api
+        .operations
+        .iter_mut()
+        .flat_map(|one| &mut one.parameters);
+    for parameter in parameters.filter(|one| is_path(one)) {
+        parameter.written = Written::Slashes;
+    }
+}
+
+fn is_path(parameter: &Parameter) -> bool {
+    let is_encoded = || {
+        let description = parameter.description.to_ascii_lowercase();
+        ["encod", "escap", "%2f"]
+            .iter()
+            .any(|word| description.contains(word))
+    };
+    // `{id_or_path}` and `{project_path}` name one object, and servers expect them encoded.
+    let is_named = |name: &str| {
+        let kind = name.strip_suffix("path");
+        kind.is_some_and(|kind| {
+            matches!(kind, "" | "file" | "folder" | "object" | "secret") || kind.ends_with("mount")
+        })
+    };
+    parameter.location == Location::Path
+        && parameter.written == Written::Plain
+        && is_named(&fold(&parameter.name))
+        && !is_encoded()
+}

@@ -1,0 +1,81 @@
+//! A set of other objects that one `PUT` of their ids replaces, and that a `GET` at the same path lists.
+
+use super::operations::Group;
+use super::{Form, Proposal, reason};
+use crate::model::{Confidence, Doubt};
+use crate::naming;
+use crate::openapi::{Api, Method, Operation, Shape};
+
+pub const RULE: &str = "singleton.whole_set";
+
+/// Where the ids are.
+pub struct Ids {
+    /// The only property of the request.
+    pub sent: String,
+    /// JSON Pointer to the list in the response.
+    pub list: String,
+    /// The property of its elements.
+    pub key: String,
+}
+
+pub fn propose(api: &Api, group: &Group) -> Option<Proposal> {
+    let (read, write) = (*group.get(&Method::Get)?, *group.get(&Method::Put)?);
+    ids(api, &api.operations[write], &api.operations[read])?;
+    let call = api.operations[write].call();
+    Some(Proposal {
+        create: Some(write),
+        read: Some(read),
+        update: Some(write),
+        form: Form::Singleton,
+        reasons: vec![reason(
+            RULE,
+            format!("`{call}` takes the ids of all objects that the path lists"),
+        )],
+        doubts: vec![Doubt {
+            rule: "create.whole_set".to_owned(),
+            because: format!("`{call}` also removes the elements that others have added"),
+            confidence: Confidence::Medium,
+            alternatives: vec![super::line("create", &call)],
+        }],
+        ..Proposal::default()
+    })
+}
+
+pub fn ids(api: &Api, write: &Operation, read: &Operation) -> Option<Ids> {
+    let request = super::flat(api, write.body()?.schema.as_ref()?);
+    let [only] = request.properties() else {
+        return None;
+    };
+    let Shape::Array(Some(sent)) = &api.schema(&only.schema).shape else {
+        return None;
+    };
+    let sent = api.schema(sent);
+    let name = naming::singular(&naming::attribute(&only.name).ok()?);
+    let key = match (name.rsplit('_').next()?, &sent.shape) {
+        (key @ ("id" | "uuid" | "slug" | "name" | "key"), Shape::String) => key,
+        (_, Shape::Integer) => "id",
+        _ => return None,
+    };
+    let (list, element) = super::elements(api, read.success()?)?;
+    let element = super::flat(api, &element);
+    let returned = api.schema(&element.property(key)?.schema);
+    let is_number = |shape: &Shape| matches!(shape, Shape::Integer | Shape::Number);
+    let agree =
+        returned.shape == sent.shape || is_number(&returned.shape) && is_number(&sent.shape);
+    agree.then(|| Ids {
+        sent: only.name.clone(),
+        list,
+        key: key.to_owned(),
+    })
+}
+
+/// Gives an association that shares the path of a whole set the path of its items, so that `at` selects one of them.
+pub fn separate(api: &Api, proposals: &mut [Proposal]) {
+    let sets = proposals.iter().filter(|one| one.follows(RULE));
+    let taken: std::collections::BTreeSet<String> = sets.map(|one| super::key(&one.at)).collect();
+    for proposal in proposals.iter_mut().filter(|one| one.form == Form::Item) {
+        if taken.contains(&super::key(&proposal.at)) {
+            proposal.at = super::path(api, proposal).to_owned();
+        }
+    }
+}

@@ -1,0 +1,59 @@
+//! Reads the one attribute of a [whole set](infer::whole_set) from all pages of its list.
+
+use crate::diagnostic::Sink;
+use crate::infer::{self, json_pointer, whole_set::Ids};
+use crate::lower::context::Subject;
+use crate::lower::operation::crud::Crud;
+use crate::lower::operation::pagination;
+use crate::model::{Kind, Literal, OnDestroy, PlanRule, Presence, Resource, Then, When};
+
+/// The main read only shows that the set exists, and a further read at the same path returns its elements.
+pub fn settle(
+    subject: Subject<'_>,
+    crud: &Crud<'_>,
+    ids: &Ids,
+    resource: &mut Resource,
+    sink: &mut Sink,
+) {
+    let mut attributes = resource.attributes.iter_mut();
+    let found = attributes.find(|(_, one)| one.request_property() == ids.sent);
+    let Some(((name, attribute), read)) = found.zip(resource.operations.read.as_ref()) else {
+        return;
+    };
+    attribute.sent_at = json_pointer::of(&[&ids.sent]);
+    attribute.wire = format!("{}/*{}", ids.list, json_pointer::of(&[&ids.key]));
+    (attribute.presence, attribute.plan) = (Presence::Required, PlanRule::AsConfigured);
+    (attribute.reset, attribute.default) = (None, None);
+    if let Kind::List(element) = &attribute.kind {
+        attribute.kind = Kind::Set(element.clone());
+    }
+    let because = format!("it has the `{}` of each listed object", ids.key);
+    let reasons = &mut attribute.reasons;
+    reasons.retain(|one| !one.rule.starts_with("presence.") && !one.rule.starts_with("removal."));
+    reasons.push(infer::reason("field.whole_set", because));
+
+    let mut call = read.clone();
+    call.unwraps.clone_from(&ids.list);
+    call.wraps = format!("{}/*", ids.list);
+    call.always = vec![name.clone()];
+    let (api, own) = (subject.context.api, subject.step(|own| &own.list));
+    pagination::decide(
+        api,
+        Default::default(),
+        crud.reading.call,
+        own,
+        &mut call,
+        sink,
+    );
+    let when = When::Either;
+    resource.operations.then.push(Then { when, call });
+
+    if subject.own.is_none_or(|own| own.on_destroy.is_none()) && crud.delete.is_none() {
+        let name = crate::lower::overrides::renaming::renamed(subject.own, name);
+        let empty = (name.to_owned(), Literal::Json("[]".to_owned()));
+        resource.on_destroy = OnDestroy::Reset([empty].into());
+        resource.reasons.retain(|one| one.rule != "destroy.forget");
+        let reason = infer::reason("destroy.empty", "destroying it empties the set");
+        resource.reasons.push(reason);
+    }
+}
