@@ -8,6 +8,7 @@ mod init;
 mod mismatches;
 mod preview;
 mod speakeasy;
+mod speakeasy_shapes;
 mod test;
 mod watch;
 

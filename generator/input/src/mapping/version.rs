@@ -45,6 +45,8 @@ pub enum Rule {
     UnorderedByName,
     /// `int-or-string`, quantities and host names have their own type or equality.
     ConventionalFormats,
+    /// With `x-speakeasy`, unions, constants, unread entities and delete bodies have that tool's attributes.
+    SpeakeasyShapes,
     /// A list that is the whole response of a read is an attribute.
     BareLists,
     /// A rule's `type: set` reaches every list, and skipped keys are reported.
@@ -67,6 +69,7 @@ impl Rule {
             | Self::FieldConventions
             | Self::UnorderedByName
             | Self::ConventionalFormats
+            | Self::SpeakeasyShapes
             | Self::BareLists
             | Self::CompleteRules
             | Self::SecretsInContext => Version::Two,

@@ -88,6 +88,11 @@ impl Api {
         file.at(&position.pointer)?.get(name).cloned()
     }
 
+    /// Whether the extensions of `family`, such as `x-speakeasy`, are understood.
+    pub fn reads_family(&self, family: &str) -> bool {
+        self.families.contains(family)
+    }
+
     /// Whether any vendor's extensions are understood.
     pub fn reads_extensions(&self) -> bool {
         !self.families.is_empty()

@@ -2,8 +2,11 @@
 //! what is inferred.
 
 use super::presence;
+use super::scope::Scope;
 use crate::diagnostic::{Code, Diagnostic, Sink, nearest};
 use crate::lower::field::{Field, Fields};
+use crate::mapping::Mapping;
+use crate::mapping::version::Rule;
 use crate::model::{
     Attribute, AttributeMap, Equality, Kind, PlanRule, Presence, Reason, Returned, Validator,
 };
@@ -31,6 +34,24 @@ const SECRET: [&str; 4] = [
 /// The reason that an extension is.
 pub fn reason(name: &str) -> Reason {
     infer::reason(RULE, format!("`{name}` specifies it"))
+}
+
+/// Whether unions and constants get the attributes that Speakeasy generates for them.
+pub fn has_speakeasy_shapes(api: &Api, scope: &Scope) -> bool {
+    scope.follows(Rule::SpeakeasyShapes) && api.reads_family("x-speakeasy")
+}
+
+/// The reason of an attribute that exists only for that.
+pub fn speakeasy_reason() -> Reason {
+    infer::reason(RULE, "Speakeasy's providers have it")
+}
+
+/// Whether `operation` belongs to an entity whose resource keeps Speakeasy's shape.
+pub fn is_speakeasy_entity(api: &Api, mapping: &Mapping, operation: &Operation) -> bool {
+    mapping.follows(Rule::SpeakeasyShapes)
+        && api
+            .stated(&operation.position, "x-speakeasy-entity-operation")
+            .is_some()
 }
 
 fn text<'a>(said: &'a [Rc<Schema>], name: &str) -> Option<&'a str> {

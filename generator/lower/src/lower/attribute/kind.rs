@@ -1,11 +1,11 @@
 //! The type of an attribute from the schemas that describe it.
 
 use super::equality::{self, Order};
-use super::examples;
 use super::scope::{Contradicted, Scope};
+use super::{examples, extensions};
 use crate::infer::keywords;
 use crate::lower::field::per_body::Shapes;
-use crate::lower::union::layout;
+use crate::lower::union::{layout, speakeasy};
 use crate::mapping::version::Rule;
 use crate::model::{Kind, Scalar};
 use crate::openapi::{Additional, Api, Contradiction, Scalars, Schema, Shape};
@@ -43,7 +43,9 @@ pub fn lower(
     if let Some(why) = cut_off(shapes, schema, scope, name) {
         return (Kind::Json, Some(why));
     }
-    if let Some(objects) = union_as_objects(api, shapes, scope, name) {
+    let scalars =
+        speakeasy::of_scalars(shapes).filter(|_| extensions::has_speakeasy_shapes(api, scope));
+    if let Some(objects) = union_as_objects(api, scalars.as_ref().unwrap_or(shapes), scope, name) {
         return (object(api, &objects, scope, name, schema).0, None);
     }
     match &schema.shape {

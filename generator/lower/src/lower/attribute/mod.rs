@@ -30,3 +30,4 @@ pub mod tree;
 pub mod undescribed;
 pub mod unordered;
 mod variants;
+mod visible_constants;

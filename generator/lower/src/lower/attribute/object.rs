@@ -4,12 +4,13 @@ use super::collision::{Claim, Collision};
 use super::scope::Scope;
 use super::{
     additional_properties, extensions, from_field, relocated, required_in_tests, undescribed,
-    variants,
+    variants, visible_constants,
 };
 use crate::lower::field::per_body::Shapes;
 use crate::lower::field::{Field, Fields, compatibility, conventions};
 use crate::lower::schema::relations;
-use crate::lower::union::layout;
+use crate::lower::union::layout::{self, Layout};
+use crate::lower::union::speakeasy;
 use crate::model::AttributeMap;
 use crate::naming;
 use crate::openapi::Api;
@@ -17,7 +18,12 @@ use std::collections::BTreeMap;
 
 /// The attributes of an object by name. What cannot be named is noted in `scope.dropped`.
 pub fn lower(api: &Api, shapes: &Shapes, scope: &Scope) -> AttributeMap {
-    let parts = layout::split(api, &compatibility::of_object(api, shapes), scope.layout());
+    let bodies = compatibility::of_object(api, shapes);
+    let is_speakeasy = extensions::has_speakeasy_shapes(api, scope);
+    let parts = (is_speakeasy && scope.layout() == Layout::Nested)
+        .then(|| speakeasy::split(api, &bodies, scope.address.is_empty()))
+        .flatten()
+        .unwrap_or_else(|| layout::split(api, &bodies, scope.layout()));
     let unsplit = shapes.create.as_deref();
     let shapes = parts.shapes;
     if let Some(create) = &shapes.create {
@@ -49,6 +55,9 @@ pub fn lower(api: &Api, shapes: &Shapes, scope: &Scope) -> AttributeMap {
     }
     if let Some(tag) = parts.tag {
         variants::add_tag(&tag, &mut attributes);
+    }
+    if is_speakeasy {
+        visible_constants::add(&bodies, &mut attributes);
     }
     if let Some(create) = unsplit.filter(|_| !scope.address.is_empty()) {
         required_in_tests::note_first_form(api, create, &mut attributes);

@@ -2,11 +2,13 @@
 
 mod association;
 mod binding;
+mod delete_arguments;
 mod element;
 pub mod list_resource;
 pub mod missing_create;
 mod root;
 mod secrets;
+mod unread;
 mod whole_set;
 
 use self::binding::Binder;
@@ -26,7 +28,7 @@ use crate::lower::overrides::rules::Settings;
 use crate::lower::schema::description;
 use crate::mapping::version::Rule;
 use crate::model::{AttributeMap, OnConflict, OnDestroy, Operations, Reason, Resource, Waiting};
-use crate::openapi::{Api, Operation};
+use crate::openapi::Api;
 use std::collections::BTreeMap;
 
 /// The resource, or why the proposal cannot be one. `variant` selects one variant of a union.
@@ -44,7 +46,10 @@ pub fn lower(
         None if roles::is_association(context.api, proposal) => {
             association::lower(subject, create, sink)?
         }
-        None => from_crud(subject, create, variant, sink)?,
+        None if unread::applies(subject, create, variant) => {
+            unread::lower(subject, create, variant, sink)?
+        }
+        None => from_crud(subject, &Crud::of(subject, create)?, variant, sink)?,
     };
     lint::review(subject, &mut resource);
     Ok(resource)
@@ -53,22 +58,23 @@ pub fn lower(
 /// Identity follows the attributes of the bodies, because it chooses among them by name, type and presence.
 fn from_crud<'a>(
     subject: Subject<'a>,
-    create: &'a Operation,
+    crud: &Crud<'a>,
     variant: Option<&str>,
     sink: &mut Sink,
 ) -> Result<Resource, String> {
-    let crud = Crud::of(subject, create)?;
-    let bodies = Bodies::of(subject, &crud, sink)?;
+    let create = crud.create;
+    let bodies = Bodies::of(subject, crud, sink)?;
     let fields = Fields::of(&bodies.shapes).with_parameters(crud.reading.named);
-    let mut root = Root::of(subject, &crud, &bodies, variant, sink)?;
-    let identity = Identity::of(subject, &crud, &fields, &mut root.attributes, sink);
-    let binder = Binder::new(subject, &crud, &bodies, &identity);
+    let mut root = Root::of(subject, crud, &bodies, variant, sink)?;
+    let identity = Identity::of(subject, crud, &fields, &mut root.attributes, sink);
+    let binder = Binder::new(subject, crud, &bodies, &identity);
     let mut resource = binder.resource(root.attributes, root.reasons, sink)?;
     if let Some(ids) = &bodies.whole_set {
-        whole_set::settle(subject, &crud, ids, &mut resource, sink);
+        whole_set::settle(subject, crud, ids, &mut resource, sink);
     }
+    delete_arguments::add(subject, crud.delete, &mut resource);
     soft_delete::decide(subject, &bodies.shapes, &mut resource, sink);
-    id_source::decide(subject, &crud, &fields, &identity, &mut resource, sink);
+    id_source::decide(subject, crud, &fields, &identity, &mut resource, sink);
     if subject
         .context
         .mapping
@@ -84,8 +90,8 @@ fn from_crud<'a>(
     };
     apply_overrides(subject, &root.settings, &mut resource, sink);
     secrets::mark_copies(subject, &mut resource);
-    lifecycle::decide(subject, &crud, &bodies, &fields, &mut resource, sink);
-    resource.description = describe(subject.context.api, &crud, &bodies);
+    lifecycle::decide(subject, crud, &bodies, &fields, &mut resource, sink);
+    resource.description = describe(subject.context.api, crud, &bodies);
     resource.deprecated = description::deprecation(create.deprecated);
     Ok(resource)
 }

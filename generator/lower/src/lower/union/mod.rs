@@ -5,4 +5,5 @@
 mod by_presence;
 mod flattened;
 pub mod layout;
+pub mod speakeasy;
 pub mod variant;

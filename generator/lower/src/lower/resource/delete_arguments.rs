@@ -1,0 +1,54 @@
+//! Arguments of a Speakeasy entity that only the body of its delete request has.
+
+use crate::infer;
+use crate::lower::attribute::scope::Updatable;
+use crate::lower::attribute::{extensions, object};
+use crate::lower::context::Subject;
+use crate::lower::field::per_body::Shapes;
+use crate::model::{Attribute, Body, Presence, Resource, Returned, Sent};
+use crate::openapi::Operation;
+
+/// Adds them, and has the delete send its whole body from the state.
+pub fn add(subject: Subject<'_>, delete: Option<&Operation>, resource: &mut Resource) {
+    let (api, mapping) = (subject.context.api, subject.context.mapping);
+    let body = delete
+        .filter(|delete| extensions::is_speakeasy_entity(api, mapping, delete))
+        .and_then(|delete| delete.body()?.schema.as_ref());
+    let (Some(body), Some(call)) = (body, &mut resource.operations.delete) else {
+        return;
+    };
+    if call.body != Body::ByMethod {
+        return;
+    }
+    let schema = infer::flat(api, body);
+    // As part of an update too, no change of an argument replaces the object.
+    let shapes = Shapes {
+        create: Some(schema.clone()),
+        update: Some(schema),
+        ..Shapes::default()
+    };
+    let arguments = object::lower(api, &shapes, &subject.scope(body, Updatable::Yes));
+    let mut sent = Vec::new();
+    for (name, argument) in &arguments {
+        let is_same = |one: &Attribute| one.request_property() == argument.request_property();
+        if let Some((known, _)) = resource.attributes.iter().find(|(_, one)| is_same(one)) {
+            sent.push(known.clone());
+        } else if argument.presence != Presence::Constant
+            && !argument.inline
+            && !resource.attributes.contains_key(name)
+        {
+            let reason = infer::reason("presence.delete_only", "only the delete request has it");
+            let argument = Attribute {
+                sent: Sent::Never,
+                returned: Returned::Never,
+                reasons: vec![reason].into(),
+                ..argument.clone()
+            };
+            resource.attributes.insert(name.clone(), argument);
+            sent.push(name.clone());
+        }
+    }
+    if !sent.is_empty() {
+        call.body = Body::Only(sent);
+    }
+}

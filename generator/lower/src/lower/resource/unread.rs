@@ -1,0 +1,77 @@
+//! Speakeasy entities that no operation reads. Their state has what the create and the update return.
+
+use super::{association, from_crud};
+use crate::diagnostic::{Code, Diagnostic, Sink};
+use crate::infer;
+use crate::lower::attribute::extensions;
+use crate::lower::context::Subject;
+use crate::lower::operation::crud::{Crud, Reading};
+use crate::model::Resource;
+use crate::openapi::{Operation, Shape};
+use crate::source::Position;
+
+/// Whether `create` is that of an entity which cannot be read, not even in a list.
+pub fn applies<'a>(subject: Subject<'a>, create: &'a Operation, variant: Option<&str>) -> bool {
+    let is_read_in_list = || {
+        let mut sink = Sink::default();
+        Crud::of(subject, create)
+            .and_then(|crud| from_crud(subject, &crud, variant, &mut sink))
+            .is_ok_and(|_| !sink.has_errors())
+    };
+    extensions::is_speakeasy_entity(subject.context.api, subject.context.mapping, create)
+        && subject.proposal.read.is_none()
+        && subject.own.is_none_or(|own| own.read.is_none())
+        && !is_read_in_list()
+}
+
+pub fn lower<'a>(
+    subject: Subject<'a>,
+    create: &'a Operation,
+    variant: Option<&str>,
+    sink: &mut Sink,
+) -> Result<Resource, String> {
+    let (context, proposal) = (subject.context, subject.proposal);
+    let is_object =
+        |body: &&Position| matches!(infer::flat(context.api, body).shape, Shape::Object(_));
+    let request = create.body().and_then(|body| body.schema.as_ref());
+    let Some(response) = create.success().filter(is_object).or(request) else {
+        return association::lower(subject, create, sink);
+    };
+    let [update, delete] = [proposal.update, proposal.delete].map(|one| context.operation(one));
+    // The create stands in for the read while the attributes are lowered.
+    let crud = Crud {
+        create,
+        reading: Reading {
+            call: create,
+            named: delete.or(update).unwrap_or(create),
+            listed: None,
+        },
+        update,
+        delete,
+        response,
+        raw_response: None,
+    };
+    let mut resource = from_crud(subject, &crud, variant, sink)?;
+    resource.operations.read = None;
+    resource.waiting.waits.clear();
+    resource.soft_delete = None;
+    let reason = infer::reason("read.nothing", "no operation reads or lists it");
+    resource.reasons.push(reason);
+    report(subject, create, sink);
+    Ok(resource)
+}
+
+fn report(subject: Subject<'_>, create: &Operation, sink: &mut Sink) {
+    let name = &subject.proposal.name;
+    let message =
+        format!("no operation reads `{name}`, so changes outside Terraform are not detected");
+    let position = subject.own.map_or(&create.position, |own| &own.position);
+    sink.push(
+        Diagnostic::warning(Code::NoRead, message)
+            .at(position, "the object created here cannot be read")
+            .help(format!(
+                "if a list returns it, name that operation: `resources: {name}: {{read: {{list: \
+                 GET /…, where: {{PROPERTY: ATTRIBUTE}}}}}}`"
+            )),
+    );
+}
