@@ -71,6 +71,20 @@ fn a_whole_set_and_its_association_can_both_be_listed() {
 }
 
 #[test]
+fn a_list_of_ids_that_sorts_or_adds_is_no_whole_set() {
+    for other in [
+        "put /beds/{bed}/tools tool_ids[] - Reorder the tools",
+        "put /beds/{bed}/tools tool_ids[] - Add tools",
+        "put /beds/{bed}/tools tool_ids[] -\npost /beds/{bed}/tools name id,name",
+    ] {
+        let provider = inferred(&large(&format!(
+            "get /beds/{{bed}}/tools - *id,name\n{other}"
+        )));
+        assert!(!provider.resources.contains_key("x_bed_tools"), "{other}");
+    }
+}
+
+#[test]
 fn an_import_below_the_collection_creates_its_items() {
     let provider = inferred(
         "post /seeds/import name,source id,job\nget /seeds/{id} - id,name,source\ndelete /seeds/{id} - -",

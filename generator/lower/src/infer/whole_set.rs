@@ -1,12 +1,17 @@
 //! A set of other objects that one `PUT` of their ids replaces, and that a `GET` at the same path lists.
 
 use super::operations::Group;
-use super::{Form, Proposal, reason};
+use super::{Form, Proposal, bulk, reason, takes_object, wording};
 use crate::model::{Confidence, Doubt};
 use crate::naming;
 use crate::openapi::{Api, Method, Operation, Shape};
 
 pub const RULE: &str = "singleton.whole_set";
+
+/// Verbs of a request that takes ids and does not replace the set.
+const OTHER_VERBS: [&str; 10] = [
+    "add", "archive", "batch", "bulk", "delete", "move", "order", "remove", "reorder", "sort",
+];
 
 /// Where the ids are.
 pub struct Ids {
@@ -21,6 +26,15 @@ pub struct Ids {
 pub fn propose(api: &Api, group: &Group) -> Option<Proposal> {
     let (read, write) = (*group.get(&Method::Get)?, *group.get(&Method::Put)?);
     ids(api, &api.operations[write], &api.operations[read])?;
+    // Where a POST creates the listed objects, a list of their ids sorts them or acts on them.
+    let creates = |post: &usize| {
+        takes_object(api, *post) && !bulk::takes_only_a_list(api, &api.operations[*post])
+    };
+    if group.get(&Method::Post).is_some_and(creates)
+        || wording::mentions(&wording::title(&api.operations[write]), &OTHER_VERBS)
+    {
+        return None;
+    }
     let call = api.operations[write].call();
     Some(Proposal {
         create: Some(write),

@@ -7,7 +7,7 @@ use tfsdk::Value;
 
 /// The addresses of the maps that an object shares with the system.
 pub(super) fn maps(attributes: &'static [Attribute]) -> impl Iterator<Item = &'static str> {
-    // Only the rules of mapping version 2 make the version computed.
+    // Under mapping version 1, the version is an argument and plans show every key.
     let applies =
         declared(attributes, "metadata.resource_version").is_some_and(|one| !one.is_argument());
     let is_shared = move |name: &&str| {
