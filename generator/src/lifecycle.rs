@@ -23,6 +23,13 @@ pub fn run(
 ) -> BTreeMap<String, Outcome> {
     let mut resources = std::mem::take(&mut model.resources);
     resources.retain(|name, _| cases.resources.contains_key(name));
+    // The provider's hook does not run here, so nothing declares its arguments.
+    let mut cases = cases.clone();
+    let arguments = &model.extensions.arguments;
+    cases
+        .provider
+        .retain(|name, _| !arguments.contains_key(name));
+    let cases = &cases;
     let base = only_settings(model);
     let queue = Mutex::new(resources.into_iter());
     let next = || queue.lock().unwrap_or_else(PoisonError::into_inner).next();

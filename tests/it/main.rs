@@ -1,6 +1,7 @@
 //! One binary for all tests that span crates.
 
 mod acceptance;
+mod authentication;
 mod awkward;
 mod commands;
 mod compatibility;

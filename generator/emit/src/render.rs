@@ -3,12 +3,14 @@
 mod coverage;
 mod handwritten;
 mod lifecycle;
+mod page_size;
 mod publishing;
 mod types;
 mod unrecorded;
 mod workers;
 
 pub use coverage::coverage_page;
+pub use page_size::PageSizes;
 pub use unrecorded::paths_of_model;
 
 use crate::files::{Destination, Handwritten, Problem};
@@ -44,6 +46,7 @@ const TEMPLATES: &[(&str, &str)] = &[
     template!("src/custom/resource.rs"),
     template!("src/custom/data_source.rs"),
     template!("src/custom/function.rs"),
+    template!("src/hooks/before_request.rs"),
     template!("src/hooks/mod.rs"),
     template!("src/hooks/stub.rs"),
     template!("src/keys/mod.rs"),
@@ -86,7 +89,7 @@ pub fn render(
         printer.print_examples(&whole)?;
         printer.print_provider(&whole)?;
         printer.print_publishing(model)?;
-        printer.print_stubs(&whole)?;
+        printer.print_stubs(model, &whole)?;
         printer.put("model.yaml".to_owned(), workers::join(recorded)?)?;
         printer.print_types(model, &whole)?;
         printer.print_invocations(&whole)?;
@@ -186,7 +189,7 @@ impl<To: Destination> Printer<'_, To> {
         self.print_once("src/ephemeral_resources/mod.rs", &provider.ephemeral_lists)?;
         self.print_once("src/custom/mod.rs", &provider.custom_lists)?;
         self.print_once("src/hooks/mod.rs", &provider.hook_lists)?;
-        self.print_once("src/keys/mod.rs", &provider.hook_lists)
+        self.print_once("src/keys/mod.rs", &provider.key_lists)
     }
 
     /// Prints the template of the same name, if there is a view.
@@ -200,7 +203,13 @@ impl<To: Destination> Printer<'_, To> {
     }
 
     /// Hooks and custom types, which belong to the user once they are written.
-    fn print_stubs(&mut self, whole: &Crate<'_>) -> Result<(), Problem> {
+    fn print_stubs(&mut self, model: &Provider, whole: &Crate<'_>) -> Result<(), Problem> {
+        if model.extensions.before_request {
+            let path = "src/hooks/before_request.rs";
+            self.inclusion.module(path);
+            self.destination
+                .put_once(path.to_owned(), text(path, &())?)?;
+        }
         for stub in whole.custom() {
             let text = text(&stub.template, &stub)?;
             self.inclusion.module(&stub.path);

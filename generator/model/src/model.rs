@@ -16,6 +16,7 @@ mod custom;
 mod data_source;
 mod destroy;
 mod element;
+mod extensions;
 mod format;
 mod identity;
 mod layout;
@@ -54,6 +55,7 @@ pub use custom::Custom;
 pub use data_source::{DataSource, Lookup};
 pub use destroy::{Gone, OnDestroy, SoftDelete};
 pub use element::Element;
+pub use extensions::{BEFORE_REQUEST, Discovery, Extensions, HookArgument, SchemeExtension};
 pub use format::{FORMAT_KEY, FORMAT_VERSION};
 pub use identity::{OnConflict, Told};
 pub use layout::{NESTED_HOOKS, Nesting, Predecessor};
@@ -111,6 +113,8 @@ pub struct Provider {
     pub signing: Vec<Vec<String>>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub connection: Option<Connection>,
+    #[serde(default, skip_serializing_if = "Extensions::is_empty")]
+    pub extensions: Extensions,
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub headers: BTreeMap<String, String>,
     /// By type name.

@@ -5,11 +5,13 @@ use super::input::{self, Understood};
 use super::progress::Progress;
 use super::regenerate::{self, Changelog};
 use super::{DIFFERS, DONE, WRONG, report, sdk, watch};
+use crate::diagnostic::Sink;
 use crate::evolve::{Change, Lock, changelog};
 use crate::files::{self, Comparison, Destination, FileSet, Problem, Writing};
 use crate::model::Provider;
 use crate::openapi::test_document;
-use crate::render::{paths_of_model, render};
+use crate::render::{PageSizes, paths_of_model, render};
+use crate::source::Sources;
 use crate::view;
 use crate::view::Sdk;
 use std::path::{Path, PathBuf};
@@ -221,7 +223,14 @@ fn render_all(
     if let Some(text) = document {
         destination.put(tfsdk_acceptance::DOCUMENT.to_owned(), text)?;
     }
-    let warnings = render(model, sdk, &files::Handwritten::read(folder)?, destination)?;
+    let (handwritten, mut sink) = (files::Handwritten::read(folder)?, Sink::default());
+    let warnings = render(
+        model,
+        sdk,
+        &handwritten,
+        &mut PageSizes::new(destination, &mut sink),
+    )?;
+    report::diagnostics(&sink, &Sources::default(), &arguments.input);
     if *sdk == Sdk::vendored() {
         crate::vendor::write(model, destination)?;
     }
@@ -232,6 +241,12 @@ fn render_all(
         return Err(Problem {
             sentence: "with `--strict`, warnings about hand-written files are errors".to_owned(),
             help: "correct those files; nothing was written".to_owned(),
+        });
+    }
+    if arguments.input.strict && !sink.diagnostics().is_empty() {
+        return Err(Problem {
+            sentence: "with `--strict`, a page that is too large is an error".to_owned(),
+            help: "shorten it; nothing was written".to_owned(),
         });
     }
     Ok(())

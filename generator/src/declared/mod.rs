@@ -47,6 +47,9 @@ pub fn hand_written(model: &model::Provider) -> Vec<String> {
     let mut all: Vec<_> = hooked
         .map(|(name, _)| format!("the hooks of `{name}`"))
         .collect();
+    if model.extensions.before_request {
+        all.push("the provider's `before_request` hook".to_owned());
+    }
     for (kind, names) in [
         ("resource", &model.custom.resources),
         ("data source", &model.custom.data_sources),

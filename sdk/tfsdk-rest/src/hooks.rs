@@ -12,6 +12,7 @@ mod planning;
 #[cfg(test)]
 mod tests;
 
+pub use crate::authentication::Attempt;
 pub(crate) use apply::{Owner, answer, deleted, planned, request};
 pub use attribute::AttributePlan;
 pub(crate) use attribute::{plan_attributes, validate_attributes};
@@ -34,6 +35,10 @@ pub type Plan = fn(&mut Planning<'_>) -> Outcome;
 ///
 /// The hook changes only the request, not Terraform's plan.
 pub type BeforeCall = fn(&mut Outgoing, Known<'_>) -> Outcome;
+
+/// Inspects and modifies each attempt of each request of the provider, for example to sign it. On error, the
+/// attempt is not sent or retried.
+pub type BeforeRequest = fn(&mut Attempt<'_>) -> Outcome;
 
 /// Modifies an object in a response before it is decoded into attributes. [`Known`] holds the
 /// values from before the response; for a data source, only its arguments.

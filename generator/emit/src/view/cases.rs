@@ -93,7 +93,12 @@ fn block(provider: &Provider) -> Values {
     let needs_grant = all
         .iter()
         .all(|way| matches!(way, Authentication::Granted(_)));
-    for way in all {
+    for name in provider.extensions.arguments.keys() {
+        block.insert(name.clone(), "dummy-credential".into());
+    }
+    // The mock is no issuer, and a placeholder is no private key.
+    let extended = &provider.extensions.schemes;
+    for way in all.iter().filter(|way| !extended.contains_key(way.name())) {
         let address = match way {
             Authentication::Granted(grant)
                 if !needs_grant || matches!(grant.flow, Flow::Command | Flow::File) =>

@@ -424,6 +424,7 @@ pub fn provider(text: &str) -> Provider {
         ],
         signing: vec![vec!["token".to_owned(), text.to_owned()]],
         connection: Some(connection(text)),
+        extensions: signing::extensions(text),
         headers: [(text.to_owned(), text.to_owned())].into(),
         resources: [
             ("sink_pet".to_owned(), resource.clone()),

@@ -51,8 +51,10 @@ pub struct ProviderView {
     pub ephemeral_lists: Vec<ListView>,
     /// Of length 0 when no object is shared.
     pub object_lists: Vec<ObjectsView>,
-    /// Of length 0 when no resource has hooks.
+    /// Of length 0 when there are no hooks.
     pub hook_lists: Vec<ObjectsView>,
+    /// Of length 0 when no resource has hooks.
+    pub key_lists: Vec<ObjectsView>,
     /// Of length 0 when nothing is written by hand.
     pub custom_lists: Vec<CustomView>,
     pub index: IndexView,

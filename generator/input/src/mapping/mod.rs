@@ -25,6 +25,7 @@ pub use operation::wait::WaitingMapping;
 pub use provider::auth::{AuthMapping, FLOWS, Variables};
 pub use provider::custom::CustomMapping;
 pub use provider::defaults::{Collection, Collections, Defaults, ServerDefaults};
+pub use provider::hooks::{ArgumentMapping, HooksMapping};
 pub use provider::lint::Lint;
 pub use provider::specs::{Spec, add_specs, first_spec, overlays};
 pub use read::NOTHING;
@@ -160,6 +161,7 @@ pub struct ProviderMapping {
     /// Ways to sign in.
     pub auth: BTreeMap<String, AuthMapping>,
     pub connection: ConnectionMapping,
+    pub hooks: HooksMapping,
 }
 
 /// What a provider block may say of connections, and what is so for all.

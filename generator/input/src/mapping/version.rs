@@ -51,6 +51,8 @@ pub enum Rule {
     BareLists,
     /// A rule's `type: set` reaches every list, and skipped keys are reported.
     CompleteRules,
+    /// Digest and OpenID Connect schemes get their own attributes, and a SigV4 scheme is no API key.
+    SchemeMechanisms,
 }
 
 impl Rule {
@@ -72,6 +74,7 @@ impl Rule {
             | Self::SpeakeasyShapes
             | Self::BareLists
             | Self::CompleteRules
+            | Self::SchemeMechanisms
             | Self::SecretsInContext => Version::Two,
         }
     }

@@ -21,7 +21,7 @@ use api::{How, Joined};
 pub use bundle::bundle;
 pub use bundle::test_document::test_document;
 pub use document::dialect::Dialect;
-pub use document::security::{Flow, SecurityScheme, Way};
+pub use document::security::{Flow, Mechanism, SecurityScheme, Way};
 pub use document::server::{Server, ServerVariable};
 pub use extension::{Families, LIST_KEY, is_known_extension};
 pub use operation::media_type::{WHOLE, commands};

@@ -95,6 +95,8 @@ fn provider(model: &Provider, faults: &mut Faults) {
         }
     }
     signing(model, &model.signing, &top("signing"), faults);
+    let extended = Vec::from_iter(model.extensions.schemes.keys().cloned());
+    signing(model, &[extended], &top("extensions"), faults);
     let custom = &model.custom;
     for (key, names, mut taken) in [
         (

@@ -1,4 +1,4 @@
-//! Stable codes of messages: G1xx document, G2xx mapping, G3xx lowering, G4xx model.
+//! Stable codes of messages: G1xx document, G2xx mapping, G3xx lowering, G4xx model, G5xx output.
 
 macro_rules! codes {
     ($($(#[$doc:meta])* $name:ident = $text:literal,)*) => {
@@ -82,4 +82,6 @@ codes! {
     UpgradeUnderivable = "G403",
     /// A step of `upgrades` that does not fit the schema before or after it.
     UpgradeMisfit = "G404",
+    /// A page that the Terraform Registry would truncate.
+    PageTooLarge = "G500",
 }

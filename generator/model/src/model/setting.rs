@@ -58,6 +58,9 @@ impl Provider {
         for (name, environment) in credentials.collect::<std::collections::BTreeSet<_>>() {
             add("authentication", name, environment, "", &[]);
         }
+        for (name, environment) in self.extensions.sources() {
+            add("extensions", name, environment, "", &[]);
+        }
         all
     }
 }

@@ -39,7 +39,7 @@ impl RestResource {
         let binding = self.declaration.binding;
         let operation = binding.read.as_ref().or(binding.delete.as_ref())?;
         let url = self.client().ok()?.base_url(operation)?;
-        let digest = digest(&SHA256, url.as_str().as_bytes());
+        let digest = digest(&SHA256, url.as_bytes());
         Some(format!(
             "\"{}\"",
             URL_SAFE_NO_PAD.encode(&digest.as_ref()[..9])

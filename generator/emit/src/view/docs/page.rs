@@ -275,11 +275,7 @@ pub fn index(provider: &model::Provider) -> IndexView {
         add(name, &text, &server.environment);
     }
     let mut seen = BTreeSet::new();
-    for argument in provider
-        .authentication
-        .iter()
-        .flat_map(provider_block::authentication)
-    {
+    for argument in provider_block::credentials(provider) {
         let (name, environment) = argument.source;
         if seen.insert(name) {
             arguments.push(item(name, argument.options, &argument.text, environment));

@@ -16,7 +16,7 @@ const REVIEW: &str = "An unchanged configuration may have another effect: try it
 
 pub(super) fn provider(old: &Provider, new: &Provider, log: &mut Log) {
     let found = differences!(old, new, log, Provider {
-        headers authentication signing connection
+        headers authentication signing connection extensions
     } except {
         name registry version title description endpoint variables parameters servers resources
         data_sources actions ephemeral pages docs tests custom objects candidates skipped mapping_version
