@@ -13,7 +13,17 @@ defaults:
     shell: bash
 
 jobs:
+  # The tests, and `gen provider --check`.
+  check:
+    uses: ./.github/workflows/regeneration.yml
+    # GitHub requires all permissions that the called jobs declare. Nothing comments for a tag.
+    permissions:
+      contents: read
+      pull-requests: write
+
+  # Without a cache, so that a release is built from its sources alone.
   build:
+    needs: check
     strategy:
       fail-fast: false
       matrix:

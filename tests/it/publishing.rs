@@ -4,6 +4,7 @@ mod additions;
 mod handwritten;
 mod pages;
 mod scripts;
+mod workflows;
 
 use std::path::Path;
 use std::process::Command;
