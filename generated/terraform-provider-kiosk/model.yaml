@@ -119,6 +119,17 @@ authentication:
   fields:
     audience: kiosk
 - scheme: granted
+  flow: client_credentials
+  first:
+    attribute: supplier_client_id
+    environment: KIOSK_SUPPLIER_CLIENT_ID
+  second:
+    attribute: supplier_private_key
+    environment: KIOSK_SUPPLIER_PRIVATE_KEY
+  address:
+    attribute: token_url
+    environment: KIOSK_TOKEN_URL
+- scheme: granted
   flow: login
   first:
     attribute: visitor_username
@@ -140,6 +151,11 @@ authentication:
   username_environment: KIOSK_USERNAME
   password: password
   password_environment: KIOSK_PASSWORD
+- scheme: basic
+  username: terminal_username
+  username_environment: KIOSK_TERMINAL_USERNAME
+  password: terminal_password
+  password_environment: KIOSK_TERMINAL_PASSWORD
 signing:
 - - token
 - - token_command
@@ -152,8 +168,10 @@ signing:
 - - manager_username
 - - refresh_token
 - - client_id
+- - supplier_client_id
 - - visitor_username
 - - username
+- - terminal_username
 connection:
   authority:
     attribute: ca_certificate
@@ -181,6 +199,28 @@ connection:
   - 500
   - 1
   concurrency: 50
+extensions:
+  schemes:
+    supplier_client_id:
+      discovery:
+        url:
+          attribute: discovery_url
+          environment: KIOSK_DISCOVERY_URL
+        default: https://login.kiosk.example
+      private_key_jwt:
+        attribute: private_key_id
+        environment: KIOSK_PRIVATE_KEY_ID
+    terminal_username:
+      digest: true
+  before_request: true
+  arguments:
+    relay_key:
+      environment: KIOSK_RELAY_KEY
+      sensitive: true
+      description: The key of the relay that some stands are behind.
+    relay_name:
+      environment: KIOSK_RELAY
+      sensitive: false
 headers:
   X-Client: terraform
 resources:

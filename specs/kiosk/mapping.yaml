@@ -19,11 +19,17 @@ provider:
       scheme: staff
       flow: refresh_token
       env: {refresh_token: KIOSK_SHIFT_TOKEN}
+    supplier: {scheme: staff, flow: client_credentials, discovery_url: https://login.kiosk.example, client_in: private_key_jwt}
+    terminal: {digest: true}
     visitor:
       scheme: session
       call: openSession
       token: /session/key
       names: {username: name, password: pin}
+  hooks: [before_request]
+  arguments:
+    relay_key: {description: The key of the relay that some stands are behind.}
+    relay_name: {env: KIOSK_RELAY, sensitive: false}
 ignore: [board]
 resources:
   stand:

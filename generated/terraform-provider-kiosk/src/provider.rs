@@ -77,6 +77,13 @@ pub static PROVIDER: Provider = Provider::new("kiosk", VERSION, ENDPOINT)
             .fields(&[("audience", "kiosk")]),
         ),
         granted(
+            &client_credentials(
+                ("supplier_client_id", "KIOSK_SUPPLIER_CLIENT_ID"),
+                ("supplier_private_key", "KIOSK_SUPPLIER_PRIVATE_KEY"),
+            )
+            .asked_at(("token_url", "KIOSK_TOKEN_URL"), ""),
+        ),
+        granted(
             &login(
                 ("visitor_username", "KIOSK_VISITOR_USERNAME"),
                 ("visitor_password", "KIOSK_VISITOR_PASSWORD"),
@@ -91,6 +98,10 @@ pub static PROVIDER: Provider = Provider::new("kiosk", VERSION, ENDPOINT)
             ("username", "password"),
             ("KIOSK_USERNAME", "KIOSK_PASSWORD"),
         ),
+        basic(
+            ("terminal_username", "terminal_password"),
+            ("KIOSK_TERMINAL_USERNAME", "KIOSK_TERMINAL_PASSWORD"),
+        ),
     ])
     .signing(&[
         &["token"],
@@ -103,8 +114,10 @@ pub static PROVIDER: Provider = Provider::new("kiosk", VERSION, ENDPOINT)
         &["manager_username"],
         &["refresh_token"],
         &["client_id"],
+        &["supplier_client_id"],
         &["visitor_username"],
         &["username"],
+        &["terminal_username"],
     ])
     .connection(
         &connection()
@@ -129,7 +142,24 @@ pub static PROVIDER: Provider = Provider::new("kiosk", VERSION, ENDPOINT)
     .custom(&crate::custom::CUSTOM);
 
 /// The provider's optional features.
-pub static EXTENSIONS: Extensions = Extensions::new().layouts(&[&crate::resources::fridge::LAYOUT]);
+pub static EXTENSIONS: Extensions = Extensions::new()
+    .layouts(&[&crate::resources::fridge::LAYOUT])
+    .digest(&["terminal_username"])
+    .discovery(&[(
+        "supplier_client_id",
+        ("discovery_url", "KIOSK_DISCOVERY_URL"),
+        "https://login.kiosk.example",
+    )])
+    .private_key_jwt(&[(
+        "supplier_client_id",
+        ("private_key_id", "KIOSK_PRIVATE_KEY_ID"),
+    )])
+    .before_request(crate::hooks::before_request::before_request)
+    .arguments(&[
+        hook_argument("relay_key", "KIOSK_RELAY_KEY")
+            .describe("The key of the relay that some stands are behind."),
+        hook_argument("relay_name", "KIOSK_RELAY").not_sensitive(),
+    ]);
 
 static ENDPOINT: Endpoint = Endpoint {
     default: "https://{region}.kiosk.example/v2",

@@ -7,6 +7,8 @@ provider:
   files_endpoint: '{mock}'
   legacy_key: dummy-credential
   password: dummy-credential
+  relay_key: dummy-credential
+  relay_name: dummy-credential
   session: dummy-credential
   shift_key: dummy-credential
   till_key: dummy-credential

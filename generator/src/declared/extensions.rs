@@ -1,5 +1,6 @@
 //! The provider's extensions.
 
+use super::settings::source;
 use super::{leak, pairs, slice, text};
 use crate::model::{self, Nesting, Predecessor, Resource};
 use tfsdk_rest::declaration as declared;
@@ -8,7 +9,29 @@ use tfsdk_rest::declaration as declared;
 pub fn extensions(model: &model::Provider) -> declared::Extensions {
     let laid_out = model.resources.iter().filter(|(_, one)| one.has_layout());
     let layouts = laid_out.map(|(name, resource)| leak(layout(name, resource)));
-    declared::Extensions::new().layouts(slice(layouts))
+    let schemes = &model.extensions.schemes;
+    let discovery = schemes.iter().filter_map(|(name, one)| {
+        let discovery = one.discovery.as_ref()?;
+        Some((text(name), source(&discovery.url), text(&discovery.default)))
+    });
+    let keys = schemes
+        .iter()
+        .filter_map(|(name, one)| Some((text(name), source(one.private_key_jwt.as_ref()?))));
+    declared::Extensions::new()
+        .layouts(slice(layouts))
+        .digest(slice(model.extensions.digest().map(text)))
+        .discovery(slice(discovery))
+        .private_key_jwt(slice(keys))
+        .arguments(slice(model.extensions.arguments.iter().map(argument)))
+}
+
+fn argument((name, one): (&String, &model::HookArgument)) -> declared::HookArgument {
+    let argument = declared::hook_argument(text(name), text(&one.environment))
+        .describe(text(&one.description));
+    match one.sensitive {
+        true => argument,
+        false => argument.not_sensitive(),
+    }
 }
 
 fn layout(type_name: &str, resource: &Resource) -> declared::Layout {

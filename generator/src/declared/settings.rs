@@ -48,7 +48,7 @@ pub(super) fn signing(alternatives: &[Vec<String>]) -> declared::Signing {
     slice(alternatives.iter().map(|names| texts(names)))
 }
 
-fn source(source: &model::Source) -> declared::Source {
+pub(super) fn source(source: &model::Source) -> declared::Source {
     (text(&source.attribute), text(&source.environment))
 }
 

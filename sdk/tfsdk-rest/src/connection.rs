@@ -14,7 +14,9 @@ use crate::declaration::{Connection, Source};
 use crate::failure::Failure;
 use crate::secrets::Secrets;
 use http::HeaderMap;
+use rustls::pki_types::PrivateKeyDer;
 use std::borrow::Cow;
+use std::sync::Arc;
 use tfsdk::schema::{Attribute, AttributeKind, Presence};
 use tfsdk::{Type, Value};
 
@@ -52,10 +54,11 @@ pub(crate) fn connections(
         connections.certificates.client = match (given.text(certificate)?, given.text(key)?) {
             (None, None) => None,
             (Some(text), Some(secret)) => {
-                let pem = certificates::pem(key.0, &secret)?;
-                connections.secrets.add(&pem);
                 let chain = certificates::read(certificate.0, &text)?;
-                Some((chain, certificates::key(key.0, &pem)?))
+                Some((
+                    chain,
+                    private_key(key.0, &secret, &mut connections.secrets)?,
+                ))
             }
             (Some(_), None) => return Err(half(certificate, key)),
             (None, Some(_)) => return Err(half(key, certificate)),
@@ -71,6 +74,17 @@ pub(crate) fn connections(
         connections.headers = headers::read(source, given, &mut connections.secrets)?;
     }
     Ok(connections)
+}
+
+/// The key in `text`, which is PEM or a path. It is added to `secrets`.
+pub(crate) fn private_key(
+    attribute: &'static str,
+    text: &str,
+    secrets: &mut Secrets,
+) -> Result<Arc<PrivateKeyDer<'static>>, Failure> {
+    let pem = certificates::pem(attribute, text)?;
+    secrets.add(&pem);
+    certificates::key(attribute, &pem)
 }
 
 fn half(given: Source, missing: Source) -> Failure {

@@ -2,13 +2,16 @@
 
 use crate::failure::Failure;
 use crate::request::From;
+use percent_encoding::percent_decode_str;
 use reqwest::Url;
 
-/// An absolute `http` or `https` address without query, fragment or credentials.
+/// An absolute `http` or `https` address without query, fragment or credentials, or a Unix socket.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Endpoint {
     url: Url,
     base: String,
+    /// The path of the Unix socket that serves `url`.
+    socket: Option<String>,
 }
 
 /// An address on the API's own host.
@@ -27,6 +30,9 @@ impl Endpoint {
         text: &str,
         origin: &str,
     ) -> Result<Self, Failure> {
+        if let Some(rest) = text.trim().strip_prefix("unix:") {
+            return Self::on_socket(attribute, rest, origin);
+        }
         let wrong = |what: &str| {
             Failure::of_attribute(
                 attribute,
@@ -50,7 +56,48 @@ impl Endpoint {
             return Err(wrong("must not contain a query or fragment"));
         }
         let base = url.path().trim_end_matches('/').to_owned();
-        Ok(Self { url, base })
+        Ok(Self {
+            base,
+            ..Self::of(&url)
+        })
+    }
+
+    /// `rest` is `///run/api.sock`, or `///run/api.sock:/v1` with a base path.
+    fn on_socket(attribute: &'static str, rest: &str, origin: &str) -> Result<Self, Failure> {
+        let wrong = |what: &str| Failure::of_attribute(attribute, format!("{origin} {what}."));
+        if cfg!(not(unix)) {
+            return Err(wrong(
+                "is a Unix socket, which the provider does not support on this system",
+            ));
+        }
+        let rest = rest.strip_prefix("//").unwrap_or(rest);
+        let (path, base) = rest.split_once(":/").unwrap_or((rest, ""));
+        let path = percent_decode_str(path).decode_utf8().ok();
+        let Some(path) = path.filter(|path| {
+            path.starts_with('/') && !path.ends_with('/') && !path.contains(char::is_control)
+        }) else {
+            return Err(wrong(
+                "does not have the absolute path of a socket. Use a URL such as \
+                 \"unix:///run/api.sock\", or \"unix:///run/api.sock:/v1\" with a base path",
+            ));
+        };
+        Ok(Self {
+            socket: Some(path.into_owned()),
+            ..Self::parse(attribute, &format!("http://localhost/{base}"), origin)?
+        })
+    }
+
+    #[cfg(unix)]
+    pub(crate) fn socket(&self) -> Option<&str> {
+        self.socket.as_deref()
+    }
+
+    /// The scheme, host and port, or the socket.
+    pub(crate) fn origin(&self) -> String {
+        match &self.socket {
+            Some(path) => format!("unix://{path}"),
+            None => self.url.origin().ascii_serialization(),
+        }
     }
 
     /// The one that `url`, which was checked, belongs to.
@@ -58,6 +105,7 @@ impl Endpoint {
         Self {
             url: url.clone(),
             base: String::new(),
+            socket: None,
         }
     }
 
@@ -149,6 +197,23 @@ mod tests {
             ("http://h/v1/ ", "http://h/v1/a%2Fb/c/"),
         ] {
             assert_eq!(parse(endpoint).unwrap().join("/a%2Fb/c/").as_str(), joined);
+        }
+    }
+
+    #[test]
+    #[cfg(unix)]
+    fn a_socket_may_have_a_base_path() {
+        for (text, socket, joined) in [
+            ("unix:///run/a.sock", "/run/a.sock", "http://localhost/x"),
+            ("unix:/a%20b:/v1/", "/a b", "http://localhost/v1/x"),
+        ] {
+            let endpoint = parse(text).unwrap();
+            assert_eq!(endpoint.socket(), Some(socket));
+            assert_eq!(endpoint.join("/x").as_str(), joined);
+        }
+        for text in ["unix:", "unix://a.sock", "unix:///", "unix:///a%00"] {
+            let failure = parse(text).unwrap_err().to_string();
+            assert!(failure.contains("absolute path"), "{text}: {failure}");
         }
     }
 

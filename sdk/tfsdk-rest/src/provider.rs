@@ -1,13 +1,14 @@
 //! The provider: its block, and what it offers.
 
+mod credentials;
 mod introduction;
 
 use crate::action::RestActionType;
-use crate::authentication::{Environment, Secrecy, Shape, SignIn, parameters};
+use crate::authentication::{Environment, SignIn};
 use crate::client::{Client, Limit, Limits, Settings};
 use crate::connection::{self, connections};
 use crate::data_source::RestDataSourceType;
-use crate::declaration::{self, Authentication, Custom, Extensions};
+use crate::declaration::{self, Custom, Extensions};
 use crate::ephemeral::RestEphemeralType;
 use crate::layout::LaidOutType;
 use crate::observe::Observer;
@@ -100,7 +101,7 @@ impl RestProvider {
         Settings {
             endpoint: servers.endpoint(),
             servers: servers.others(),
-            sign_in: SignIn::new(declaration, config, environment),
+            sign_in: SignIn::new(declaration, &self.extensions, config, environment),
             parameters: Parameters::new(declaration.parameters, config, environment),
             headers: introduction::headers(declaration, terraform),
             connections: connections(&connection, config, environment),
@@ -176,40 +177,6 @@ fn addresses(declaration: &declaration::Provider) -> Vec<(&'static str, String)>
     addresses
 }
 
-/// The attributes by which a scheme gets its values.
-fn sign_in(scheme: &Authentication) -> Vec<(&'static str, Attribute)> {
-    let described = |(name, variable): (&'static str, &'static str), what: &str, hidden| {
-        let text = format!("{what} May be set by the environment variable `{variable}`.");
-        (name, optional_text(text, hidden))
-    };
-    let mut attributes: Vec<_> = parameters(scheme)
-        .iter()
-        .map(|parameter| {
-            let hidden = match parameter.secrecy {
-                Secrecy::Secret => Hidden::Yes,
-                Secrecy::Open => Hidden::No,
-            };
-            let (name, mut attribute) = described(parameter.source, parameter.what, hidden);
-            if parameter.shape == Shape::Words {
-                attribute.kind = AttributeKind::Type(Type::list(Type::String));
-            }
-            (name, attribute)
-        })
-        .collect();
-    if let Authentication::Granted(grant) = scheme
-        && let Some(source) = grant.address
-    {
-        let text = match grant.default_address {
-            "" => "The URL of the token endpoint.".to_owned(),
-            default => {
-                format!("The URL of the token endpoint. `{default}` by default.")
-            }
-        };
-        attributes.push(described(source, &text, Hidden::No));
-    }
-    attributes
-}
-
 #[async_trait]
 impl Provider for RestProvider {
     type Data = Client;
@@ -227,7 +194,7 @@ impl Provider for RestProvider {
         let mut attributes: BTreeMap<_, _> = addresses
             .map(|(name, text)| (Cow::Borrowed(name), optional_text(text, Hidden::No)))
             .collect();
-        for (name, attribute) in self.declaration.authentication.iter().flat_map(sign_in) {
+        for (name, attribute) in credentials::attributes(self.declaration, &self.extensions) {
             attributes.entry(Cow::Borrowed(name)).or_insert(attribute);
         }
         let connection = self.declaration.connection.copied().unwrap_or_default();

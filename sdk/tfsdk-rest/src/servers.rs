@@ -2,6 +2,8 @@
 
 mod token_address;
 
+pub(crate) use token_address::TokenAddress;
+
 use crate::authentication::Environment;
 use crate::declaration::{Provider, Server, Variable};
 use crate::endpoint::Endpoint;

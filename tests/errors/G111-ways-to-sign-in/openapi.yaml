@@ -1,6 +1,6 @@
 openapi: 3.1.0
 info: {title: Lamp Shop, version: "1.0"}
-security: [{digest: []}, {nameless: []}, {bare: []}, {odd: []}, {lost: []}]
+security: [{ticket: []}, {nameless: []}, {bare: []}, {odd: []}, {lost: []}]
 paths:
   /lamps:
     post:
@@ -21,7 +21,7 @@ components:
         id: {type: string, readOnly: true}
         name: {type: string}
   securitySchemes:
-    digest: {type: http, scheme: Digest}
+    ticket: {type: http, scheme: Negotiate}
     nameless: {type: http}
     bare: {}
     odd: {type: telepathy}

@@ -102,6 +102,18 @@ async fn headers_of_ones_own_are_added() -> Result<(), Failure> {
 }
 
 #[tokio::test]
+async fn the_providers_hook_reads_its_arguments_from_the_environment() -> Result<(), Failure> {
+    let relay = [("KIOSK_RELAY", "north"), ("KIOSK_RELAY_KEY", "r3lay")];
+    for call in calls(&relay).await? {
+        let (_, target) = call.line.split_once(' ').expect("a request line");
+        assert_eq!(call.headers["x-relay"], format!("north r3lay {target}"));
+    }
+    let text = format!("{:?}", calls(&relay[..1]).await);
+    assert!(text.contains("KIOSK_RELAY_KEY"), "{text}");
+    Ok(())
+}
+
+#[tokio::test]
 async fn calls_go_through_the_proxy_of_the_environment() -> Result<(), Failure> {
     let proxy = api();
     let environment = [

@@ -65,7 +65,12 @@ pub fn manifest(provider: &model::Provider, sdk: &Sdk) -> ManifestView {
     let test_sdk = dependency(
         "tfsdk-acceptance",
         inherited.test_sdk.as_deref().unwrap_or(sdk),
+        "",
     );
+    let features = match provider.extensions.digest().next() {
+        Some(_) => r#", features = ["digest"]"#,
+        None => "",
+    };
     ManifestView {
         package: name::package(&provider.name),
         version: prose::quoted(&provider.version),
@@ -73,19 +78,23 @@ pub fn manifest(provider: &model::Provider, sdk: &Sdk) -> ManifestView {
         fields: Vec::from(fields),
         standalone,
         excluded: Vec::from_iter((*sdk == Sdk::vendored()).then(|| prose::quoted(Sdk::VENDORED))),
-        sdk: dependency(RUNTIME, sdk),
+        sdk: dependency(RUNTIME, sdk, features),
         test_sdk: provider.tests.then_some(test_sdk).into_iter().collect(),
         lints: inherited.lints,
     }
 }
 
-/// The SDK's crates lie side by side and have the same version.
-fn dependency(package: &str, sdk: &Sdk) -> String {
-    match sdk {
-        Sdk::Workspace(_) => format!("{package}.workspace = true"),
-        Sdk::Version(version) => format!("{package} = {}", prose::quoted(version)),
+/// The SDK's crates lie side by side and have the same version. `features` is empty, or that key after a comma.
+fn dependency(package: &str, sdk: &Sdk, features: &str) -> String {
+    let source = match sdk {
+        Sdk::Workspace(_) if features.is_empty() => return format!("{package}.workspace = true"),
+        Sdk::Version(version) if features.is_empty() => {
+            return format!("{package} = {}", prose::quoted(version));
+        }
+        Sdk::Workspace(_) => "workspace = true".to_owned(),
+        Sdk::Version(version) => format!("version = {}", prose::quoted(version)),
         Sdk::Git { url, revision } => format!(
-            "{package} = {{ git = {}, rev = {} }}",
+            "git = {}, rev = {}",
             prose::quoted(url),
             prose::quoted(revision)
         ),
@@ -95,9 +104,10 @@ fn dependency(package: &str, sdk: &Sdk) -> String {
                 None if package == RUNTIME => runtime.clone(),
                 None => format!("{runtime}/../{package}"),
             };
-            format!("{package} = {{ path = {} }}", prose::quoted(&path))
+            format!("path = {}", prose::quoted(&path))
         }
-    }
+    };
+    format!("{package} = {{ {source}{features} }}")
 }
 
 /// What people call the API.

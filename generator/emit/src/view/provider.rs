@@ -79,8 +79,15 @@ impl<'a> Crate<'a> {
         let sources = model.data_sources.keys();
         let laid_out = model.resources.iter().filter(|(_, one)| one.has_layout());
         let extensions = extensions::extensions(
+            &model.extensions,
             laid_out.map(|(name, _)| &self.resources.modules[self.short(name)]),
         );
+        let hooked = Vec::from_iter(self.hooks().map(|hook| hook.module));
+        let mut hook_modules = hooked.clone();
+        if model.extensions.before_request {
+            hook_modules.push(model::BEFORE_REQUEST.to_owned());
+            hook_modules.sort();
+        }
         ProviderView {
             serve: match extensions {
                 Some(_) => "serve_extended(&provider::PROVIDER, &provider::EXTENSIONS)".to_owned(),
@@ -123,7 +130,8 @@ impl<'a> Crate<'a> {
             ),
             object_lists: self.object_lists(),
             custom_lists: custom::list(model),
-            hook_lists: hooks::lists(self.hooks().map(|hook| hook.module).collect()),
+            hook_lists: hooks::lists(hook_modules),
+            key_lists: hooks::lists(hooked),
             index: page::index(model),
         }
     }

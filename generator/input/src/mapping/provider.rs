@@ -5,6 +5,7 @@ mod connection;
 pub(super) mod custom;
 pub(super) mod defaults;
 mod generate;
+pub(super) mod hooks;
 pub(super) mod lint;
 mod parameters;
 mod server;
@@ -18,6 +19,7 @@ use crate::source::{Position, Tree};
 impl Reader<'_> {
     pub(super) fn provider(&mut self, tree: &Tree, at: &Position, mapping: &mut Mapping) {
         self.contradictions(Words::Provider, tree, at);
+        self.needs(&["arguments"], "hooks", tree, at);
         let provider = &mut mapping.provider;
         provider.position = at.clone();
         for (key, value, place) in self.members(tree, at, &keys::PROVIDER) {
@@ -30,10 +32,12 @@ impl Reader<'_> {
                         .extend(self.places(value, &place, "the path of a file"))
                 }
                 "registry" => provider.registry = self.source_address(value, &place),
-                "endpoint" => provider.endpoint = self.address(value, &place),
+                "endpoint" => provider.endpoint = self.endpoint(value, &place),
                 "server" => self.server(value, &place, provider),
                 "parameters" => provider.parameters = self.common_parameters(value, &place),
                 "auth" => provider.auth = self.auth(value, &place),
+                "hooks" => provider.hooks.before_request = self.provider_hooks(value, &place),
+                "arguments" => provider.hooks.arguments = self.hook_arguments(value, &place),
                 "tls" => self.tls(value, &place, &mut provider.connection),
                 "http" => self.http(value, &place, &mut provider.connection),
                 "extra_headers" => {

@@ -65,7 +65,7 @@ pub(super) fn request(grant: &Grant, known: Known<'_>) -> Asking {
         ]),
         _ => {
             members.push(("grant_type", "client_credentials"));
-            client = Some((known.first, known.second));
+            client = client.or(Some((known.first, known.second)));
         }
     }
     let scopes = grant.scopes.join(" ");

@@ -16,6 +16,13 @@ pub(crate) struct Given {
     pub place: Place,
 }
 
+impl Given {
+    /// The value of a string argument.
+    pub(super) fn text(&self) -> &str {
+        self.words.first().map_or("", String::as_str)
+    }
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Place {
     Block,

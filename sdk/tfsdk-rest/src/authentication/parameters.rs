@@ -1,6 +1,6 @@
 //! What a way to sign in takes from the provider block or the environment.
 
-use crate::declaration::{Authentication, Flow, Grant, Source};
+use crate::declaration::{Authentication, Extensions, Flow, Grant, Source};
 
 /// One value that signing in takes.
 #[derive(Clone, Copy, Debug)]
@@ -50,7 +50,7 @@ const fn open(source: Source, what: &'static str) -> Parameter {
 }
 
 /// All values of a scheme: those that it needs first, in the order in which they are declared.
-pub(crate) fn parameters(scheme: &Authentication) -> Vec<Parameter> {
+pub(crate) fn parameters(scheme: &Authentication, extensions: &Extensions) -> Vec<Parameter> {
     match *scheme {
         Authentication::ApiKey {
             attribute,
@@ -65,8 +65,22 @@ pub(crate) fn parameters(scheme: &Authentication) -> Vec<Parameter> {
             attributes,
             environment,
         } => user((attributes.0, environment.0), (attributes.1, environment.1)).into(),
-        Authentication::Granted(grant) => of_grant(grant),
+        Authentication::Granted(grant) => of_grant(grant, extensions.key_id_of(scheme.name())),
     }
+}
+
+/// The arguments of the `before_request` hook.
+pub(crate) fn hook_parameters(extensions: &Extensions) -> impl Iterator<Item = Parameter> {
+    let arguments = extensions.arguments.iter();
+    arguments.map(|argument| match argument.sensitive {
+        true => optional(secret(argument.source, argument.doc)),
+        false => optional(open(argument.source, argument.doc)),
+    })
+}
+
+const fn optional(mut parameter: Parameter) -> Parameter {
+    parameter.need = Need::Optional;
+    parameter
 }
 
 fn user(name: Source, password: Source) -> [Parameter; 2] {
@@ -76,12 +90,17 @@ fn user(name: Source, password: Source) -> [Parameter; 2] {
     ]
 }
 
-fn of_grant(grant: &Grant) -> Vec<Parameter> {
+/// With `key_id`, which comes last, a private key replaces the client secret.
+fn of_grant(grant: &Grant, key_id: Option<Source>) -> Vec<Parameter> {
+    let proof = match key_id {
+        Some(_) => "The OAuth 2 client's private key, as PEM or a file path.",
+        None => "The OAuth 2 client secret.",
+    };
     let first = grant.first;
     let mut parameters = match (grant.flow, grant.second) {
         (Flow::ClientCredentials, second) => {
             let id = open(first, "The OAuth 2 client ID.");
-            let secrets = second.map(|second| secret(second, "The OAuth 2 client secret."));
+            let secrets = second.map(|second| secret(second, proof));
             std::iter::once(id).chain(secrets).collect()
         }
         (Flow::Password | Flow::Login, Some(second)) => user(first, second).to_vec(),
@@ -105,14 +124,17 @@ fn of_grant(grant: &Grant) -> Vec<Parameter> {
         )],
     };
     if let Some((id, client_secret)) = grant.client {
-        let optional = [
+        let client = [
             open(id, "The OAuth 2 client ID."),
-            secret(client_secret, "The OAuth 2 client secret."),
+            secret(client_secret, proof),
         ];
-        parameters.extend(optional.map(|parameter| Parameter {
-            need: Need::Optional,
-            ..parameter
-        }));
+        // An assertion cannot be signed without either.
+        parameters.extend(match key_id {
+            Some(_) => client,
+            None => client.map(optional),
+        });
     }
+    let what = "The ID of the private key, sent as `kid` in the client assertion.";
+    parameters.extend(key_id.map(|source| optional(open(source, what))));
     parameters
 }

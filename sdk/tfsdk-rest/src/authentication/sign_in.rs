@@ -1,9 +1,10 @@
 //! Which of the declared ways to sign in a call uses: alternatives, and what goes together.
 
 use super::given::{self, Given, Place};
+use super::hook::Hook;
 use super::parameters::{Need, Parameter, parameters};
 use super::{Credentials, Environment, TokenSource, fixed};
-use crate::declaration::{Authentication, Placement, Provider, Signing};
+use crate::declaration::{Authentication, Extensions, Placement, Provider, Signing};
 use crate::failure::Failure;
 use crate::secrets::Secrets;
 use crate::servers::Servers;
@@ -16,11 +17,13 @@ pub(crate) struct SignIn {
     schemes: Vec<Scheme>,
     /// For calls that say nothing else: alternatives of schemes by name.
     signing: Vec<Vec<&'static str>>,
+    pub hook: Hook,
 }
 
 #[derive(Clone, Debug)]
 struct Scheme {
     declared: &'static Authentication,
+    parameters: Vec<Parameter>,
     standing: Standing,
     /// Where the values come from, as far as there are some.
     origins: Vec<String>,
@@ -66,6 +69,7 @@ impl SignIn {
     /// What the provider block and the environment say.
     pub(crate) fn new(
         declaration: &'static Provider,
+        extensions: &Extensions,
         config: &Value,
         environment: Environment<'_>,
     ) -> Self {
@@ -75,7 +79,9 @@ impl SignIn {
             environment,
         };
         let all = declaration.authentication;
-        let schemes = all.iter().map(|declared| Scheme::new(declared, servers));
+        let schemes = all
+            .iter()
+            .map(|declared| Scheme::new(declared, extensions, servers));
         let signing = match declaration.signing {
             [] => all.iter().map(|scheme| vec![scheme.name()]).collect(),
             signing => signing.iter().map(|names| names.to_vec()).collect(),
@@ -83,12 +89,13 @@ impl SignIn {
         Self {
             schemes: schemes.collect(),
             signing,
+            hook: Hook::new(extensions, config, environment),
         }
     }
 
     /// Everything that no message may show.
     pub(crate) fn secrets(&self) -> Secrets {
-        let mut secrets = Secrets::default();
+        let mut secrets = self.hook.secrets.clone();
         for scheme in &self.schemes {
             match &scheme.standing {
                 Standing::Fixed(credentials) => secrets.extend(&credentials.secrets),
@@ -218,7 +225,7 @@ impl SignIn {
     fn ways_of(&self, signing: &[Vec<&'static str>]) -> String {
         let ways = signing.iter().filter_map(|names| {
             let members = self.members(names).into_iter();
-            let needed = members.flat_map(|scheme| parameters(scheme.declared));
+            let needed = members.flat_map(|scheme| &scheme.parameters);
             let (attributes, variables): (Vec<_>, Vec<_>) = needed
                 .filter(|parameter| parameter.need == Need::Needed)
                 .map(|parameter| (format!("`{}`", parameter.source.0), parameter.source.1))
@@ -237,16 +244,21 @@ impl SignIn {
 }
 
 impl Scheme {
-    fn new(declared: &'static Authentication, servers: Servers<'_>) -> Self {
+    fn new(
+        declared: &'static Authentication,
+        extensions: &Extensions,
+        servers: Servers<'_>,
+    ) -> Self {
         let mut scheme = Self {
             declared,
+            parameters: parameters(declared, extensions),
             standing: Standing::Missing,
             origins: Vec::new(),
             place: Place::Environment,
             missing: Vec::new(),
         };
         let mut values: Vec<Option<Given>> = Vec::new();
-        for parameter in parameters(declared) {
+        for &parameter in &scheme.parameters {
             match given::find(&parameter, servers.config, servers.environment) {
                 Ok(given) => {
                     if let Some(given) = &given {
@@ -265,7 +277,7 @@ impl Scheme {
             }
         }
         if scheme.missing.is_empty() {
-            scheme.standing = standing(declared, values, &scheme.origins, servers);
+            scheme.standing = standing(declared, extensions, values, &scheme.origins, servers);
         }
         scheme
     }
@@ -273,6 +285,7 @@ impl Scheme {
 
 fn standing(
     declared: &'static Authentication,
+    extensions: &Extensions,
     values: Vec<Option<Given>>,
     origins: &[String],
     servers: Servers<'_>,
@@ -282,10 +295,18 @@ fn standing(
         .map(|given| given.map_or_else(Vec::new, |given| given.words))
         .collect();
     if let Authentication::Granted(grant) = declared {
-        let address = servers.token_address(grant);
-        return Standing::Fetched(Arc::new(TokenSource::new(grant, values, origins, address)));
+        let address = servers.token_address(grant, extensions.discovery_of(declared.name()));
+        let mut source = TokenSource::new(grant, values, origins, address);
+        if extensions.key_id_of(declared.name()).is_some() {
+            source.use_private_key();
+        }
+        return Standing::Fetched(Arc::new(source));
     }
     let values: Vec<String> = values.into_iter().flatten().collect();
+    #[cfg(feature = "digest")]
+    if let (true, [username, password]) = (extensions.digest.contains(&declared.name()), &*values) {
+        return Standing::Fixed(super::digest::credentials(username, password));
+    }
     match fixed::apply(declared, &values) {
         Ok(credentials) => Standing::Fixed(credentials),
         Err(failure) => Standing::Failed(failure),

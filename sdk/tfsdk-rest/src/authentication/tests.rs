@@ -29,7 +29,12 @@ pub(crate) fn signing_in(
     config: &Value,
     environment: Environment<'_>,
 ) -> SignIn {
-    SignIn::new(declared(schemes, &[]), config, environment)
+    SignIn::new(
+        declared(schemes, &[]),
+        &Default::default(),
+        config,
+        environment,
+    )
 }
 
 fn credentials(
@@ -162,7 +167,7 @@ const TEAM: &[Authentication] = &[
 /// The values that a call carries which wants `own`, or why there are none.
 fn chosen(given: &[(&str, &str)], own: Signing) -> String {
     let provider = declared(TEAM, &[&["api_key", "app_key"], &["token"]]);
-    match SignIn::new(provider, &config(given), &nothing).choose(own) {
+    match SignIn::new(provider, &Default::default(), &config(given), &nothing).choose(own) {
         Err(failure) => failure.to_string(),
         Ok(choice) => {
             let values = choice.fixed.headers.iter();

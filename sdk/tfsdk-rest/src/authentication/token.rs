@@ -2,12 +2,14 @@
 //! before the end that the answer named, and once when the API refuses one.
 
 use super::asking::{self, Answered, Known};
+use super::assertion::ClientKey;
+use super::discovery::TokenEndpoint;
 use super::{Credentials, command, file, fixed, jwt};
 use crate::client::Settings;
 use crate::declaration::{Flow, Grant};
 use crate::failure::Failure;
 use crate::secrets::{Learned, Secrets};
-use reqwest::Url;
+use crate::servers::TokenAddress;
 use std::fmt;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant, SystemTime};
@@ -20,9 +22,12 @@ pub(crate) struct TokenSource {
     /// In the order of the scheme's parameters; empty for what is not given.
     values: Vec<Vec<String>>,
     origins: String,
-    address: Result<Url, Failure>,
+    address: Result<TokenAddress, Failure>,
+    discovered: OnceCell<TokenEndpoint>,
+    /// For `private_key_jwt`.
+    pub(super) key: Option<ClientKey>,
     secrets: Secrets,
-    learned: Learned,
+    pub(super) learned: Learned,
     pub(super) http: OnceCell<reqwest::Client>,
     state: Mutex<State>,
     /// The number of the latest token that the API has refused. The next one may have the same text.
@@ -79,7 +84,7 @@ impl TokenSource {
         grant: &'static Grant,
         values: Vec<Vec<String>>,
         origins: &[String],
-        address: Result<Url, Failure>,
+        address: Result<TokenAddress, Failure>,
     ) -> Self {
         let mut secrets = Secrets::default();
         let value = |index: usize| values.get(index).and_then(|words| words.first());
@@ -108,12 +113,29 @@ impl TokenSource {
             values,
             origins: origins.join(" and "),
             address,
+            discovered: OnceCell::new(),
+            key: None,
             secrets,
             learned,
             http: OnceCell::new(),
             state: Mutex::default(),
             refused: AtomicU64::new(0),
         }
+    }
+
+    /// Makes the client's secret a private key, which signs assertions and is never sent.
+    pub(super) fn use_private_key(&mut self) {
+        let source = self.grant.client.map(|(_, key)| key).or(self.grant.second);
+        let (client, text) = self.known(None).client.unwrap_or_default();
+        let key_id = self.values.last().and_then(|words| words.first());
+        let mut secrets = self.secrets.clone();
+        let key = (source.unwrap_or(self.grant.first).0, text);
+        match ClientKey::new(key, client, key_id.map_or("", String::as_str), &mut secrets) {
+            Ok(key) => self.key = Some(key),
+            // Without an address no token is requested, so the text is never sent as a secret.
+            Err(failure) => self.address = Err(failure),
+        }
+        self.secrets = secrets;
     }
 
     /// What no message may show, with every token that came and will come.
@@ -246,10 +268,15 @@ impl TokenSource {
             }
             _ => {}
         }
-        let address = self.address.clone()?;
+        let endpoint = self.endpoint(settings, context).await?;
+        let address = endpoint.url;
+        let grant = &Grant {
+            client_in_body: self.grant.client_in_body || endpoint.client_in_body,
+            ..*self.grant
+        };
         // A token to renew with may have ended; what it came from has not.
         if let Some(refresh) = state.refresh.clone() {
-            let asking = asking::request(self.grant, self.known(Some(&refresh)));
+            let asking = asking::request(grant, self.known(Some(&refresh)));
             match self.ask(&address, &asking, settings, context).await {
                 Ok(mut answered) => {
                     answered.refresh = answered.refresh.or(Some(refresh));
@@ -260,9 +287,35 @@ impl TokenSource {
                 Err(_) => state.refresh = None,
             }
         }
-        let asking = asking::request(self.grant, self.known(None));
+        let asking = asking::request(grant, self.known(None));
         let answered = self.ask(&address, &asking, settings, context).await;
         answered.map_err(|denied| self.denied(&denied))
+    }
+
+    /// The token endpoint. Discovery runs once in a process.
+    async fn endpoint(
+        &self,
+        settings: &Settings,
+        context: &Context,
+    ) -> Result<TokenEndpoint, Failure> {
+        let (url, instead) = match self.address.clone()? {
+            TokenAddress::Discovered(url, instead) => (url, instead),
+            TokenAddress::Known(url) => {
+                return Ok(TokenEndpoint {
+                    url,
+                    client_in_body: false,
+                });
+            }
+        };
+        let discover = || self.discover(&url, settings, context);
+        let found = self.discovered.get_or_try_init(discover).await;
+        found.cloned().map_err(|denied| match instead {
+            Some((attribute, variable)) => self.denied(&denied).and(&format!(
+                "To skip discovery, set `{attribute}` in the provider block, or the environment \
+                 variable {variable}."
+            )),
+            None => self.denied(&denied),
+        })
     }
 
     fn known<'a>(&'a self, refresh: Option<&'a str>) -> Known<'a> {
@@ -274,15 +327,16 @@ impl TokenSource {
             Flow::RefreshToken => 1,
             _ => 2,
         };
-        let client = (value(beside), value(beside + 1));
         let own = self.grant.flow == Flow::ClientCredentials;
+        let id = if own { 0 } else { beside };
+        let secret = match self.key {
+            Some(_) => "",
+            None => value(id + 1),
+        };
         Known {
             first: value(0),
             second: value(1),
-            client: match own {
-                true => Some((value(0), value(1))),
-                false => Some(client).filter(|client| !client.0.is_empty()),
-            },
+            client: Some((value(id), secret)).filter(|(id, _)| own || !id.is_empty()),
             refresh,
         }
     }

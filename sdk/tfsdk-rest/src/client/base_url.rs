@@ -3,11 +3,11 @@
 use super::Client;
 use crate::declaration::Operation;
 use crate::request::Request;
-use reqwest::Url;
 
 impl Client {
     /// `None` while the provider's configuration is unknown.
-    pub(crate) fn base_url(&self, operation: &Operation) -> Option<Url> {
-        Some(self.endpoint(&Request::look(operation)).ok()?.join("/"))
+    pub(crate) fn base_url(&self, operation: &Operation) -> Option<String> {
+        let endpoint = self.endpoint(&Request::look(operation)).ok()?;
+        Some(endpoint.origin() + endpoint.join("/").path())
     }
 }

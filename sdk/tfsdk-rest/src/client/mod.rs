@@ -1,6 +1,7 @@
 //! The API's client: sends requests and brings back answers.
 
 mod answer;
+mod attempt;
 mod base_url;
 mod limit;
 mod log;
@@ -316,16 +317,16 @@ impl Client {
         append_query(&mut url, request, credentials);
         let headers = self.headers(request, credentials);
         log.sending(&headers, credentials);
+        let sender = attempt::Sender {
+            client: self,
+            http,
+            endpoint: &endpoint,
+            request,
+            headers: &headers,
+            secrets,
+        };
         for _ in 0..=MOST_REDIRECTS {
-            let mut built = http.request(request.http_method(), url.clone());
-            if let Some(body) = &request.body {
-                built = built.body(body.clone());
-            }
-            let built = built.headers(headers.clone());
-            let response = built
-                .send()
-                .await
-                .map_err(|error| transport::explain(&error, request, secrets, &endpoint))?;
+            let response = sender.send(&url, credentials).await?;
             match redirection(&url, &response) {
                 None => return Answer::read(response, request, secrets, &self.settings).await,
                 Some(Ok(target)) if is_see_other(request, &url, response.status(), &target) => {
@@ -466,7 +467,7 @@ impl SendError {
         }
     }
 
-    fn unsent(failure: Failure) -> Self {
+    pub(crate) fn unsent(failure: Failure) -> Self {
         Self {
             unsent: true,
             ..Self::lasting(failure)

@@ -37,9 +37,8 @@ impl Client {
     /// What `request` signs in with.
     pub(super) fn choice(&self, request: &Request) -> Result<Choice, Failure> {
         let settings = &self.settings;
-        let origin = |endpoint: &Result<Endpoint, Failure>| {
-            endpoint.as_ref().ok().map(|known| known.join("/").origin())
-        };
+        let origin =
+            |endpoint: &Result<Endpoint, Failure>| endpoint.as_ref().ok().map(Endpoint::origin);
         match settings.servers.get(request.server) {
             _ if request.anonymous => Ok(Choice::default()),
             Some(server) if origin(server) != origin(&settings.endpoint) => {
@@ -100,8 +99,9 @@ impl Client {
             return failure;
         }
         let ways = sign_in.ways();
-        let origins = choice.origins.join(" and ");
-        match (choice.origins.is_empty(), choice.tokens.is_empty()) {
+        let origins = choice.origins.iter().cloned().chain(sign_in.hook.origins());
+        let origins = Vec::from_iter(origins).join(" and ");
+        match (origins.is_empty(), choice.tokens.is_empty()) {
             (true, _) if ways.is_empty() => failure,
             (true, _) => failure.and(&format!("No credentials are configured: set {ways}.")),
             (false, true) => failure.and(&format!(

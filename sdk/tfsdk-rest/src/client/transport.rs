@@ -24,6 +24,10 @@ pub(crate) fn build(endpoint: &Endpoint, settings: &Settings) -> Result<reqwest:
     if endpoint.is_local() {
         builder = builder.no_proxy();
     }
+    #[cfg(unix)]
+    if let Some(socket) = endpoint.socket() {
+        builder = builder.unix_socket(socket);
+    }
     builder.build().map_err(|error| {
         Failure::new(format!(
             "The provider could not create its HTTP client: {}. Check the proxy and TLS settings.",
@@ -85,7 +89,7 @@ pub(super) fn explain(
     }
     text.push('.');
     if error.is_connect() {
-        let origin = endpoint.join("/").origin().ascii_serialization();
+        let origin = endpoint.origin();
         let address = request.address();
         text.push_str(&format!(" The provider's `{address}` points to {origin}."));
     }

@@ -1,6 +1,7 @@
 //! Additions to a provider's declaration.
 
-use super::Layout;
+use super::{Layout, Source};
+use crate::hooks::BeforeRequest;
 
 /// Optional features of a provider, which [`serve_extended`](crate::serve_extended) adds to its declaration.
 ///
@@ -9,12 +10,26 @@ use super::Layout;
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Extensions {
     pub(crate) layouts: &'static [&'static Layout],
+    #[cfg(feature = "digest")]
+    pub(crate) digest: &'static [&'static str],
+    pub(crate) discovery: &'static [(&'static str, Source, &'static str)],
+    pub(crate) private_key_jwt: &'static [(&'static str, Source)],
+    pub(crate) before_request: Option<BeforeRequest>,
+    pub(crate) arguments: &'static [HookArgument],
 }
 
 impl Extensions {
     /// No extensions.
     pub const fn new() -> Self {
-        Self { layouts: &[] }
+        Self {
+            layouts: &[],
+            #[cfg(feature = "digest")]
+            digest: &[],
+            discovery: &[],
+            private_key_jwt: &[],
+            before_request: None,
+            arguments: &[],
+        }
     }
 
     /// Sets the layouts of the resources that have one.
@@ -23,8 +38,88 @@ impl Extensions {
         self
     }
 
+    /// Makes these [`basic`](super::basic) schemes, named by their first attribute, use HTTP digest
+    /// authentication (RFC 7616) instead. Needs the Cargo feature `digest`.
+    #[cfg(feature = "digest")]
+    pub const fn digest(mut self, schemes: &'static [&'static str]) -> Self {
+        self.digest = schemes;
+        self
+    }
+
+    /// Finds the token URL of OAuth 2 schemes by OpenID Connect discovery, unless it is configured. Each entry has
+    /// a scheme's first attribute, the argument for the discovery URL, and that argument's default.
+    pub const fn discovery(
+        mut self,
+        schemes: &'static [(&'static str, Source, &'static str)],
+    ) -> Self {
+        self.discovery = schemes;
+        self
+    }
+
+    /// Makes the client secret of OAuth 2 schemes a private key, which signs a client assertion (RFC 7523). Each
+    /// entry has a scheme's first attribute and the argument for the key ID.
+    pub const fn private_key_jwt(mut self, schemes: &'static [(&'static str, Source)]) -> Self {
+        self.private_key_jwt = schemes;
+        self
+    }
+
+    /// Sets the hook that runs before each attempt of each request.
+    pub const fn before_request(mut self, hook: BeforeRequest) -> Self {
+        self.before_request = Some(hook);
+        self
+    }
+
+    /// Adds provider arguments, which that hook reads with [`Attempt::argument`](crate::hooks::Attempt::argument).
+    pub const fn arguments(mut self, arguments: &'static [HookArgument]) -> Self {
+        self.arguments = arguments;
+        self
+    }
+
+    /// The argument for the discovery URL of `scheme`, and its default.
+    pub(crate) fn discovery_of(&self, scheme: &str) -> Option<(Source, &'static str)> {
+        let found = self.discovery.iter().find(|(name, ..)| *name == scheme);
+        found.map(|(_, source, default)| (*source, *default))
+    }
+
+    /// The argument for the key ID, if `scheme` uses `private_key_jwt`.
+    pub(crate) fn key_id_of(&self, scheme: &str) -> Option<Source> {
+        let mut schemes = self.private_key_jwt.iter();
+        schemes.find_map(|(name, source)| (*name == scheme).then_some(*source))
+    }
+
     pub(crate) fn layout(&self, type_name: &str) -> Option<&'static Layout> {
         let mut layouts = self.layouts.iter().copied();
         layouts.find(|layout| layout.type_name == type_name)
+    }
+}
+
+/// An optional string argument of the provider block, for the `before_request` hook.
+#[derive(Clone, Copy, Debug)]
+pub struct HookArgument {
+    pub(crate) source: Source,
+    pub(crate) doc: &'static str,
+    pub(crate) sensitive: bool,
+}
+
+/// An argument whose value is masked in logs and errors. `environment` is used if it is not set.
+pub const fn hook_argument(attribute: &'static str, environment: &'static str) -> HookArgument {
+    HookArgument {
+        source: (attribute, environment),
+        doc: "",
+        sensitive: true,
+    }
+}
+
+impl HookArgument {
+    /// Declares that the value is not a secret.
+    pub const fn not_sensitive(mut self) -> Self {
+        self.sensitive = false;
+        self
+    }
+
+    /// Markdown for documentation.
+    pub const fn describe(mut self, doc: &'static str) -> Self {
+        self.doc = doc;
+        self
     }
 }

@@ -1,34 +1,60 @@
 //! Where tokens to sign in with are asked for.
 
 use super::Servers;
-use crate::declaration::{Flow, Grant};
+use crate::declaration::{Flow, Grant, Source};
 use crate::failure::Failure;
 use reqwest::Url;
 
+#[derive(Clone, Debug)]
+pub(crate) enum TokenAddress {
+    Known(Url),
+    /// The URL of an issuer or its metadata, and the argument that would set the token URL instead.
+    Discovered(Url, Option<Source>),
+}
+
 impl Servers<'_> {
-    /// Where `grant` asks for tokens.
+    /// Where `grant` asks for tokens. `discovery` is the argument for the discovery URL, with its default.
     ///
     /// # Errors
     /// It is not known, makes no sense, or would hand secrets to another host than was meant.
-    pub(crate) fn token_address(&self, grant: &Grant) -> Result<Url, Failure> {
-        if grant.flow == Flow::Login {
-            return Ok(self.endpoint()?.join(grant.default_address));
-        }
-        let Some((attribute, variable)) = grant.address else {
-            return self.at_host(grant.default_address);
+    pub(crate) fn token_address(
+        &self,
+        grant: &Grant,
+        discovery: Option<(Source, &str)>,
+    ) -> Result<TokenAddress, Failure> {
+        let is_set = match grant.address {
+            Some((attribute, variable)) => self.given(attribute, variable)?.is_some(),
+            None => false,
         };
+        if let Some((source, default)) = discovery.filter(|_| !is_set) {
+            let url = self.url("discovery URL", source, default)?;
+            return Ok(TokenAddress::Discovered(url, grant.address));
+        }
+        Ok(TokenAddress::Known(match grant.address {
+            _ if grant.flow == Flow::Login => self.endpoint()?.join(grant.default_address),
+            Some(source) => self.url("token URL", source, grant.default_address)?,
+            None => self.at_host(grant.default_address)?,
+        }))
+    }
+
+    fn url(
+        &self,
+        what: &str,
+        (attribute, variable): Source,
+        default: &str,
+    ) -> Result<Url, Failure> {
         if let Some((text, origin)) = self.given(attribute, variable)? {
             if text.starts_with('/') {
                 return self.at_host(&text);
             }
             return parse(attribute, &text, &origin);
         }
-        let text = self.filled(grant.default_address)?;
+        let text = self.filled(default)?;
         if text.is_empty() {
             return Err(Failure::of_attribute(
                 attribute,
                 format!(
-                    "The token URL is not configured. Set `{attribute}` in the provider block, \
+                    "The {what} is not configured. Set `{attribute}` in the provider block, \
                      or the environment variable {variable}."
                 ),
             ));
@@ -42,13 +68,13 @@ impl Servers<'_> {
             return Err(Failure::of_attribute(
                 attribute,
                 format!(
-                    "The provider's `endpoint` is set, so the token URL must be set too. Set \
+                    "The provider's `endpoint` is set, so the {what} must be set too. Set \
                      `{attribute}` in the provider block, or the environment variable {variable}. \
                      Its default, {text}, applies only when `endpoint` is not set."
                 ),
             ));
         }
-        parse(attribute, &text, "The provider's default token URL")
+        parse(attribute, &text, &format!("The provider's default {what}"))
     }
 
     /// A path, perhaps with a query, on the host of `endpoint`.

@@ -1,6 +1,7 @@
 //! The authentication guide.
 
 use super::prose::code;
+use super::provider_block::Argument;
 use super::{page, provider_block};
 use crate::model::{Authentication, Flow, Provider};
 use crate::view::examples::hcl::{assignments, block, quoted};
@@ -23,14 +24,18 @@ struct MethodView {
 /// A section for each authentication method.
 pub fn authentication_guide(provider: &Provider) -> GuideView {
     let methods = provider.authentication.iter();
+    let methods = methods.map(|one| method(provider, one));
+    let of_hook = Vec::from_iter(provider_block::of_hook(provider));
+    let signing = (!of_hook.is_empty())
+        .then(|| section(&provider.name, "Request signing", &of_hook, of_hook.len()));
     GuideView {
         introduction: introduction(provider),
-        methods: methods.map(|one| method(&provider.name, one)).collect(),
+        methods: methods.chain(signing).collect(),
     }
 }
 
 fn introduction(provider: &Provider) -> String {
-    if provider.authentication.is_empty() {
+    if provider.authentication.is_empty() && provider.extensions.arguments.is_empty() {
         return "This provider has no authentication methods to configure.".to_owned();
     }
     let mut text =
@@ -50,10 +55,14 @@ fn introduction(provider: &Provider) -> String {
     text
 }
 
-fn method(provider: &str, scheme: &Authentication) -> MethodView {
+fn method(provider: &Provider, scheme: &Authentication) -> MethodView {
+    let extension = provider.extensions.schemes.get(scheme.name());
     let (title, needed) = match scheme {
         Authentication::ApiKey { .. } => ("API key", 1),
         Authentication::Bearer { .. } => ("Bearer token", 1),
+        Authentication::Basic { .. } if extension.is_some_and(|one| one.digest) => {
+            ("HTTP digest authentication", 2)
+        }
         Authentication::Basic { .. } => ("HTTP basic authentication", 2),
         Authentication::Granted(grant) => match grant.flow {
             Flow::ClientCredentials => ("OAuth 2.0 client credentials", 2),
@@ -64,7 +73,12 @@ fn method(provider: &str, scheme: &Authentication) -> MethodView {
             Flow::File => ("Token from a file", 1),
         },
     };
-    let arguments = provider_block::authentication(scheme);
+    let arguments = provider_block::authentication(provider, scheme);
+    section(&provider.name, title, &arguments, needed)
+}
+
+/// The example sets the first `needed` arguments.
+fn section(provider: &str, title: &str, arguments: &[Argument<'_>], needed: usize) -> MethodView {
     let names: Vec<_> = arguments
         .iter()
         .take(needed)

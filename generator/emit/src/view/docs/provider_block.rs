@@ -1,7 +1,7 @@
 //! Descriptions of the arguments of the provider block.
 
-use super::prose::code;
-use crate::model::{Authentication, Connection, Flow, Grant, KeyLocation};
+use super::prose::{code, line};
+use crate::model::{Authentication, Connection, Flow, Grant, KeyLocation, Provider};
 
 /// An attribute of the provider block, for its page.
 pub struct Argument<'a> {
@@ -13,8 +13,55 @@ pub struct Argument<'a> {
 const SECRET: &str = "String, Sensitive";
 const OPEN: &str = "String";
 
+/// The attributes of all authentication schemes and of the hook. Schemes may share one.
+pub fn credentials(provider: &Provider) -> impl Iterator<Item = Argument<'_>> {
+    let schemes = provider.authentication.iter();
+    let schemes = schemes.flat_map(|scheme| authentication(provider, scheme));
+    schemes.chain(of_hook(provider))
+}
+
+/// The attributes that the `before_request` hook reads.
+pub fn of_hook(provider: &Provider) -> impl Iterator<Item = Argument<'_>> {
+    provider.extensions.arguments.iter().map(|(name, one)| {
+        let options = if one.sensitive { SECRET } else { OPEN };
+        let text = match one.description.as_str() {
+            "" => "Used to authenticate requests.".to_owned(),
+            text => line(text),
+        };
+        argument((name, &one.environment), options, text)
+    })
+}
+
 /// The attributes of one authentication scheme.
-pub fn authentication(scheme: &Authentication) -> Vec<Argument<'_>> {
+pub fn authentication<'a>(provider: &'a Provider, scheme: &'a Authentication) -> Vec<Argument<'a>> {
+    let mut arguments = plain(scheme);
+    let Some(extension) = provider.extensions.schemes.get(scheme.name()) else {
+        return arguments;
+    };
+    if let Some(key_id) = &extension.private_key_jwt {
+        for secret in arguments.iter_mut().filter(|one| one.text == CLIENT_SECRET) {
+            PRIVATE_KEY.clone_into(&mut secret.text);
+        }
+        arguments.push(argument(key_id.pair(), OPEN, KEY_ID));
+    }
+    if let Some(discovery) = &extension.discovery {
+        let text = format!("{DISCOVERY}{}", default_url(&discovery.default));
+        arguments.push(argument(discovery.url.pair(), OPEN, text));
+    }
+    arguments
+}
+
+fn default_url(default: &str) -> String {
+    match default {
+        "" => String::new(),
+        path if path.starts_with('/') => {
+            format!(" Defaults to {} on the host of `endpoint`.", code(path))
+        }
+        default => format!(" Defaults to {}.", code(default)),
+    }
+}
+
+fn plain(scheme: &Authentication) -> Vec<Argument<'_>> {
     match scheme {
         Authentication::ApiKey {
             attribute,
@@ -56,6 +103,10 @@ const USER: &str = "The username.";
 const PASSWORD: &str = "The user's password.";
 const ID: &str = "The OAuth client ID.";
 const CLIENT_SECRET: &str = "The OAuth client secret.";
+const PRIVATE_KEY: &str =
+    "The OAuth client's private key (RSA, P-256, P-384 or Ed25519), as PEM or a file path.";
+const KEY_ID: &str = "The ID of the private key, if the server needs it to find the public key.";
+const DISCOVERY: &str = "The URL of the OpenID Connect issuer or its discovery document. It is not used if the token URL is set.";
 const PROGRAM: &str = "A command that prints the token: the program and its arguments. It runs \
                        without a shell and with Terraform's privileges, so use only a trusted one. \
                        The environment variable takes space-separated words or a JSON list.";
@@ -102,13 +153,7 @@ fn of_grant(grant: &Grant) -> Vec<Argument<'_>> {
     }
     if let Some(address) = &grant.address {
         let source = (address.attribute.as_str(), address.environment.as_str());
-        let default = match grant.default_address.as_str() {
-            "" => String::new(),
-            path if path.starts_with('/') => {
-                format!(" Defaults to {} on the host of `endpoint`.", code(path))
-            }
-            default => format!(" Defaults to {}.", code(default)),
-        };
+        let default = default_url(&grant.default_address);
         arguments.push(argument(
             source,
             OPEN,

@@ -54,3 +54,27 @@ pub fn granted(flow: Flow, text: &str) -> Authentication {
         }),
     }))
 }
+
+pub fn extensions(text: &str) -> Extensions {
+    let source = |attribute: &str| Source {
+        attribute: attribute.to_owned(),
+        environment: text.to_owned(),
+    };
+    let (mut digest, mut oauth) = (SchemeExtension::default(), SchemeExtension::default());
+    digest.digest = true;
+    oauth.private_key_jwt = Some(source("key_id"));
+    oauth.discovery = Some(Discovery {
+        url: source("discovery_url"),
+        default: text.to_owned(),
+    });
+    let argument = HookArgument {
+        environment: text.to_owned(),
+        sensitive: false,
+        description: text.to_owned(),
+    };
+    let mut extensions = Extensions::default();
+    extensions.schemes = [("username".to_owned(), digest), ("first".to_owned(), oauth)].into();
+    extensions.before_request = true;
+    extensions.arguments = [("region".to_owned(), argument)].into();
+    extensions
+}

@@ -60,7 +60,7 @@ fn placement(location: KeyLocation, name: &str, prefix: &str) -> Expression {
     call(word, [string(name)])
 }
 
-fn source(source: &Source) -> Expression {
+pub fn source(source: &Source) -> Expression {
     tuple([string(&source.attribute), string(&source.environment)])
 }
 

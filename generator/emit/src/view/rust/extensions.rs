@@ -1,8 +1,9 @@
 //! The layout of a resource, and the provider's `EXTENSIONS`.
 
+use super::authentication::source;
 use super::expression::{Expression, atom, call, reference, slice, string, tuple};
 use super::layout::right_side;
-use crate::model::Resource;
+use crate::model::{BEFORE_REQUEST, Discovery, Extensions, HookArgument, Resource};
 
 /// The right side of a resource's `LAYOUT`, if it needs one.
 pub fn layout(type_name: &str, module: &str, resource: &Resource) -> Option<String> {
@@ -40,14 +41,48 @@ pub fn layout(type_name: &str, module: &str, resource: &Resource) -> Option<Stri
 }
 
 /// The right side of `EXTENSIONS`, if there are any. `laid_out` are the modules of the resources with a layout.
-pub fn extensions<'a>(laid_out: impl Iterator<Item = &'a String>) -> Option<String> {
+pub fn extensions<'a>(
+    model: &Extensions,
+    laid_out: impl Iterator<Item = &'a String>,
+) -> Option<String> {
     let layouts =
         laid_out.map(|module| reference(atom(format!("crate::resources::{module}::LAYOUT"))));
     let layouts = Vec::from_iter(layouts);
-    (!layouts.is_empty()).then(|| {
-        let extensions = listing(call("Extensions::new", []), "layouts", layouts);
-        right_side("pub static EXTENSIONS: Extensions =", &extensions)
-    })
+    if layouts.is_empty() && model.is_empty() {
+        return None;
+    }
+    let discovery = model.schemes.iter().filter_map(|(name, one)| {
+        let Discovery { url, default } = one.discovery.as_ref()?;
+        Some(tuple([string(name), source(url), string(default)]))
+    });
+    let keys = model.schemes.iter().filter_map(|(name, one)| {
+        Some(tuple([string(name), source(one.private_key_jwt.as_ref()?)]))
+    });
+    let mut all = listing(call("Extensions::new", []), "layouts", layouts);
+    all = listing(all, "digest", model.digest().map(string).collect());
+    all = listing(all, "discovery", discovery.collect());
+    all = listing(all, "private_key_jwt", keys.collect());
+    if model.before_request {
+        let function = format!("crate::hooks::{BEFORE_REQUEST}::{BEFORE_REQUEST}");
+        all = all.method("before_request", [atom(function)]);
+    }
+    all = listing(
+        all,
+        "arguments",
+        model.arguments.iter().map(argument).collect(),
+    );
+    Some(right_side("pub static EXTENSIONS: Extensions =", &all))
+}
+
+fn argument((name, one): (&String, &HookArgument)) -> Expression {
+    let mut argument = call("hook_argument", [string(name), string(&one.environment)]);
+    if !one.sensitive {
+        argument = argument.method("not_sensitive", []);
+    }
+    if !one.description.is_empty() {
+        argument = argument.method("describe", [string(&one.description)]);
+    }
+    argument
 }
 
 fn listing(receiver: Expression, method: &'static str, elements: Vec<Expression>) -> Expression {

@@ -40,13 +40,20 @@ blocks! {
         "tls": List(&Words(&["ca_certificate", "client_certificate", "insecure"])) => "TLS attributes to add to the provider block.";
         "http": Object(&HTTP) => "Retries and limits of requests.";
         "extra_headers": Flag => "Adds the attribute `headers`, a map that is sent with every request.";
+        "hooks": List(&Words(&["before_request"])) => "Writes `src/hooks/before_request.rs` once: a function that can sign or change each attempt of each request.";
+        "arguments": Map(&Object(&ARGUMENT)) => "String attributes of the provider block that the hook reads, by name.";
+    }
+    ARGUMENT: "An attribute of the provider block for the `before_request` hook." {
+        "env": Text => "Its environment variable. Default: `PROVIDER_ARGUMENT`.";
+        "sensitive": Flag => "Whether it is masked in logs and errors. Default: `true`.";
+        "description": Text => "Its documentation.";
     }
     SPEC ["file"]: "One OpenAPI document." {
         "file": Text => "Its path or URL.";
         "prefix": Text => "A prefix for each of its paths, in requests and in this mapping: `/admin`.";
     }
     SERVER: "The API's base URL." {
-        "url": Text => "The default of `endpoint`, with variables in braces.";
+        "url": Text => "The default of `endpoint`, with variables in braces; or `unix:///PATH`.";
         "env": Text => "The environment variable for `endpoint`.";
         "variables": Map(&Either(&[Text, Number, Object(&VARIABLE)])) => "Variables of the URL. A plain value is short for `default`.";
     }
@@ -60,11 +67,13 @@ blocks! {
     AUTH: "One authentication method." {
         "scheme": Text => "The security scheme that this entry replaces. Without it, the entry is one more way to get a bearer token.";
         "flow": Words(&["client_credentials", "password", "refresh_token"]) => "The OAuth 2 flow. Default: the one whose variables `env` names, else all of the scheme; a plain bearer token if the entry is named `token` or `env` is one name.";
-        "env": Either(&[Text, Map(&Text)]) => "The environment variable, or one each for `client_id`, `client_secret`, `username`, `password`, `refresh_token` and `token_url`.";
+        "env": Either(&[Text, Map(&Text)]) => "The environment variable, or one each for `client_id`, `client_secret`, `username`, `password`, `refresh_token`, `token_url`, `discovery_url`, `private_key` and `private_key_id`.";
         "scopes": TEXTS => "Scopes to request; `[]` leaves them to the server. Default for `client_credentials` and `password`: those of the operations used, except scopes that only other flows list.";
         "token_url": Text => "The token endpoint: a URL, or a path on the API's host. Default: the flow's `tokenUrl`; for `refresh_token`, the `refreshUrl` or `tokenUrl` of `authorizationCode` or `password`.";
         "fields": CONSTANTS => "More fields of the token request, such as `audience`.";
-        "client_in": Words(&["header", "body"]) => "Where the client's id and secret are sent. Default: `header`.";
+        "client_in": Words(&["header", "body", "private_key_jwt"]) => "Where the client's id and secret are sent. `private_key_jwt` replaces `client_secret` by `private_key` and `private_key_id`. Default: `header`.";
+        "discovery_url": Text => "The OpenID Connect issuer or its discovery document, which names the token endpoint. Default: the scheme's `openIdConnectUrl`.";
+        "digest": Flag => "Sends a username and password by HTTP digest authentication. Default: for `scheme: digest` in the document.";
         "prefix": Text => "Text before the key in its header: `Token token=`.";
         "call": Text => "A login: a `POST` that takes a user name and a password and returns a token.";
         "undocumented": Flag => "The document does not have the login's path.";

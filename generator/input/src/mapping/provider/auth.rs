@@ -28,6 +28,10 @@ pub struct AuthMapping {
     /// Further members of the request for a token.
     pub fields: BTreeMap<String, String>,
     pub client_in_body: bool,
+    pub private_key_jwt: bool,
+    /// The OpenID Connect issuer, or its discovery document.
+    pub discovery_url: Option<String>,
+    pub digest: bool,
     /// What stands before a key in its header.
     pub prefix: Option<String>,
     /// The call of a login.
@@ -106,8 +110,11 @@ impl Reader<'_> {
                 "client_in" => match value.as_str() {
                     Some("body") => entry.client_in_body = true,
                     Some("header") => {}
-                    _ => self.wrong(&place, value, "`header` or `body`"),
+                    Some("private_key_jwt") => entry.private_key_jwt = true,
+                    _ => self.wrong(&place, value, "`header`, `body` or `private_key_jwt`"),
                 },
+                "discovery_url" => entry.discovery_url = self.address_of_tokens(value, &place),
+                "digest" => entry.digest = self.flag(value, &place),
                 "prefix" => entry.prefix = self.line(value, &place),
                 "call" => entry.call = self.placed(value, place),
                 "undocumented" => entry.undocumented = self.flag(value, &place),
@@ -134,7 +141,22 @@ impl Reader<'_> {
                 _ => entry.ignore = self.flag(value, &place),
             }
         }
+        self.exclusive_mechanisms(&entry, tree);
         entry
+    }
+
+    fn exclusive_mechanisms(&mut self, entry: &AuthMapping, tree: &Tree) {
+        for (key, _) in tree.members() {
+            let pair = match key.as_ref() {
+                "scheme" | "env" | "digest" | "ignore" => continue,
+                _ if entry.digest => ("digest", "digest authentication uses no token"),
+                "call" | "token_url" if entry.discovery_url.is_some() => {
+                    ("discovery_url", "discovery finds the token URL")
+                }
+                _ => continue,
+            };
+            self.contradiction((pair.0, key), pair.1, &entry.position);
+        }
     }
 
     pub(crate) fn placed(&mut self, tree: &Tree, position: Position) -> Option<Placed<String>> {

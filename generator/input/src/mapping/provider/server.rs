@@ -9,7 +9,7 @@ impl Reader<'_> {
     pub(crate) fn server(&mut self, tree: &Tree, at: &Position, provider: &mut ProviderMapping) {
         for (key, value, place) in self.members(tree, at, &keys::SERVER) {
             match key {
-                "url" => provider.endpoint = self.address(value, &place),
+                "url" => provider.endpoint = self.endpoint(value, &place),
                 "env" => provider.endpoint_environment = self.environment(value, &place),
                 _ => {
                     let entries =
@@ -20,6 +20,17 @@ impl Reader<'_> {
                     }
                 }
             }
+        }
+    }
+
+    /// A URL, or a Unix socket with an optional base path.
+    pub(super) fn endpoint(&mut self, tree: &Tree, at: &Position) -> Option<String> {
+        match tree.as_str().and_then(|text| text.strip_prefix("unix://")) {
+            Some(path) if path.starts_with('/') => {
+                let path = self.address(&Tree::String(path.into()), at)?;
+                Some(format!("unix://{path}"))
+            }
+            _ => self.address(tree, at),
         }
     }
 

@@ -23,6 +23,19 @@ pub enum SecurityScheme {
     Other(String),
 }
 
+/// What a scheme specifies beyond its [`SecurityScheme`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Mechanism {
+    Digest,
+    /// With its `openIdConnectUrl`.
+    OpenIdConnect(String),
+    /// AWS Signature Version 4, which documents describe as an API key.
+    SigV4,
+    /// An API key in this header or parameter, whose name suggests a value that differs for each request.
+    Signature(String),
+}
+
 /// A way of OAuth 2 to get a token.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Flow {
@@ -164,6 +177,32 @@ fn scheme(node: &Tree) -> SecurityScheme {
     }
 }
 
+fn mechanism(name: &str, node: &Tree) -> Option<Mechanism> {
+    let text = |key: &str| {
+        node.get(key)
+            .and_then(Tree::as_str)
+            .unwrap_or_default()
+            .trim()
+    };
+    let has = |text: &str, words: &[&str]| {
+        let text = text.to_ascii_lowercase().replace(['_', '-', '.'], "");
+        words.iter().any(|word| text.contains(word))
+    };
+    let is_sigv4 = has(text("x-amazon-apigateway-authtype"), &["sigv4", "awsiam"])
+        || has(name, &["sigv4"]) && has(text("name"), &["authorization"]);
+    match text("type") {
+        "http" if text("scheme").eq_ignore_ascii_case("digest") => Some(Mechanism::Digest),
+        "openIdConnect" => Some(text("openIdConnectUrl"))
+            .filter(|url| !url.is_empty())
+            .map(|url| Mechanism::OpenIdConnect(url.to_owned())),
+        "apiKey" if is_sigv4 => Some(Mechanism::SigV4),
+        "apiKey" if has(text("name"), &["signature", "hmac"]) => {
+            Some(Mechanism::Signature(text("name").to_owned()))
+        }
+        _ => None,
+    }
+}
+
 /// Of 3.0, and of 2.0, where a scheme has one.
 fn flows(node: &Tree) -> Vec<Flow> {
     let flow = |way, node: &Tree| {
@@ -200,6 +239,10 @@ pub(crate) fn scopes(node: &Tree) -> Vec<(String, String)> {
 }
 
 impl Api {
+    pub fn mechanism(&self, scheme: &str) -> Option<Mechanism> {
+        self.in_scheme(scheme, |node| mechanism(scheme, node))
+    }
+
     /// Whether other flows of `scheme` list `scope` and that of `way` does not.
     pub fn withholds_scope(&self, scheme: &str, way: Way, scope: &str) -> bool {
         let own = match way {

@@ -2,6 +2,7 @@
 //! and what the mapping says of its address is about that address.
 
 use super::authentication::Access;
+use super::extensions;
 use super::server::Servers;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::lower::reference::lookup::unmatched;
@@ -38,6 +39,7 @@ pub fn empty(
         authentication: access.authentication(),
         signing: access.usual(),
         connection: None,
+        extensions: extensions::lower(&mapping.provider, &name, access),
         headers: mapping.provider.headers.clone(),
         resources: BTreeMap::new(),
         data_sources: BTreeMap::new(),
@@ -57,6 +59,7 @@ pub fn empty(
 
 /// Tells of attributes that share what each must have alone.
 pub fn report(provider: &Provider, mapping: &ProviderMapping, sink: &mut Sink) {
+    extensions::report(provider, mapping, sink);
     let connection = provider.connection.iter().flat_map(|known| known.sources());
     let connection: Vec<_> = connection.collect();
     let ways = provider.authentication.iter();
@@ -82,6 +85,7 @@ pub fn report(provider: &Provider, mapping: &ProviderMapping, sink: &mut Sink) {
     let parameters = parameters.map(|(name, one)| (name.as_str(), one.environment.as_str()));
     let endpoint = ("endpoint", provider.endpoint.environment.as_str());
     let all = std::iter::once(endpoint).chain(connection).chain(ways);
+    let all = all.chain(provider.extensions.sources());
     let mut owners: BTreeMap<&str, &str> = BTreeMap::new();
     for (name, environment) in all.chain(variables).chain(servers).chain(parameters) {
         let owner = *owners.entry(environment).or_insert(name);

@@ -3,6 +3,7 @@
 pub mod authentication;
 pub mod block;
 pub mod connection;
+pub mod extensions;
 pub mod name;
 pub mod path_defaults;
 pub mod server;

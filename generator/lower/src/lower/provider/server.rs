@@ -48,6 +48,13 @@ impl<'a> Servers<'a> {
         for scheme in access.authentication() {
             taken.extend(scheme.attributes().into_iter().map(str::to_owned));
         }
+        let extensions = super::extensions::lower(mapping, provider, access);
+        taken.extend(
+            extensions
+                .sources()
+                .iter()
+                .map(|(name, _)| (*name).to_owned()),
+        );
         Self {
             provider: provider.to_owned(),
             mapping,

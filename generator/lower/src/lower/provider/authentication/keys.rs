@@ -1,6 +1,7 @@
 //! What the attributes of keys are called: one alone is `api_key`; of several, each is called after its
 //! scheme, and no two keys share an attribute.
 
+use super::mechanism;
 use crate::lower::provider::block::RESERVED;
 use crate::lower::provider::connection;
 use crate::mapping::Mapping;
@@ -16,6 +17,7 @@ pub const PLAIN: &str = "api_key";
 pub fn attributes(api: &Api, mapping: &Mapping, provider: &str) -> BTreeMap<String, String> {
     let taken = taken(api, mapping, provider);
     let all = api.security_schemes.iter();
+    let all = all.filter(|(name, _)| !mechanism::is_left_to_hook(api, mapping, name));
     let keys = all.filter_map(|(name, scheme)| match scheme {
         SecurityScheme::ApiKey { location, name: to } => {
             Some((name, (location, to, api.scheme_origins.get(name))))
@@ -62,8 +64,11 @@ fn taken(api: &Api, mapping: &Mapping, provider: &str) -> BTreeSet<String> {
     let connection = connection::lower(api, mapping, provider);
     let sources = connection.iter().flat_map(|known| known.sources());
     taken.extend(sources.map(|(name, _)| name.to_owned()));
-    for scheme in api.security_schemes.values() {
+    taken.extend(mapping.provider.hooks.arguments.keys().cloned());
+    for (name, scheme) in &api.security_schemes {
         let names: &[&str] = match scheme {
+            _ if mechanism::infers_digest(api, mapping, name) => &DIGEST,
+            _ if mechanism::inferred_discovery(api, mapping, name).is_some() => &DISCOVERY,
             SecurityScheme::Bearer => &["token"],
             SecurityScheme::Basic => &["username", "password"],
             SecurityScheme::OAuth(flows) if flows.is_empty() => &["token"],
@@ -74,6 +79,16 @@ fn taken(api: &Api, mapping: &Mapping, provider: &str) -> BTreeSet<String> {
     }
     taken
 }
+
+const DIGEST: [&str; 4] = ["username", "password", "digest_username", "digest_password"];
+
+const DISCOVERY: [&str; 5] = [
+    "token",
+    "token_url",
+    "client_id",
+    "client_secret",
+    "discovery_url",
+];
 
 const OAUTH: [&str; 8] = [
     "token",

@@ -1,19 +1,22 @@
 //! What an entry of the mapping's `auth` becomes.
 
+mod extension;
+
 use super::Way;
 use super::scheme::{self, Names};
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{json_pointer, login};
 use crate::lower::reference::lookup::{ambiguous, is_called, lacks, unmatched};
 use crate::lower::reference::response_property::{self, Wanted};
-use crate::mapping::{AuthMapping, Placed, Variables};
-use crate::model::{self, Authentication, Client, Grant, Placement, Source};
-use crate::openapi::{self, Api, Operation, SecurityScheme};
+use crate::mapping::{AuthMapping, Mapping, Placed, Variables};
+use crate::model::{self, Authentication, Client, Grant, Placement, SchemeExtension, Source};
+use crate::openapi::{self, Api, Mechanism, Operation, SecurityScheme};
 use std::collections::BTreeSet;
 
 /// One entry while it is read.
 struct Entry<'a> {
     api: &'a Api,
+    mapping: &'a Mapping,
     names: &'a Names,
     key: &'a str,
     stated: &'a AuthMapping,
@@ -24,14 +27,16 @@ struct Entry<'a> {
 /// What the entry `key` becomes.
 pub fn ways(
     api: &Api,
+    mapping: &Mapping,
     names: &Names,
     key: &str,
-    stated: &AuthMapping,
     taken: &BTreeSet<String>,
     sink: &mut Sink,
 ) -> Vec<Way> {
+    let stated = &mapping.provider.auth[key];
     let entry = Entry {
         api,
+        mapping,
         names,
         key,
         stated,
@@ -77,6 +82,7 @@ pub fn ways(
         label: format!("{key} {index}"),
         schemes: schemes.clone(),
         scoped: stated.scopes.is_some(),
+        extension: entry.extension(&authentication),
         authentication,
     })
     .collect()
@@ -90,8 +96,12 @@ impl Entry<'_> {
         }
         let all = self.api.security_schemes.iter();
         let all = all.filter(|(name, _)| !self.api.scheme_origins.contains_key(*name));
-        all.filter(|(_, scheme)| {
-            matches!(scheme, SecurityScheme::Bearer | SecurityScheme::OAuth(_))
+        all.filter(|(name, scheme)| match self.stated.digest {
+            true => {
+                **scheme == SecurityScheme::Basic
+                    || self.api.mechanism(name) == Some(Mechanism::Digest)
+            }
+            false => matches!(scheme, SecurityScheme::Bearer | SecurityScheme::OAuth(_)),
         })
         .map(|(name, _)| name.clone())
         .collect()
@@ -107,7 +117,11 @@ impl Entry<'_> {
                 .login(call, scheme, sink)
                 .map(|grant| (3, granted(grant)));
         }
-        if let Some(flow) = self.flow(scheme) {
+        if self.is_digest() {
+            let [username, password] = self.roles(["username", "password"]);
+            return Some((5, scheme::basic(username, password)));
+        }
+        if let Some(flow) = self.flow(scheme).or_else(|| self.implied_flow()) {
             let grant = self.oauth(flow, scheme, sink)?;
             // A client beside a user or a refresh token must not stand for itself.
             let rank = match flow {
@@ -190,13 +204,17 @@ impl Entry<'_> {
         sink: &mut Sink,
     ) -> Option<Grant> {
         // The client may be the same for several ways.
+        let proof = match self.stated.private_key_jwt {
+            true => "private_key",
+            false => "client_secret",
+        };
         let client = Client {
             id: self.role("client_id"),
-            secret: self.role("client_secret"),
+            secret: self.role(proof),
         };
         let mut grant = match flow {
             model::Flow::ClientCredentials => {
-                let [id, secret] = self.roles(["client_id", "client_secret"]);
+                let [id, secret] = self.roles(["client_id", proof]);
                 let mut grant = scheme::empty(flow, id);
                 grant.second = Some(secret);
                 grant
@@ -233,6 +251,7 @@ impl Entry<'_> {
         let url = self.stated.token_url.clone();
         let url = url.or_else(|| self.api.refresh_url(&refreshed?.value));
         grant.default_address = match url.or(documented.map(|flow| flow.token_url.clone())) {
+            _ if self.discovery_url().is_some() => String::new(),
             Some(url) => self.names.address(&url),
             None => {
                 sink.push(
@@ -380,13 +399,17 @@ impl Entry<'_> {
             return;
         };
         let attributes = ways.iter().flat_map(|(_, way)| way.attributes());
+        let extensions = Vec::from_iter(ways.iter().map(|(_, way)| self.extension(way)));
+        let further = extensions.iter().flat_map(SchemeExtension::sources);
+        let attributes = attributes.chain(further.map(|(name, _)| name));
         let prefix = format!("{}_", self.key);
         let host = self.names.attribute("");
         let known: Vec<String> = attributes
             .map(|name| name.strip_prefix(&host).unwrap_or(name))
             .map(|name| match name {
                 // An entry called `client` or `token` is no prefix of these.
-                "client_id" | "client_secret" | "token_url" | "refresh_token" => name.to_owned(),
+                "client_id" | "client_secret" | "token_url" | "refresh_token" | "discovery_url"
+                | "private_key" | "private_key_id" => name.to_owned(),
                 _ => name.strip_prefix(&prefix).unwrap_or(name).to_owned(),
             })
             .chain([self.key.to_owned()])

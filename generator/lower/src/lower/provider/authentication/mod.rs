@@ -2,6 +2,7 @@
 
 mod keys;
 mod mapped;
+mod mechanism;
 mod requirements;
 mod scheme;
 mod scopes;
@@ -11,7 +12,7 @@ use self::scheme::Names;
 use crate::diagnostic::Sink;
 use crate::lower::reference::lookup::is_called;
 use crate::mapping::Mapping;
-use crate::model::Authentication;
+use crate::model::{Authentication, SchemeExtension};
 use crate::openapi::Api;
 use std::collections::BTreeMap;
 
@@ -26,6 +27,7 @@ pub struct Way {
     label: String,
     schemes: Vec<String>,
     authentication: Authentication,
+    extension: SchemeExtension,
     /// Whether the mapping says which scopes are asked for.
     scoped: bool,
 }
@@ -41,8 +43,10 @@ pub fn lower(api: &Api, mapping: &Mapping, provider: &str, sink: &mut Sink) -> A
         .collect();
     let mut ways = Vec::new();
     for (name, scheme) in &api.security_schemes {
-        if !decided.contains(&name) {
-            ways.extend(scheme::ways(&names.of(api, name), name, scheme));
+        if !decided.contains(&name) && !mechanism::is_left_to_hook(api, mapping, name) {
+            let names = names.of(api, name);
+            ways.extend(scheme::ways(&names, name, scheme));
+            ways.extend(scheme::extended(api, mapping, &names, name));
         }
     }
     for (key, entry) in stated {
@@ -55,7 +59,7 @@ pub fn lower(api: &Api, mapping: &Mapping, provider: &str, sink: &mut Sink) -> A
             Some(scheme) => names.of(api, &scheme.value),
             None => names.clone(),
         };
-        ways.extend(mapped::ways(api, &names, key, entry, &taken, sink));
+        ways.extend(mapped::ways(api, mapping, &names, key, &taken, sink));
     }
     ways.sort_by(|a, b| (a.rank, &a.label).cmp(&(b.rank, &b.label)));
     // Of equal names the first counts: two schemes with a bearer token are one attribute.
@@ -67,7 +71,8 @@ pub fn lower(api: &Api, mapping: &Mapping, provider: &str, sink: &mut Sink) -> A
             Some(index) => {
                 let first = &united[*index];
                 if let Authentication::Granted(_) = way.authentication
-                    && first.authentication != way.authentication
+                    && (first.authentication != way.authentication
+                        || first.extension != way.extension)
                 {
                     unmet::swallowed(api, first, &way, sink);
                 }
@@ -80,7 +85,7 @@ pub fn lower(api: &Api, mapping: &Mapping, provider: &str, sink: &mut Sink) -> A
         }
     }
     unmet::report(api, mapping, sink);
-    Access::new(api, united)
+    Access::new(api, mapping, united)
 }
 
 /// Tells `decided` which operations sign in and are therefore no part of a resource.

@@ -1,7 +1,8 @@
 //! Which ways to authenticate a call needs, and which of them together.
 
-use super::Way;
-use crate::model::Authentication;
+use super::{Way, mechanism};
+use crate::mapping::Mapping;
+use crate::model::{Authentication, SchemeExtension};
 use crate::openapi::{Api, Operation, SecurityScheme};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -14,20 +15,20 @@ pub struct Access {
     pub(super) ways: Vec<Way>,
     /// The schemes of documents with another host.
     elsewhere: BTreeSet<String>,
-    /// What no request can carry, and is not missed in one: certificates.
-    certificates: BTreeSet<String>,
+    /// Schemes that the connection or a hook satisfies.
+    implicit: BTreeSet<String>,
     usual: Option<Vec<Vec<String>>>,
 }
 
 impl Access {
-    pub(super) fn new(api: &Api, ways: Vec<Way>) -> Self {
-        let certificates = api.security_schemes.iter();
-        let certificates = certificates
-            .filter(|(_, scheme)| **scheme == SecurityScheme::Certificate)
-            .map(|(name, _)| name.clone());
+    pub(super) fn new(api: &Api, mapping: &Mapping, ways: Vec<Way>) -> Self {
+        let implicit = api.security_schemes.iter().filter(|(name, scheme)| {
+            **scheme == SecurityScheme::Certificate
+                || mechanism::is_left_to_hook(api, mapping, name)
+        });
         Self {
             ways,
-            certificates: certificates.collect(),
+            implicit: implicit.map(|(name, _)| name.clone()).collect(),
             elsewhere: api.scheme_origins.keys().cloned().collect(),
             usual: api.security.clone().or_else(|| most(api)),
         }
@@ -36,6 +37,14 @@ impl Access {
     pub fn authentication(&self) -> Vec<Authentication> {
         let ways = self.ways.iter();
         ways.map(|way| way.authentication.clone()).collect()
+    }
+
+    /// The ways that have an extension, by their first attribute.
+    pub fn extensions(&self) -> BTreeMap<String, SchemeExtension> {
+        let ways = self.ways.iter();
+        ways.filter(|way| way.extension != SchemeExtension::default())
+            .map(|way| (way.authentication.name().to_owned(), way.extension.clone()))
+            .collect()
     }
 
     /// What goes together for most calls; empty when each way is enough.
@@ -88,7 +97,7 @@ impl Access {
             // A scheme with several ways makes as many alternatives.
             let mut several: Vec<Vec<usize>> = vec![Vec::new()];
             for scheme in requirement {
-                if self.certificates.contains(scheme) {
+                if self.implicit.contains(scheme) {
                     continue;
                 }
                 let indexes: Vec<usize> = (0..self.ways.len())

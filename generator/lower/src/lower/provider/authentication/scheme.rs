@@ -1,9 +1,9 @@
 //! What a scheme of the document becomes without a word of the mapping.
 
-use super::{Way, keys};
+use super::{Way, keys, mechanism};
 use crate::lower::provider::server;
 use crate::mapping::Mapping;
-use crate::model::{self, Authentication, Client, Grant, KeyLocation, Source};
+use crate::model::{self, Authentication, Client, Discovery, Grant, KeyLocation, Source};
 use crate::naming;
 use crate::openapi::{self, Api, SecurityScheme};
 use std::collections::{BTreeMap, BTreeSet};
@@ -24,13 +24,15 @@ pub struct Names {
 
 impl Names {
     pub fn new(api: &Api, mapping: &Mapping, provider: &str) -> Self {
-        let mut schemes = api.security_schemes.values();
+        let mut schemes = api.security_schemes.iter();
         Self {
             prefix: naming::environment_variable(provider),
             origin: None,
             host: String::new(),
             keys: keys::attributes(api, mapping, provider),
-            basic: schemes.any(|scheme| *scheme == SecurityScheme::Basic),
+            basic: schemes.any(|(name, scheme)| {
+                *scheme == SecurityScheme::Basic || mechanism::infers_digest(api, mapping, name)
+            }),
         }
     }
 
@@ -85,13 +87,7 @@ impl Names {
 
 /// What the scheme `name` becomes.
 pub fn ways(names: &Names, name: &str, scheme: &SecurityScheme) -> Vec<Way> {
-    let way = |rank, label: &str, authentication| Way {
-        rank,
-        label: label.to_owned(),
-        schemes: vec![name.to_owned()],
-        scoped: false,
-        authentication,
-    };
+    let way = |rank, label: &str, authentication| way(name, rank, label, authentication);
     match scheme {
         SecurityScheme::Bearer => vec![way(0, "", bearer(names.role("token")))],
         SecurityScheme::OAuth(flows) => {
@@ -115,6 +111,44 @@ pub fn ways(names: &Names, name: &str, scheme: &SecurityScheme) -> Vec<Way> {
             vec![way(4, "", basic(username, password))]
         }
         SecurityScheme::Certificate | SecurityScheme::Other(_) => Vec::new(),
+    }
+}
+
+/// The way that digest authentication or OpenID Connect discovery adds to those of the scheme `name`.
+pub fn extended(api: &Api, mapping: &Mapping, names: &Names, name: &str) -> Option<Way> {
+    if mechanism::infers_digest(api, mapping, name) {
+        let mut schemes = api.security_schemes.values();
+        let roles = match schemes.any(|scheme| *scheme == SecurityScheme::Basic) {
+            true => ["digest_username", "digest_password"],
+            false => ["username", "password"],
+        };
+        let [username, password] = roles.map(|role| names.role(role));
+        let mut way = way(name, 5, "", basic(username, password));
+        way.extension.digest = true;
+        return Some(way);
+    }
+    let url = mechanism::inferred_discovery(api, mapping, name)?;
+    let flow = openapi::Flow {
+        way: openapi::Way::ClientCredentials,
+        token_url: String::new(),
+    };
+    let granted = Authentication::Granted(Box::new(grant(names, &flow)));
+    let mut way = way(name, 3, "", granted);
+    way.extension.discovery = Some(Discovery {
+        url: names.role("discovery_url"),
+        default: names.address(&url),
+    });
+    Some(way)
+}
+
+fn way(scheme: &str, rank: u8, label: &str, authentication: Authentication) -> Way {
+    Way {
+        rank,
+        label: label.to_owned(),
+        schemes: vec![scheme.to_owned()],
+        scoped: false,
+        authentication,
+        extension: model::SchemeExtension::default(),
     }
 }
 

@@ -6,6 +6,16 @@ use crate::model::{Authentication, Flow, Provider};
 use crate::openapi::{Api, Way};
 use std::collections::BTreeSet;
 
+/// Scopes of OpenID Connect that describe a user. Servers refuse them to a client that acts for itself.
+const OF_USERS: [&str; 6] = [
+    "openid",
+    "profile",
+    "email",
+    "address",
+    "phone",
+    "offline_access",
+];
+
 impl Access {
     /// Fills in the scopes of which the mapping says nothing, once all calls are decided.
     pub fn add_scopes(&self, api: &Api, provider: &mut Provider) {
@@ -29,8 +39,10 @@ impl Access {
             let own = needed.iter().filter(|(scheme, scope)| {
                 way.schemes.contains(scheme) && !api.withholds_scope(scheme, flow, scope)
             });
+            let has_no_user = flow == Way::ClientCredentials && way.extension.discovery.is_some();
             let scopes: BTreeSet<&str> = own
                 .flat_map(|(_, scope)| scope.split_whitespace())
+                .filter(|scope| !(has_no_user && OF_USERS.contains(scope)))
                 .collect();
             grant.scopes = scopes.into_iter().map(str::to_owned).collect();
         }

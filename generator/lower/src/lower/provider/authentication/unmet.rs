@@ -1,41 +1,31 @@
 //! What a document wants of those who call it and nothing here can give: told, so that nobody takes the
 //! provider for one that signs in.
 
-use super::Way;
+use super::{Way, mechanism};
 use crate::diagnostic::{Code, Diagnostic, Sink, surely};
 use crate::mapping::Mapping;
-use crate::openapi::{Api, SecurityScheme};
+use crate::openapi::{Api, Mechanism, SecurityScheme};
 use crate::source::{Pointer, Position, Tree};
 use std::collections::BTreeSet;
 
 /// Tells of schemes that are not supported, and of names that no scheme has, unless the mapping says how
 /// to sign in.
 pub fn report(api: &Api, mapping: &Mapping, sink: &mut Sink) {
-    let entries = || mapping.provider.auth.values();
     // Without a scheme, an entry stands for whatever the document wants.
-    if entries().any(|entry| entry.scheme.is_none()) {
-        return;
-    }
-    let stated = |name: &str| {
-        let mut schemes = entries().filter_map(|entry| entry.scheme.as_ref());
-        schemes.any(|scheme| scheme.value == name)
-    };
+    let mut entries = mapping.provider.auth.values();
+    let is_replaced = entries.any(|entry| entry.scheme.is_none());
     for (name, scheme) in &api.security_schemes {
-        let SecurityScheme::Other(why) = scheme else {
-            continue;
-        };
-        if why.is_empty() || stated(name) {
-            continue;
+        let is_covered = mapping.provider.hooks.before_request
+            || mechanism::has_entry(mapping, name)
+            || mechanism::infers_digest(api, mapping, name)
+            // No token stands for a signature.
+            || is_replaced && api.mechanism(name) != Some(Mechanism::SigV4);
+        if let Some(warning) = unsupported(api, mapping, name, scheme).filter(|_| !is_covered) {
+            sink.push(warning);
         }
-        let message = format!("security scheme `{name}` is not supported: {why}");
-        let mut told = Diagnostic::warning(Code::Unread, message);
-        if let Some(place) = api.scheme_places.get(name) {
-            told = told.at(place, "not used");
-        }
-        sink.push(told.help(format!(
-            "if the API also accepts a token, `provider: {{auth: {{token: {{scheme: {name}}}}}}}` \
-             sends a bearer token; add `prefix` to replace `Bearer`"
-        )));
+    }
+    if is_replaced {
+        return;
     }
     let mut told = BTreeSet::new();
     for (name, place) in requirements(api) {
@@ -43,6 +33,62 @@ pub fn report(api: &Api, mapping: &Mapping, sink: &mut Sink) {
             sink.push(undefined(api, &name, &place));
         }
     }
+}
+
+fn unsupported(
+    api: &Api,
+    mapping: &Mapping,
+    name: &str,
+    scheme: &SecurityScheme,
+) -> Option<Diagnostic> {
+    const HOOK: &str = "`provider: {hooks: [before_request]}`";
+    let entry = |key: &str, more: &str| {
+        format!("`provider: {{auth: {{{key}: {{scheme: {name}{more}}}}}}}`")
+    };
+    let (problem, help) = match (api.mechanism(name), scheme) {
+        (Some(Mechanism::Digest), _) => (
+            "is not inferred under mapping version 1".to_owned(),
+            format!(
+                "add {}, or set `version: 2`",
+                entry("account", ", digest: true")
+            ),
+        ),
+        (Some(Mechanism::SigV4), _) => (
+            "is not supported: it is AWS Signature Version 4, not an API key".to_owned(),
+            format!("sign requests in a hook, {HOOK}; docs/authentication.md has the code"),
+        ),
+        (Some(Mechanism::Signature(place)), _) => (
+            format!("may not be an API key: `{place}` suggests a signature of each request"),
+            format!(
+                "compute it in a hook, {HOOK}; if it is a constant, confirm that with {}",
+                entry("NAME", "")
+            ),
+        ),
+        (_, SecurityScheme::Other(why)) if !why.is_empty() => (
+            format!("is not supported: {why}"),
+            format!(
+                "implement it in a hook, {HOOK}; if the API also accepts a token, {} sends a \
+                 bearer token, and `prefix` replaces `Bearer`",
+                entry("token", "")
+            ),
+        ),
+        _ => return None,
+    };
+    let is_key = matches!(scheme, SecurityScheme::ApiKey { .. })
+        && !mechanism::is_left_to_hook(api, mapping, name);
+    let mut warning =
+        Diagnostic::warning(Code::Unread, format!("security scheme `{name}` {problem}"));
+    if let Some(place) = api.scheme_places.get(name) {
+        warning = warning.at(
+            place,
+            if is_key {
+                "sent as a constant"
+            } else {
+                "not used"
+            },
+        );
+    }
+    Some(warning.help(help))
 }
 
 /// The names of schemes that documents and calls want, and where they want them.

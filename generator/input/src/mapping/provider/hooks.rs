@@ -1,0 +1,62 @@
+//! The provider's `hooks`, and the `arguments` that they read.
+
+use crate::mapping::keys;
+use crate::mapping::read::Reader;
+use crate::model::BEFORE_REQUEST;
+use crate::source::{Position, Tree};
+use std::collections::BTreeMap;
+
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct HooksMapping {
+    pub before_request: bool,
+    pub arguments: BTreeMap<String, ArgumentMapping>,
+}
+
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct ArgumentMapping {
+    pub environment: Option<String>,
+    pub sensitive: Option<bool>,
+    pub description: String,
+}
+
+impl Reader<'_> {
+    /// Whether the list has the only hook of a provider.
+    pub(super) fn provider_hooks(&mut self, tree: &Tree, at: &Position) -> bool {
+        let wanted = "`before_request`; other hooks belong to a resource";
+        let hooks = self.places(tree, at, "the name of a hook");
+        for hook in hooks.iter().filter(|hook| hook.value != BEFORE_REQUEST) {
+            let name = Tree::String(hook.value.as_str().into());
+            self.wrong(&hook.position, &name, wanted);
+        }
+        !hooks.is_empty()
+    }
+
+    /// `arguments: {secret_key: {env: ACME_SECRET}, region: {sensitive: false}}`
+    pub(super) fn hook_arguments(
+        &mut self,
+        tree: &Tree,
+        at: &Position,
+    ) -> BTreeMap<String, ArgumentMapping> {
+        let mut arguments = BTreeMap::new();
+        let wanted = "an object with an entry for each argument";
+        for (name, value) in self.entries_of(tree, at, wanted) {
+            let at = at.child(name);
+            if !crate::naming::is_legal(name) {
+                let wanted = "a name of lower-case letters, digits and underscores";
+                self.wrong(&at, &Tree::String(name.clone()), wanted);
+            }
+            let mut argument = ArgumentMapping::default();
+            for (key, value, place) in self.members(value, &at, &keys::ARGUMENT) {
+                match key {
+                    "env" => argument.environment = self.environment(value, &place),
+                    "sensitive" => argument.sensitive = Some(self.flag(value, &place)),
+                    _ => argument.description = self.text(value, &place).unwrap_or_default(),
+                }
+            }
+            arguments.insert(name.to_string(), argument);
+        }
+        arguments
+    }
+}

@@ -1,0 +1,54 @@
+//! The provider's extensions: those of its schemes, its hook, and the hook's arguments.
+
+use super::authentication::Access;
+use super::block::RESERVED;
+use crate::diagnostic::{Code, Diagnostic, Sink};
+use crate::mapping::ProviderMapping;
+use crate::model::{BEFORE_REQUEST, Extensions, HookArgument, Provider};
+use crate::naming;
+
+pub fn lower(mapping: &ProviderMapping, provider: &str, access: &Access) -> Extensions {
+    let mut extensions = Extensions::default();
+    extensions.schemes = access.extensions();
+    extensions.before_request = mapping.hooks.before_request;
+    for (name, stated) in &mapping.hooks.arguments {
+        let usual = || naming::environment_variable(&format!("{provider}_{name}"));
+        let argument = HookArgument {
+            environment: stated.environment.clone().unwrap_or_else(usual),
+            sensitive: stated.sensitive.unwrap_or(true),
+            description: stated.description.clone(),
+        };
+        extensions.arguments.insert(name.clone(), argument);
+    }
+    extensions
+}
+
+/// Reports attributes and files whose names are taken.
+pub fn report(provider: &Provider, mapping: &ProviderMapping, sink: &mut Sink) {
+    let settings = provider.settings();
+    for (name, _) in provider.extensions.sources() {
+        let count = settings.iter().filter(|one| one.name == name).count();
+        if count > 1 || RESERVED.contains(&name) || naming::is_reserved(name) {
+            let place = match mapping.hooks.arguments.contains_key(name) {
+                true => mapping.position.child("arguments").child(name),
+                false => mapping.position.child("auth"),
+            };
+            let message = format!("the name `{name}` is already taken in the provider block");
+            sink.push(
+                Diagnostic::error(Code::NameCollision, message)
+                    .at(&place, "")
+                    .help("give the entry another name"),
+            );
+        }
+    }
+    let namesake = format!("{}_{BEFORE_REQUEST}", provider.name);
+    let resource = provider.resources.get(&namesake);
+    if provider.extensions.before_request && resource.is_some_and(|one| !one.hooks.is_empty()) {
+        let message = format!("the hooks of `{namesake}` and of the provider would share a file");
+        sink.push(
+            Diagnostic::error(Code::NameCollision, message)
+                .at(&mapping.position.child("hooks"), "")
+                .help("give the resource another name"),
+        );
+    }
+}

@@ -1,0 +1,86 @@
+//! Additions to the provider block, which the SDK declares in its `Extensions`.
+
+use super::Source;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+
+/// The provider's hook, and the name of its module in `src/hooks`.
+pub const BEFORE_REQUEST: &str = "before_request";
+
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields, default)]
+#[non_exhaustive]
+pub struct Extensions {
+    /// By the first attribute of an authentication scheme.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub schemes: BTreeMap<String, SchemeExtension>,
+    /// Whether the provider has the hook of that name.
+    #[serde(skip_serializing_if = "super::is_false")]
+    pub before_request: bool,
+    /// The hook's arguments of the provider block, by name.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub arguments: BTreeMap<String, HookArgument>,
+}
+
+/// How a scheme differs from its plain kind.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields, default)]
+#[non_exhaustive]
+pub struct SchemeExtension {
+    /// A username and password answer digest challenges.
+    #[serde(skip_serializing_if = "super::is_false")]
+    pub digest: bool,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub discovery: Option<Discovery>,
+    /// The client secret is a private key; this is the attribute for its ID.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub private_key_jwt: Option<Source>,
+}
+
+/// OpenID Connect discovery of the token URL.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Discovery {
+    pub url: Source,
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub default: String,
+}
+
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct HookArgument {
+    pub environment: String,
+    pub sensitive: bool,
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub description: String,
+}
+
+impl SchemeExtension {
+    /// Its attributes of the provider block, each with its environment variable.
+    pub fn sources(&self) -> impl Iterator<Item = (&str, &str)> {
+        let discovery = self.discovery.iter().map(|discovery| &discovery.url);
+        discovery.chain(&self.private_key_jwt).map(Source::pair)
+    }
+}
+
+impl Extensions {
+    pub fn is_empty(&self) -> bool {
+        *self == Self::default()
+    }
+
+    /// The first attributes of the schemes that use digest authentication.
+    pub fn digest(&self) -> impl Iterator<Item = &str> {
+        let schemes = self.schemes.iter();
+        schemes.filter_map(|(name, one)| one.digest.then_some(name.as_str()))
+    }
+
+    /// Its attributes of the provider block, each with its environment variable.
+    pub fn sources(&self) -> Vec<(&str, &str)> {
+        let schemes = self.schemes.values().flat_map(SchemeExtension::sources);
+        // Several flows may share an attribute.
+        let shared = std::collections::BTreeSet::from_iter(schemes);
+        let arguments = self.arguments.iter();
+        let arguments = arguments.map(|(name, one)| (name.as_str(), one.environment.as_str()));
+        shared.into_iter().chain(arguments).collect()
+    }
+}

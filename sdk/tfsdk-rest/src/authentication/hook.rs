@@ -1,0 +1,94 @@
+//! The provider's `before_request` hook, and the values of its arguments.
+
+use super::given::{self, Given};
+use super::{Attempt, Environment, Secrecy, hook_parameters};
+use crate::declaration::{Extensions, Source};
+use crate::failure::Failure;
+use crate::hooks::BeforeRequest;
+use crate::secrets::Secrets;
+use std::fmt;
+use tfsdk::Value;
+
+#[derive(Clone, Default)]
+pub(crate) struct Hook {
+    function: Option<BeforeRequest>,
+    arguments: Vec<(Source, Option<Given>)>,
+    /// Why an argument has no value yet.
+    unknown: Option<Failure>,
+    pub(super) secrets: Secrets,
+}
+
+impl fmt::Debug for Hook {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("Hook")
+    }
+}
+
+impl Hook {
+    pub(super) fn new(
+        extensions: &Extensions,
+        config: &Value,
+        environment: Environment<'_>,
+    ) -> Self {
+        let mut hook = Self {
+            function: extensions.before_request,
+            ..Self::default()
+        };
+        for parameter in hook_parameters(extensions) {
+            let given = given::find(&parameter, config, environment).unwrap_or_else(|failure| {
+                hook.unknown = Some(failure);
+                None
+            });
+            if let Some(given) = &given
+                && parameter.secrecy == Secrecy::Secret
+            {
+                hook.secrets.add(given.text());
+            }
+            hook.arguments.push((parameter.source, given));
+        }
+        hook
+    }
+
+    /// Runs the hook on `request`. `secrets` are masked in its error.
+    pub(crate) fn apply(
+        &self,
+        request: &mut reqwest::Request,
+        anonymous: bool,
+        secrets: &Secrets,
+    ) -> Result<(), Failure> {
+        let Some(function) = self.function else {
+            return Ok(());
+        };
+        if let Some(failure) = &self.unknown {
+            return Err(failure.clone());
+        }
+        let mut attempt = Attempt {
+            request,
+            hook: self,
+            anonymous,
+        };
+        function(&mut attempt).map_err(|text| {
+            let mut secrets = secrets.clone();
+            secrets.extend(&self.secrets);
+            Failure::new(secrets.shown(&text, 600).to_string())
+        })
+    }
+
+    /// The environment variable and the value of an argument.
+    pub(super) fn argument(&self, name: &str) -> Result<(&'static str, Option<&str>), String> {
+        let found = self.arguments.iter().find(|(source, _)| source.0 == name);
+        let (source, given) = found.ok_or_else(|| {
+            format!(
+                "The `before_request` hook reads the argument `{name}`, which the provider does \
+                 not declare. Report this to the provider's maintainer."
+            )
+        })?;
+        Ok((source.1, given.as_ref().map(Given::text)))
+    }
+
+    /// Where the arguments that are set come from.
+    pub(crate) fn origins(&self) -> impl Iterator<Item = String> {
+        let given = self.arguments.iter().flat_map(|(_, given)| given);
+        given.map(|given| given.origin.clone())
+    }
+}

@@ -1,0 +1,62 @@
+//! The last step before the network: the `before_request` hook, then digest authentication.
+
+use super::{Client, SendError, transport};
+use crate::authentication::Credentials;
+use crate::endpoint::Endpoint;
+use crate::request::Request;
+use crate::secrets::Secrets;
+use http::HeaderMap;
+use http::header::USER_AGENT;
+use reqwest::Url;
+
+/// What a request and its redirects have in common.
+pub(super) struct Sender<'a> {
+    pub client: &'a Client,
+    pub http: &'a reqwest::Client,
+    pub endpoint: &'a Endpoint,
+    pub request: &'a Request,
+    pub headers: &'a HeaderMap,
+    pub secrets: &'a Secrets,
+}
+
+impl Sender<'_> {
+    pub(super) async fn send(
+        &self,
+        url: &Url,
+        #[cfg_attr(not(feature = "digest"), expect(unused_variables))] credentials: &Credentials,
+    ) -> Result<reqwest::Response, SendError> {
+        #[cfg(feature = "digest")]
+        if let Some(digest) = &credentials.digest {
+            let (prepare, send) = (|| self.prepare(url), |built| self.execute(built));
+            return Box::pin(digest.send(self.request.server, prepare, send)).await;
+        }
+        self.execute(self.prepare(url)?).await
+    }
+
+    fn prepare(&self, url: &Url) -> Result<reqwest::Request, SendError> {
+        let (request, settings) = (self.request, &self.client.settings);
+        let mut built = (self.http.request(request.http_method(), url.clone()))
+            .header(USER_AGENT, &settings.user_agent)
+            .headers(self.headers.clone());
+        if let Some(body) = &request.body {
+            built = built.body(body.clone());
+        }
+        let mut built = built.build().map_err(|error| self.explain(&error))?;
+        let hook = &settings.sign_in.hook;
+        hook.apply(&mut built, request.anonymous, self.secrets)
+            .map_err(|failure| {
+                let sentence = format!("{} was not sent.", request.describe(self.secrets));
+                SendError::unsent(failure.and(&sentence))
+            })?;
+        Ok(built)
+    }
+
+    async fn execute(&self, built: reqwest::Request) -> Result<reqwest::Response, SendError> {
+        let response = self.http.execute(built).await;
+        response.map_err(|error| self.explain(&error))
+    }
+
+    fn explain(&self, error: &reqwest::Error) -> SendError {
+        transport::explain(error, self.request, self.secrets, self.endpoint)
+    }
+}

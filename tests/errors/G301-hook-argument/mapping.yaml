@@ -1,0 +1,4 @@
+provider:
+  name: lamp
+  hooks: [before_request]
+  arguments: {token: {}}
