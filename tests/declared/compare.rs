@@ -19,7 +19,7 @@ pub fn assert_same(compiled: &Provider) {
     }
 }
 
-fn model(name: &str) -> model::Provider {
+pub fn model(name: &str) -> model::Provider {
     let folder = tests::build::root().join("specs").join(name);
     let sources = Sources::default();
     let inputs = Inputs {

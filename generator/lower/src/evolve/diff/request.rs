@@ -15,12 +15,20 @@ use std::collections::BTreeMap;
 const REVIEW: &str = "An unchanged configuration may have another effect: try it on a test object and review the first plan.";
 
 pub(super) fn provider(old: &Provider, new: &Provider, log: &mut Log) {
-    let found = differences!(old, new, log, Provider {
-        headers authentication signing connection extensions
+    let mut found = differences!(old, new, log, Provider {
+        headers authentication signing connection
     } except {
         name registry version title description endpoint variables parameters servers resources
         data_sources actions ephemeral pages docs tests custom objects candidates skipped mapping_version
+        extensions
     });
+    // The hook's arguments are compared with the other attributes of the provider block.
+    let [old, new] = [old, new].map(|one| {
+        let mut extensions = one.extensions.clone();
+        extensions.arguments.clear();
+        extensions
+    });
+    found.extend(structure::compare("extensions", [&old, &new], &log.renames));
     report("", found, log, |path, _| path[0] != "headers");
 }
 
