@@ -1,7 +1,7 @@
 //! Tests of the provider's own block.
 
 use super::*;
-use crate::declaration::{Endpoint as Declared, Placement, api_key, basic, get};
+use crate::declaration::{Authentication, Endpoint as Declared, Placement, api_key, basic, get};
 use crate::mock::{Mock, answer, text};
 use crate::request::{Request, Source};
 use crate::secrets::Secrets;
