@@ -310,10 +310,9 @@ impl Writer<'_> {
             .filter(|one| !one.value.is_array())
             .map(body::Member::key)
         {
-            words
-                .iter()
-                .position(|word| *word == key)
-                .map(|index| words.swap_remove(index));
+            if let Some(index) = words.iter().position(|word| *word == key) {
+                words.swap_remove(index);
+            }
         }
         let attributes = self
             .fixer
