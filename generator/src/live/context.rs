@@ -148,7 +148,8 @@ impl<'a> Context<'a> {
     /// The provider, whose requests pass the guard, and its configuration.
     pub fn provider(&self, model: &Provider) -> (RestProvider, Json) {
         self.server.prepare(model);
-        let provider = RestProvider::new(declared::provider(model));
+        let extensions = declared::extensions(model).layouts(&[]);
+        let provider = RestProvider::new(declared::provider(model)).extended(&extensions);
         (
             provider.observed_by(self.server.clone()),
             self.provider_block(model),
@@ -183,8 +184,12 @@ impl<'a> Context<'a> {
                 .map(|one| (&one.attribute, &one.environment, &grant.default_address)),
             _ => None,
         });
+        let schemes = model.extensions.schemes.values();
+        let issuers = schemes
+            .filter_map(|scheme| scheme.discovery.as_ref())
+            .map(|one| (&one.url.attribute, &one.url.environment, &one.default));
         let mut block = json!({"endpoint": self.options.url});
-        for (name, variable, default) in servers.chain(token_urls) {
+        for (name, variable, default) in servers.chain(token_urls).chain(issuers) {
             if let (None, Some((_, rest))) = (std::env::var_os(variable), default.split_once("://"))
             {
                 let path = rest.find('/').map_or("", |start| &rest[start..]);
