@@ -91,6 +91,25 @@ fn uncertain_matches_are_comments_that_work_when_uncommented() {
 }
 
 #[test]
+fn a_schema_without_any_match_still_gives_a_draft() {
+    let mut schema = schema();
+    let resources =
+        &mut schema["provider_schemas"]["registry.terraform.io/acme/depot"]["resource_schemas"];
+    resources
+        .as_object_mut()
+        .expect("resources")
+        .retain(|name, _| name == "depot_invoice");
+    let draft = Project::with_schema(&schema).draft();
+    assert_has(
+        &draft,
+        &[
+            "without a match: `depot_invoice`",
+            "\n# generate: {resources: listed",
+        ],
+    );
+}
+
+#[test]
 fn a_rename_can_take_a_name_that_another_entry_frees() {
     let project = Project::new();
     project.write(

@@ -110,7 +110,8 @@ impl Writer<'_> {
                 entry: format!("{key}."),
                 inherits: at.inherits
                     || pair.old.syntax == Syntax::Plain
-                    || !pair.old.is_argument(),
+                    || !pair.old.is_argument()
+                    || pair.new.presence == Presence::Computed,
             };
             self.object(inner, &inside);
         }

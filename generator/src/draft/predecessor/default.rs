@@ -34,7 +34,8 @@ pub enum Described {
 }
 
 pub fn described(member: &Member) -> Described {
-    let (text, lower) = (&member.description, member.description.to_ascii_lowercase());
+    let text = &crate::report::one_line(&member.description);
+    let lower = text.to_ascii_lowercase();
     let starts = BEFORE_VALUE
         .iter()
         .filter_map(|phrase| Some(lower.find(phrase)? + phrase.len()));
@@ -103,7 +104,7 @@ mod tests {
     #[test]
     fn only_a_whole_value_is_taken() {
         let value = |text: &str| Described::Value(text.to_owned());
-        assert_eq!(of(Type::String, "Default is `TCP`."), value("TCP"));
+        assert_eq!(of(Type::String, "Default\u{a0}is\n`TCP`."), value("TCP"));
         assert_eq!(
             of(Type::String, "Either warm or cold. Defaults to warm."),
             value("warm")

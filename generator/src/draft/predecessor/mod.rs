@@ -59,6 +59,12 @@ impl Draft {
         };
         importer.resources();
         importer.data_sources();
+        if importer.active.is_empty() {
+            let extent = self.root.entry("generate").suggested();
+            extent.introduce(
+                "No old resource has a certain match, so all inferred ones are generated.",
+            );
+        }
     }
 
     /// `model` is that of the finished draft.

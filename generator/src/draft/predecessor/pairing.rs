@@ -273,7 +273,7 @@ fn role_points(old: &Member, new: &Attribute, has_same_name: bool) -> Option<u32
     }
 }
 
-/// The members of an old object, without the one that Terraform's libraries add to resources.
+/// The members of an old resource, without the `timeouts` that Terraform's libraries add.
 pub fn without_timeouts(members: &Members) -> impl Iterator<Item = (&String, &Member)> {
     members.iter().filter(|(name, one)| !is_timeouts(name, one))
 }
