@@ -14,7 +14,7 @@ paths:
       requestBody: &robot {content: {application/json: {schema: {$ref: "#/components/schemas/Robot"}}}}
       responses: {"201": &a_robot {description: A robot., content: {application/json: {schema: {$ref: "#/components/schemas/Robot"}}}}}
   /zones/{zone}/robots/{name}:
-    get: {responses: {"200": *a_robot}}
+    get: {tags: [v1], responses: {"200": *a_robot}}
     patch: {requestBody: *robot, responses: {"200": *a_robot}}
     delete: *delete
   /doors:

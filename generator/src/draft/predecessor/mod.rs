@@ -127,8 +127,10 @@ impl<'a> Importer<'a> {
                 .entry(&type_name[self.prefix.len()..]);
             self.active.insert(type_name);
         }
-        // The entries stay in the order of names, and the best of several for the same objects gets `at`.
+        // Of several entries for the same objects, the best gets `at`. One with the inferred name would select them
+        // even without it, so it comes first.
         likely.sort_by(|(_, one), (_, other)| other.score.total_cmp(&one.score));
+        likely.sort_by_key(|(type_name, found)| **type_name != found.name);
         let mut selected = BTreeSet::new();
         for (type_name, found) in likely {
             self.resource(type_name, found, !selected.insert(found.name));
