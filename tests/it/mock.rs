@@ -2,6 +2,7 @@
 
 mod bundle;
 mod codecs;
+mod documented;
 
 use serde_json::{Value, json};
 use std::io::{BufRead, BufReader, Read, Write};

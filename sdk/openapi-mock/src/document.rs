@@ -63,6 +63,17 @@ impl Index {
             .find(|route| route.verb == verb && route.shape == shape)
     }
 
+    /// Whether `value` is valid for the schema `node`.
+    pub fn allows(&self, node: &Value, value: &Value) -> bool {
+        let violations = self.validators.check(&self.root, node, value, false);
+        violations.is_empty()
+    }
+
+    /// JSON Pointer to the documented body in a response, if the API wraps them all.
+    pub fn undocumented_envelope(&self) -> &str {
+        self.root["x-mock-envelope"].as_str().unwrap_or_default()
+    }
+
     /// Whether any operation takes `If-Match` or `If-None-Match`, which implies an `ETag`.
     pub fn has_preconditions(&self) -> bool {
         let parameters = self
@@ -76,7 +87,7 @@ impl Index {
     /// The schema of a route's response, without the envelope.
     pub fn payload<'a>(&'a self, route: &'a Route) -> Schema<'a> {
         let schema = self.body(route.success(false).1);
-        match envelope::versioned(&schema, route.noun()) {
+        match envelope::named(&schema, route.noun()) {
             Some(name) => schema.property(name),
             None => schema.at(&envelope::object(&schema)),
         }
@@ -131,21 +142,34 @@ impl Index {
         (is_sent && self.route(Verb::Delete, split(&item.shape).0).is_none()).then_some(item)
     }
 
-    /// Other routes to items that have no create of their own: `/volumes/snapshots/{id}` for `/snapshots/{id}`.
+    /// Other routes to an item that has no create of its own: `/volumes/snapshots/{id}` for `/snapshots/{id}`,
+    /// or `/admin/users/{name}`, which cannot be read, for `/users/{name}`.
     pub fn aliases<'a>(&'a self, item: &'a Route) -> impl Iterator<Item = &'a Route> {
+        let has_create = |one: &Route| {
+            self.route(Verb::Post, split(&one.shape).0).is_some()
+                || self.route(Verb::Put, &one.shape).is_some()
+                || self.route(Verb::Post, &one.shape).is_some()
+        };
+        let is_same = move |other: &Route| match other.verb {
+            Verb::Get => {
+                other.noun() == item.noun()
+                    && !has_create(other)
+                    && self.object(other).names() == self.object(item).names()
+            }
+            Verb::Delete => {
+                words::stem(other.noun()) == words::stem(item.noun())
+                    && self.route(Verb::Get, &other.shape).is_none()
+                    && self.route(Verb::Delete, &item.shape).is_none()
+            }
+            _ => false,
+        };
         self.routes.iter().filter(move |other| {
-            other.verb == Verb::Get
+            other.parameters == item.parameters
                 && item.is_item()
                 && other.is_item()
                 && other.shape != item.shape
-                && other.parameters == item.parameters
-                && other.noun() == item.noun()
-                && [item, *other].iter().all(|one| {
-                    self.route(Verb::Post, split(&one.shape).0).is_none()
-                        && self.route(Verb::Put, &one.shape).is_none()
-                        && self.route(Verb::Post, &one.shape).is_none()
-                })
-                && self.object(other).names() == self.object(item).names()
+                && !has_create(item)
+                && is_same(other)
         })
     }
 
@@ -164,7 +188,12 @@ impl Index {
 
     /// A route elsewhere that reads what `create` returns: `/repos/{owner}/{repo}` for `/orgs/{org}/repos`.
     pub fn distant_item(&self, create: &Route) -> Option<&Route> {
-        let (noun, fields) = (words::stem(create.noun()), self.payload(create).names());
+        let (noun, returned) = (create.noun(), self.payload(create));
+        // `/servers/{id}/create_image` returns the image beside other things.
+        let (noun, fields) = match noun.strip_prefix("create_").filter(|own| returned.has(own)) {
+            Some(own) => (words::stem(own), returned.property(own).names()),
+            None => (words::stem(noun), returned.names()),
+        };
         let reads = self.routes.iter().filter(|route| {
             route.verb == Verb::Get && route.is_item() && !create.shape.starts_with(&route.shape)
         });

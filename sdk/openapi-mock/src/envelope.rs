@@ -96,11 +96,17 @@ pub fn page_of<'a>(schema: &Schema<'a>, item: &Schema, noun: &str) -> Option<Vec
     (!item.has(path.last()?) && !fields.is_empty() && fields == item.names()).then_some(path)
 }
 
-/// The name of the object in `{version: 1, pet: {…}}`.
-pub fn versioned<'a>(schema: &Schema<'a>, noun: &str) -> Option<&'a str> {
-    let (["version", name] | [name, "version"]) = schema.names()[..] else {
+/// The name of the object in `{version: 1, pet: {…}}`, where one other property stands beside it.
+pub fn named<'a>(schema: &Schema<'a>, noun: &str) -> Option<&'a str> {
+    let [first, second] = schema.names()[..] else {
         return None;
     };
-    (words::stem(name) == words::stem(noun) && !schema.property(name).names().is_empty())
-        .then_some(name)
+    let is_object = |(name, other): &(&str, &str)| {
+        let fields = schema.property(name).names().len();
+        let is_key = among(other, words::IDS) || among(other, words::NAMES);
+        words::stem(name) == words::stem(noun)
+            && (*other == "version" && fields > 0 || !is_key && fields > 2)
+    };
+    let pairs = [(first, second), (second, first)];
+    pairs.into_iter().find(is_object).map(|(name, _)| name)
 }

@@ -5,8 +5,10 @@
 //! `write`, and shaped by `respond`. `docs/mock.md` describes the behaviour.
 
 pub mod codec;
+mod complete;
 mod document;
 mod envelope;
+mod etag;
 mod faults;
 mod moves;
 mod page;
@@ -19,6 +21,7 @@ mod sample;
 mod schema;
 mod server;
 mod store;
+mod task;
 mod validate;
 mod words;
 mod write;

@@ -4,7 +4,7 @@ use crate::request::Request;
 use crate::respond::{self, Reply};
 use crate::route::{Verb, split};
 use crate::store::{Entry, Store};
-use crate::{codec, envelope, page, write};
+use crate::{codec, complete, envelope, etag, page, write};
 use serde_json::json;
 
 pub fn read(request: &Request, store: &mut Store) -> Reply {
@@ -45,7 +45,8 @@ pub fn read(request: &Request, store: &mut Store) -> Reply {
     let key = store.find(request).unwrap_or_else(|| path.clone());
     let object = document.payload(route);
     if let Some(entry) = store.read(&key) {
-        return match request.header("if-none-match") == Some(&entry.etag())
+        return match (request.header("if-none-match"))
+            .is_some_and(|tag| tag == etag::of(request, &entry))
             && entry.pending.is_none()
         {
             true => Reply::new(304, None),
@@ -64,7 +65,7 @@ pub fn read(request: &Request, store: &mut Store) -> Reply {
         value: json!({}),
         ..Entry::default()
     });
-    write::complete(request, &mut entry, &object);
+    complete::new_object(request, &mut entry, &object);
     entry.pending = None;
     respond::object(request, &entry, &object, false)
 }

@@ -3,10 +3,10 @@
 use crate::document::media;
 use crate::faults::{self, Faults};
 use crate::request::Request;
-use crate::sample::Sampler;
+use crate::sample::{self, Sampler};
 use crate::schema::{Schema, members};
 use crate::store::Entry;
-use crate::{codec, envelope, words};
+use crate::{codec, envelope, etag, words};
 use axum::http::{HeaderMap, HeaderName, HeaderValue};
 use serde_json::{Value, json};
 
@@ -84,21 +84,30 @@ pub fn object(request: &Request, entry: &Entry, object: &Schema, created: bool) 
                 .or_else(|| Some(vec![envelope::batch(&schema, object)?]))
                 .or_else(|| envelope::page_of(&schema, object, request.route.noun()))
                 .unwrap_or_else(|| envelope::around(&schema, object));
-            let payload = view(&schema.at(&path), entry, &request.faults);
+            let inner = schema.at(&path);
+            let mut payload = view(&inner, entry, &request.faults);
+            let tag = inner
+                .names()
+                .into_iter()
+                .find(|name| words::among(name, "etag"));
+            if let (Some(name), Some(fields)) = (tag, payload.as_object_mut())
+                && inner.property(name).kind() == "string"
+                && request.document.has_preconditions()
+            {
+                fields.insert(name.to_owned(), json!(etag::of(request, entry)));
+            }
             success(request, status, wrap(&schema, &path, payload))
         }
     };
     match request.may_send_header("etag", created) || request.document.has_preconditions() {
-        true => reply.with("etag", entry.etag()),
+        true => reply.with("etag", etag::of(request, entry)),
         false => reply,
     }
 }
 
 /// Adds the envelope that the API has although its schemas do not show it.
 pub fn success(request: &Request, status: u16, body: Value) -> Reply {
-    let pointer = request.document.root["x-mock-envelope"]
-        .as_str()
-        .unwrap_or_default();
+    let pointer = request.document.undocumented_envelope();
     Reply::new(
         status,
         Some(envelope::wrap(
@@ -113,7 +122,14 @@ pub fn wrap(schema: &Schema, path: &[&str], payload: Value) -> Value {
         return payload;
     };
     let mut body = json!({*name: null});
-    Sampler::new(1).fill(schema, &mut body);
+    let mut sampler = Sampler::new(1);
+    for other in schema.names().into_iter().filter(|other| other != name) {
+        let property = schema.property(other);
+        if sample::is_section(&property, other) {
+            body[other] = sampler.value(&property, other);
+        }
+    }
+    sampler.fill(schema, &mut body);
     body[name] = wrap(&schema.property(name), rest, payload);
     body
 }

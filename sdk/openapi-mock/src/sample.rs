@@ -197,6 +197,15 @@ impl Sampler {
     }
 }
 
+/// Whether a property is an object that a response has although it may be optional.
+pub fn is_section(schema: &Schema, name: &str) -> bool {
+    schema.kind() == "object"
+        && !schema.names().is_empty()
+        && !schema.admits(&Value::Null)
+        && !schema.flag("writeOnly")
+        && !is_bad_news(name)
+}
+
 /// Fields whose presence would say that the object failed or is gone.
 pub fn is_bad_news(name: &str) -> bool {
     let name = fold(name);

@@ -7,7 +7,6 @@ use crate::schema::members;
 use crate::words::{self, among};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
-use std::hash::{DefaultHasher, Hash, Hasher};
 
 #[derive(Clone, Default)]
 pub struct Entry {
@@ -23,12 +22,6 @@ pub struct Entry {
 }
 
 impl Entry {
-    pub fn etag(&self) -> String {
-        let mut hasher = DefaultHasher::new();
-        self.value.hash(&mut hasher);
-        format!("\"{:x}\"", hasher.finish())
-    }
-
     /// The object as a client sees it now.
     pub fn visible(&self) -> Value {
         let mut value = self.value.clone();

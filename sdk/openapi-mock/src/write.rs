@@ -3,12 +3,13 @@
 use crate::request::Request;
 use crate::respond::{self, Reply};
 use crate::route::{Route, Verb, split};
-use crate::sample::{self, Sampler};
+use crate::sample::Sampler;
 use crate::schema::{Schema, elements, members};
 use crate::store::{Entry, Store};
+use crate::task::{self, Written};
 use crate::words::{self, among, fold};
-use crate::{codec, envelope, moves, patch};
-use serde_json::{Map, Value, json};
+use crate::{codec, complete, envelope, etag, moves, patch};
+use serde_json::{Value, json};
 
 pub fn write(request: &Request, store: &mut Store) -> Reply {
     let Request {
@@ -49,7 +50,9 @@ pub fn write(request: &Request, store: &mut Store) -> Reply {
             )
         });
     }
-    let etag = key.as_ref().map(|key| store.objects[key].etag());
+    let etag = key
+        .as_ref()
+        .map(|key| etag::of(request, &store.objects[key]));
     let differs = |wanted: &str| {
         etag.as_ref()
             .is_some_and(|etag| wanted != "*" && !wanted.contains(etag.trim_matches('"')))
@@ -72,7 +75,16 @@ pub fn write(request: &Request, store: &mut Store) -> Reply {
                 ..store.objects[&key].clone()
             };
             store.remove(&key, request.faults.stale_reads);
-            finish(request, store, &key, &entry, &object, false)
+            task::finish(
+                request,
+                store,
+                &Written {
+                    key: &key,
+                    entry: &entry,
+                    schema: &object,
+                    is_new: false,
+                },
+            )
         }
         None if route.verb == Verb::Delete
             && !store.children(&request.path).is_empty()
@@ -158,7 +170,7 @@ fn may_upsert(request: &Request) -> bool {
 }
 
 /// The body and its schema without their envelope.
-fn sent<'a>(request: &Request<'a>, object: &Schema) -> (Value, Schema<'a>) {
+pub fn sent<'a>(request: &Request<'a>, object: &Schema) -> (Value, Schema<'a>) {
     let schema = request
         .document
         .schema(request.body_schema)
@@ -179,7 +191,8 @@ fn sent<'a>(request: &Request<'a>, object: &Schema) -> (Value, Schema<'a>) {
 
 fn create(request: &Request, store: &mut Store, item: Option<&Route>, object: &Schema) -> Reply {
     let mut entry = store.new_entry(&request.path);
-    entry.value = match sent(request, object).0 {
+    let (body, schema) = sent(request, object);
+    entry.value = match body {
         Value::Array(mut batch) if batch.len() == 1 => batch.remove(0),
         value => value,
     };
@@ -222,14 +235,24 @@ fn create(request: &Request, store: &mut Store, item: Option<&Route>, object: &S
     if store.key(&key).is_some() {
         return respond::error(request, 409, "already exists");
     }
-    complete(request, &mut entry, object);
+    complete::defaults(&schema, &mut entry.value);
+    complete::new_object(request, &mut entry, object);
     moves::attach(request, &mut entry);
     store.write(&key, entry.clone(), request.faults.stale_reads);
-    finish(request, store, &key, &entry, object, true)
+    task::finish(
+        request,
+        store,
+        &Written {
+            key: &key,
+            entry: &entry,
+            schema: object,
+            is_new: true,
+        },
+    )
 }
 
 /// The encoded value of a new object's path parameter: the client's choice, or a generated one.
-fn identify(
+pub fn identify(
     request: &Request,
     entry: &mut Entry,
     object: &Schema,
@@ -258,11 +281,7 @@ fn identify(
     let id = codec::text(&entry.value[&field])
         .or_else(|| codec::text(&entry.value[field.trim_start_matches('_')]))
         .or(in_query.map(|(_, id)| id.clone()))
-        .unwrap_or_else(|| {
-            let id = Sampler::new(entry.serial)
-                .id(&schema, &request.document.schema(&parameter["schema"]));
-            codec::text(&id).unwrap_or_default()
-        });
+        .unwrap_or_else(|| new_id(request, entry.serial, &schema, &parameter["schema"]));
     if entry.value[&field].is_null() {
         entry.value[&field] = codec::typed(&schema, json!(id));
     }
@@ -274,6 +293,17 @@ fn identify(
         entry.value[own] = codec::typed(&object.property(own), json!(id));
     }
     codec::encode(&id)
+}
+
+/// An id that suits its field if possible, and in any case the schema of its path parameter.
+fn new_id(request: &Request, serial: u64, field: &Schema, parameter: &Value) -> String {
+    let (sampler, schema) = (Sampler::new(serial), request.document.schema(parameter));
+    let id = |field| codec::text(&sampler.id(field, &schema)).unwrap_or_default();
+    let shared = id(field);
+    match (request.document).allows(parameter, &codec::typed(&schema, json!(shared))) {
+        true => shared,
+        false => id(&schema),
+    }
 }
 
 fn update(
@@ -310,8 +340,11 @@ fn update(
         patch::merge(&mut entry.value, &body);
     }
     entry.pending = None;
+    if created || request.route.verb == Verb::Put {
+        complete::defaults(&schema, &mut entry.value);
+    }
     if created {
-        complete(request, &mut entry, object);
+        complete::new_object(request, &mut entry, object);
     } else if !is_action {
         Sampler::new(entry.serial).fill(object, &mut entry.value);
     }
@@ -319,170 +352,14 @@ fn update(
     if !(is_action && created) {
         store.write(&key, entry.clone(), request.faults.stale_reads);
     }
-    finish(request, store, &key, &entry, object, created)
-}
-
-/// Adds what the server knows about a new object: parameters, generated fields and defaults.
-pub fn complete(request: &Request, entry: &mut Entry, object: &Schema) {
-    let object = object.narrow(&entry.value);
-    let writable = sent(request, &object).1;
-    let names = object.names();
-    let Some(fields) = entry.value.as_object_mut() else {
-        return;
-    };
-    for parameter in request.route.parameters.iter().rev() {
-        let field =
-            match request.route.is_item() && request.route.parameters.last() == Some(parameter) {
-                true => words::field_for(parameter, &names),
-                false => names
-                    .iter()
-                    .copied()
-                    .find(|name| fold(name) == fold(parameter)),
-            };
-        if let Some(field) = field {
-            let value = codec::typed(&object.property(field), json!(request.argument(parameter)));
-            if object.property(field).admits(&value) {
-                fields.entry(field).or_insert(value);
-            }
-        }
-    }
-    let returned = request.document.payload(request.route);
-    let is_map = names.is_empty() && object.get("additionalProperties").is_object();
-    let in_path = request
-        .route
-        .parameters
-        .iter()
-        .filter_map(|name| Some((name.clone(), request.argument(name)?)));
-    for (name, text) in in_path.chain(request.query.iter().cloned()) {
-        if let Some(owner) = [&object, &returned]
-            .into_iter()
-            .find(|schema| schema.has(&name))
-            && !is_map
-        {
-            let value = codec::typed(&owner.property(&name), json!(text));
-            if owner.property(&name).admits(&value) {
-                fields.entry(name).or_insert(value);
-            }
-        }
-    }
-    let mut sampler = Sampler::new(entry.serial);
-    let mut pending = Map::new();
-    for name in names {
-        let property = object.property(name);
-        // The server chooses among the values that a client could have sent.
-        if object.requires(name)
-            && property.values().is_empty()
-            && property.get("default").is_null()
-            && let Some(first) = writable.property(name).values().first()
-            && property.admits(first)
-        {
-            fields.entry(name).or_insert_with(|| first.clone());
-        }
-        if fields.contains_key(name) || writable.has(name) && !property.flag("readOnly") {
-            continue;
-        }
-        if words::is_status(name) && sample::word(&property, words::FINAL).is_some() {
-            pending.extend(
-                sample::word(&property, words::TRANSITIONAL).map(|word| (name.to_owned(), word)),
-            );
-        } else if name == "done" {
-            pending.insert(name.to_owned(), json!(false));
-        }
-        if words::is_status(name)
-            || among(name, words::IDS)
-            || among(name, "done created createdat updatedat")
-        {
-            fields.insert(name.to_owned(), sampler.value(&property, name));
-        }
-    }
-    entry.pending = (!pending.is_empty()).then(|| (pending.into(), request.faults.pending_reads));
-    sampler.fill(&object, &mut entry.value);
-}
-
-/// Responds with the object, or with an operation object if the document describes one.
-fn finish(
-    request: &Request,
-    store: &mut Store,
-    key: &str,
-    entry: &Entry,
-    object: &Schema,
-    created: bool,
-) -> Reply {
-    let document = request.document;
-    let returned = document.payload(request.route);
-    let names = returned.names();
-    let (status, response) = request.route.success(created);
-    let header = members(&response["headers"])
-        .map(|(name, _)| name.as_str())
-        .find(|name| fold(name).contains("operation"));
-    let poll = document
-        .routes
-        .iter()
-        .filter(|route| document.polls(route))
-        .find(|route| {
-            let refers =
-                |id: &String| !among(id, words::IDS) && !object.has(id) && returned.has(id);
-            header.is_some()
-                || route.parameters.last().is_some_and(refers)
-                || !names.is_empty() && document.payload(route).names() == names
-        });
-    let Some((poll, parameter)) = poll.and_then(|poll| Some((poll, poll.parameters.last()?)))
-    else {
-        let reply = respond::object(request, entry, object, created);
-        let locates = created || status == 202 && request.route.verb != Verb::Delete;
-        return if locates && request.may_send_header("location", created) {
-            reply.with("location", request.url(key))
-        } else {
-            reply
-        };
-    };
-    let schema = document.payload(poll);
-    let mut operation = Entry {
-        value: json!({"response": entry.value, "result": entry.value}),
-        ..store.new_entry("")
-    };
-    for name in schema.names().into_iter().chain(names) {
-        let subject = [
-            "resource",
-            "target",
-            "entity",
-            &words::stem(request.route.noun()),
-        ]
-        .iter()
-        .any(|word| fold(name).starts_with(word));
-        if subject && fold(name).ends_with("id") {
-            operation.value[name] = json!(codec::decode(split(key).1));
-        }
-    }
-    let id = identify(
+    task::finish(
         request,
-        &mut operation,
-        &schema,
-        parameter,
-        poll.parameter(parameter),
-    );
-    let parents = request
-        .arguments
-        .iter()
-        .cloned()
-        .chain(std::iter::repeat(split(key).1.to_owned()));
-    let path = poll.expand(
-        &parents
-            .take(poll.parameters.len() - 1)
-            .chain([id])
-            .collect::<Vec<_>>(),
-    );
-    complete(request, &mut operation, &schema);
-    let reply = match returned.names() == object.names() {
-        true => respond::object(request, entry, object, created),
-        false => respond::object(request, &operation, &returned, created),
-    };
-    store.operations.insert(path.clone(), operation);
-    match header.or(request
-        .may_send_header("location", created)
-        .then_some("location"))
-    {
-        Some(name) => reply.with(name, request.url(&path)),
-        None => reply,
-    }
+        store,
+        &Written {
+            key: &key,
+            entry: &entry,
+            schema: object,
+            is_new: created,
+        },
+    )
 }

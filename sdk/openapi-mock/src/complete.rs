@@ -1,0 +1,164 @@
+//! What the server adds to an object that a client has sent.
+
+use crate::request::Request;
+use crate::route::Verb;
+use crate::sample::{self, Sampler};
+use crate::schema::{Schema, elements};
+use crate::store::Entry;
+use crate::words::{self, among, fold};
+use crate::{codec, envelope, write};
+use serde_json::{Map, Value, json};
+
+type Fields = Map<String, Value>;
+
+/// Completes a new object with parameters, defaults, generated fields and sections.
+pub fn new_object(request: &Request, entry: &mut Entry, object: &Schema) {
+    let object = object.narrow(&entry.value);
+    let writable = write::sent(request, &object).1;
+    let Some(fields) = entry.value.as_object_mut() else {
+        return;
+    };
+    add_parameters(request, &object, fields);
+    let accepted = Accepted::of(request, &object);
+    let mut sampler = Sampler::new(entry.serial);
+    let mut pending = Map::new();
+    for name in object.names() {
+        let property = object.property(name);
+        let is_writable = writable.has(name) && !property.flag("readOnly");
+        let is_generated = !is_writable
+            && (words::is_status(name)
+                || among(name, words::IDS)
+                || among(name, "done created createdat updatedat"));
+        if fields.contains_key(name) {
+            continue;
+        }
+        if !is_writable && let Some(status) = transitional(name, &property) {
+            pending.insert(name.to_owned(), status);
+        }
+        // The server chooses among the values that a client could have sent.
+        if (object.requires(name) || is_generated)
+            && property.values().is_empty()
+            && property.get("default").is_null()
+            && let Some(value) = accepted.value(name).filter(|one| property.admits(one))
+        {
+            fields.insert(name.to_owned(), value);
+        } else if is_generated || sample::is_section(&property, name) && !accepted.has(name) {
+            fields.insert(name.to_owned(), sampler.value(&property, name));
+        }
+    }
+    entry.pending = (!pending.is_empty()).then(|| (pending.into(), request.faults.pending_reads));
+    sampler.fill(&object, &mut entry.value);
+}
+
+/// Adds the defaults of a request's schema to its body, in every object that the body has.
+pub fn defaults(schema: &Schema, body: &mut Value) {
+    if !schema.exists() || !(body.is_object() || body.is_array()) {
+        return;
+    }
+    let schema = schema.narrow(body);
+    for element in body.as_array_mut().into_iter().flatten() {
+        defaults(&schema.items(), element);
+    }
+    let Some(fields) = body.as_object_mut() else {
+        return;
+    };
+    for name in schema.names() {
+        let property = schema.property(name);
+        let default = property.default_value();
+        if let Some(member) = fields.get_mut(name) {
+            defaults(&property, member);
+        } else if !default.is_null() && property.admits(default) && !property.flag("readOnly") {
+            fields.insert(name.to_owned(), default.clone());
+        }
+    }
+}
+
+/// The value of a status field while the object is not ready.
+fn transitional(name: &str, property: &Schema) -> Option<Value> {
+    match words::is_status(name) && sample::word(property, words::FINAL).is_some() {
+        true => sample::word(property, words::TRANSITIONAL),
+        false => (name == "done").then_some(json!(false)),
+    }
+}
+
+/// Copies path and query parameters into the fields that are named like them.
+fn add_parameters(request: &Request, object: &Schema, fields: &mut Fields) {
+    let (route, names) = (request.route, object.names());
+    let mut add = |owner: &Schema, field: &str, text: Value| {
+        let value = codec::typed(&owner.property(field), text);
+        if owner.property(field).admits(&value) {
+            fields.entry(field).or_insert(value);
+        }
+    };
+    for parameter in route.parameters.iter().rev() {
+        let field = match route.is_item() && route.parameters.last() == Some(parameter) {
+            true => words::field_for(parameter, &names),
+            false => (names.iter().copied()).find(|name| fold(name) == fold(parameter)),
+        };
+        if let Some(field) = field {
+            add(object, field, json!(request.argument(parameter)));
+        }
+    }
+    if names.is_empty() && object.get("additionalProperties").is_object() {
+        return;
+    }
+    let returned = request.document.payload(route);
+    let in_path = route.parameters.iter();
+    let in_path = in_path.filter_map(|name| Some((name.clone(), request.argument(name)?)));
+    for (name, text) in in_path.chain(request.query.iter().cloned()) {
+        if let Some(owner) = [object, &returned].into_iter().find(|one| one.has(&name)) {
+            add(owner, &name, json!(text));
+        }
+    }
+}
+
+/// What the operations on an object accept: the bodies of its writes, and the filters of its list.
+struct Accepted<'a> {
+    bodies: Vec<Schema<'a>>,
+    filters: Vec<(&'a str, Schema<'a>)>,
+}
+
+impl<'a> Accepted<'a> {
+    fn of(request: &Request<'a>, object: &Schema) -> Self {
+        let (document, route) = (request.document, request.route);
+        let item = match route.is_item() {
+            true => None,
+            false => (document.child(route)).or_else(|| document.distant_item(route)),
+        };
+        let shapes = [Some(route), item].into_iter().flatten();
+        let writes = shapes.flat_map(|own| {
+            [Verb::Post, Verb::Put, Verb::Patch].map(|verb| document.route(verb, &own.shape))
+        });
+        let bodies = writes.flatten().flat_map(|write| {
+            let body = document.body(&write.operation["requestBody"]);
+            [body.at(&envelope::around(&body, object)), body]
+        });
+        let list = document.route(Verb::Get, &route.shape).into_iter();
+        let filters = list
+            .flat_map(|list| elements(&list.operation["parameters"]))
+            .filter_map(|one| Some((one["name"].as_str()?, document.schema(&one["schema"]))));
+        Self {
+            bodies: [write::sent(request, object).1]
+                .into_iter()
+                .chain(bodies)
+                .collect(),
+            filters: filters.collect(),
+        }
+    }
+
+    fn has(&self, name: &str) -> bool {
+        let is_writable = |body: &Schema| body.has(name) && !body.property(name).flag("readOnly");
+        self.bodies.iter().any(is_writable)
+    }
+
+    /// One of the values of the first `enum` for `name`.
+    fn value(&self, name: &str) -> Option<Value> {
+        let filters = self.filters.iter().filter(|(own, _)| *own == name);
+        let mut schemas = (self.bodies.iter().map(|body| body.property(name)))
+            .chain(filters.map(|(_, schema)| schema.clone()));
+        schemas.find_map(|schema| {
+            let settled = sample::word(&schema, words::FINAL).filter(|_| words::is_status(name));
+            settled.or_else(|| schema.values().first().cloned())
+        })
+    }
+}

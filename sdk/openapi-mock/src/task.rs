@@ -1,0 +1,201 @@
+//! The response to a write, and the operation object that a client can poll afterwards.
+
+use crate::request::Request;
+use crate::respond::{self, Reply};
+use crate::route::{Route, Verb, split};
+use crate::sample::Sampler;
+use crate::schema::{Schema, members};
+use crate::store::{Entry, Store};
+use crate::words::{self, among, fold};
+use crate::{codec, complete, write};
+use serde_json::{Value, json};
+
+const LINKS: [&str; 5] = ["url", "uri", "href", "link", "self"];
+const TASKS: [&str; 6] = ["status", "task", "operation", "job", "poll", "monitor"];
+
+/// An object that a request has written.
+pub struct Written<'a> {
+    pub key: &'a str,
+    pub entry: &'a Entry,
+    pub schema: &'a Schema<'a>,
+    pub is_new: bool,
+}
+
+/// Responds with the object, or with an operation object if the document describes one.
+pub fn finish(request: &Request, store: &mut Store, written: &Written) -> Reply {
+    let (document, is_new) = (request.document, written.is_new);
+    let (status, response) = request.route.success(is_new);
+    let (body, returned) = (document.body(response), document.payload(request.route));
+    let header = members(&response["headers"])
+        .map(|(name, _)| name.as_str())
+        .find(|name| fold(name).contains("operation"));
+    let polls = || document.routes.iter().filter(|route| document.polls(route));
+    let with_object = || respond::object(request, written.entry, written.schema, is_new);
+    let may_locate = request.may_send_header("location", is_new);
+
+    let Some(poll) = polls().find(|poll| header.is_some() || is_receipt(request, poll, written))
+    else {
+        let mut reply = with_object();
+        let mentioned = polls().filter(|poll| mentions(&body, poll, written.schema));
+        if let Some(poll) = mentioned.min_by_key(|poll| (poll.parameters.len(), poll.shape.len())) {
+            Task::start(request, store, poll, written).describe(&body, &mut reply, false);
+        }
+        let locates = is_new || status == 202 && request.route.verb != Verb::Delete;
+        return match locates && may_locate {
+            true => reply.with("location", request.url(written.key)),
+            false => reply,
+        };
+    };
+    let task = Task::start(request, store, poll, written);
+    let is_task = returned.names() != written.schema.names();
+    let mut reply = match is_task {
+        true => respond::object(request, &task.entry, &returned, is_new),
+        false => with_object(),
+    };
+    task.describe(&body, &mut reply, is_task);
+    match header.or(may_locate.then_some("location")) {
+        Some(name) => reply.with(name, request.url(&task.path)),
+        None => reply,
+    }
+}
+
+/// Whether the response is what `poll` returns, or has its id.
+fn is_receipt(request: &Request, poll: &Route, written: &Written) -> bool {
+    let returned = request.document.payload(request.route);
+    let names = returned.names();
+    let refers =
+        |id: &String| !among(id, words::IDS) && !written.schema.has(id) && returned.has(id);
+    poll.parameters.last().is_some_and(refers)
+        || !names.is_empty() && request.document.payload(poll).names() == names
+}
+
+/// Whether a response has a section for the task of `poll`, or a link to it, that the object lacks.
+fn mentions(body: &Schema, poll: &Route, object: &Schema) -> bool {
+    let mut names = body.names().into_iter().filter(|name| !object.has(name));
+    names.any(|name| {
+        is_section(name, poll)
+            || is_link(name) && names_task(name)
+            || among(name, "links") && body.property(name).names().into_iter().any(names_task)
+    })
+}
+
+fn is_section(name: &str, poll: &Route) -> bool {
+    words::stem(name) == words::stem(poll.noun())
+}
+
+fn is_link(name: &str) -> bool {
+    LINKS.iter().any(|word| fold(name).ends_with(word))
+}
+
+fn names_task(name: &str) -> bool {
+    TASKS.iter().any(|word| fold(name).starts_with(word))
+}
+
+/// A stored operation object.
+struct Task<'a> {
+    request: &'a Request<'a>,
+    poll: &'a Route,
+    path: String,
+    entry: Entry,
+}
+
+impl<'a> Task<'a> {
+    fn start(request: &'a Request, store: &mut Store, poll: &'a Route, written: &Written) -> Self {
+        let (document, object_id) = (request.document, split(written.key).1);
+        let schema = document.payload(poll);
+        let mut entry = Entry {
+            value: json!({"response": written.entry.value, "result": written.entry.value}),
+            ..store.new_entry("")
+        };
+        let subjects = [
+            "resource",
+            "target",
+            "entity",
+            &words::stem(request.route.noun()),
+        ];
+        for name in [schema.names(), document.payload(request.route).names()].concat() {
+            let folded = fold(name);
+            if subjects.iter().any(|word| folded.starts_with(word)) && folded.ends_with("id") {
+                entry.value[name] = json!(codec::decode(object_id));
+            }
+        }
+        let parents = request.arguments.iter().cloned();
+        let mut values: Vec<_> = parents
+            .chain(std::iter::repeat(object_id.to_owned()))
+            .take(poll.parameters.len().saturating_sub(1))
+            .collect();
+        values.extend(
+            poll.parameters.last().map(|name| {
+                write::identify(request, &mut entry, &schema, name, poll.parameter(name))
+            }),
+        );
+        let path = poll.expand(&values);
+        complete::new_object(request, &mut entry, &schema);
+        store.operations.insert(path.clone(), entry.clone());
+        Self {
+            request,
+            poll,
+            path,
+            entry,
+        }
+    }
+
+    /// Makes the links and the task's section in a response refer to this task.
+    fn describe(&self, schema: &Schema, reply: &mut Reply, is_task: bool) {
+        let Ok(mut body) = serde_json::from_str::<Value>(&reply.body) else {
+            return;
+        };
+        if let Some(documented) = body.pointer_mut(self.request.document.undocumented_envelope()) {
+            self.refer(schema, documented, is_task, 2);
+        }
+        reply.body = body.to_string();
+    }
+
+    /// `is_task` if the value describes the task, so that its own link is the task's.
+    fn refer(&self, schema: &Schema, value: &mut Value, is_task: bool, depth: usize) {
+        let Some(fields) = value.as_object_mut() else {
+            return;
+        };
+        for name in schema.names() {
+            let property = schema.property(name);
+            let is_own = is_task && LINKS.contains(&fold(name).as_str());
+            let is_about = names_task(name) && (is_link(name) || !schema.has("id") && depth < 2);
+            let is_section = is_section(name, self.poll);
+            if property.kind() == "string" && property.values().is_empty() && (is_own || is_about) {
+                fields.insert(name.to_owned(), json!(self.link(&property)));
+            } else if property.kind() == "object"
+                && depth > 0
+                && (is_section || is_own || is_about || among(name, "links"))
+            {
+                let inner = fields.entry(name).or_insert(json!({}));
+                if is_section && inner.is_object() {
+                    self.identify(&property, inner);
+                }
+                Sampler::new(self.entry.serial).fill(&property, inner);
+                self.refer(
+                    &property,
+                    inner,
+                    is_task || is_section || is_about,
+                    depth - 1,
+                );
+            }
+        }
+    }
+
+    fn identify(&self, schema: &Schema, section: &mut Value) {
+        let parameter = self.poll.parameters.last();
+        if let Some(field) = parameter.and_then(|name| words::field_for(name, &schema.names())) {
+            let id = codec::decode(split(&self.path).1);
+            section[field] = codec::typed(&schema.property(field), json!(id));
+        }
+    }
+
+    /// A path if the schema wants a relative reference, and otherwise a URL.
+    fn link(&self, schema: &Schema) -> String {
+        let pattern = schema.get("pattern").as_str().unwrap_or_default();
+        match pattern.starts_with("^/") || pattern.starts_with("^\\/") {
+            true => self.path.clone(),
+            false => self.request.url(&self.path),
+        }
+    }
+}
