@@ -3,10 +3,12 @@
 use crate::model::{Provider, Resource};
 use crate::{declared, view};
 use openapi_mock::Document;
+use serde_json::Value as Json;
 use std::collections::BTreeMap;
+use std::mem::take;
 use std::sync::{Mutex, PoisonError, mpsc};
 use std::time::Duration;
-use tfsdk_acceptance::{Cases, Outcome, Target};
+use tfsdk_acceptance::{Cases, Cause, Checks, Failure, Outcome, Report, Target, Test};
 
 /// The pause between two polls, in milliseconds.
 const POLL: u64 = 10;
@@ -14,56 +16,137 @@ const POLL: u64 = 10;
 /// Runs all `cases`, several at a time, each within `limit`. Calls `finished` with each type name.
 /// A resource that passes is tested again for each attribute down to `attribute_depth`, as `type_name.path`.
 pub fn run(
-    mut model: Provider,
+    model: Provider,
     cases: &Cases,
     document: &Document,
     limit: Duration,
     attribute_depth: usize,
     finished: impl Fn(&str),
 ) -> BTreeMap<String, Outcome> {
-    let mut resources = std::mem::take(&mut model.resources);
-    resources.retain(|name, _| cases.resources.contains_key(name));
-    // The provider's hook does not run here, so nothing declares its arguments.
-    let mut cases = cases.clone();
-    let arguments = &model.extensions.arguments;
-    cases
-        .provider
-        .retain(|name, _| !arguments.contains_key(name));
-    let cases = &cases;
-    let base = only_settings(model);
+    let tests = Tests {
+        cases,
+        checks: &Checks::default(),
+        document,
+        limit,
+        attribute_depth,
+    };
+    let reports = tests.run(model, finished).into_iter();
+    reports
+        .map(|(name, report)| (name, report.outcome))
+        .collect()
+}
+
+/// The arguments of [`run`], and the checks.
+#[derive(Clone, Copy)]
+pub(crate) struct Tests<'a> {
+    pub cases: &'a Cases,
+    pub checks: &'a Checks,
+    pub document: &'a Document,
+    pub limit: Duration,
+    pub attribute_depth: usize,
+}
+
+impl Tests<'_> {
+    pub fn run(self, mut model: Provider, finished: impl Fn(&str)) -> BTreeMap<String, Report> {
+        let mut resources = take(&mut model.resources);
+        resources.retain(|name, _| self.cases.resources.contains_key(name));
+        let data_sources = take(&mut model.data_sources);
+        // The provider's hook does not run here, so nothing declares its arguments.
+        let mut cases = self.cases.clone();
+        let arguments = &model.extensions.arguments;
+        cases
+            .provider
+            .retain(|name, _| !arguments.contains_key(name));
+        let tests = Tests {
+            cases: &cases,
+            ..self
+        };
+        let base = only_settings(model);
+        // With one resource, the cost of a test does not grow with the API.
+        let test = |name: &str, resource: Resource| {
+            let read = self.checks.resources.get(name).into_iter();
+            let read = read.flat_map(|checks| checks.data_sources.keys());
+            let read =
+                read.filter_map(|name| Some((name.clone(), data_sources.get(name)?.clone())));
+            let model = Provider {
+                resources: [(name.to_owned(), without_pauses(resource))].into(),
+                data_sources: read.collect(),
+                ..base.clone()
+            };
+            tests.of_resource(name, &model)
+        };
+        in_parallel(resources, test, finished)
+    }
+
+    /// The test of the only resource of `model`, and those of its attributes.
+    fn of_resource(self, name: &str, model: &Provider) -> Vec<(String, Report)> {
+        let resource = &model.resources[name];
+        if !resource.hooks.is_empty() {
+            let reason = "its hooks need the compiled crate: run `cargo test` there";
+            return vec![(name.to_owned(), Report::skipped(reason))];
+        }
+        let target = Target::Declaration(declared::provider(model));
+        let extensions = declared::extensions(model);
+        let run = |cases: &Cases, checks: &Checks| {
+            let test = Test::new(cases, checks, name, self.limit).extended(&extensions);
+            test.on_mock(self.document, target)
+        };
+        let report = run(self.cases, self.checks);
+        let mut reports = Vec::new();
+        if report.outcome.skipped.is_none() && report.failure().is_none() {
+            let base = &self.cases.resources[name];
+            for (path, case) in view::attribute_cases(resource, base, self.attribute_depth) {
+                let root = path.split('.').next().unwrap_or_default();
+                let is_guessed = case.create.get(root).is_some_and(has_placeholder);
+                let mut checks = Checks::default();
+                if let Some(mut own) = self.checks.resources.get(name).cloned() {
+                    let is_added = |name: &str| name == path && !base.create.contains_key(name);
+                    own.remove = view::removal(resource, is_added);
+                    checks.resources.insert(name.to_owned(), own);
+                }
+                let cases = Cases {
+                    provider: self.cases.provider.clone(),
+                    resources: [(name.to_owned(), case)].into(),
+                };
+                let mut report = run(&cases, &checks);
+                if is_guessed
+                    && report
+                        .failure()
+                        .is_some_and(|(_, failure)| wants_members(failure))
+                {
+                    report =
+                        Report::skipped("it is JSON, and the empty object is not valid for it");
+                }
+                reports.push((format!("{name}.{path}"), report));
+            }
+        }
+        reports.push((name.to_owned(), report));
+        reports
+    }
+}
+
+/// Whether a sample has the empty object that stands for JSON of an unknown schema.
+fn has_placeholder(sample: &Json) -> bool {
+    match sample {
+        Json::Array(all) => all.iter().any(has_placeholder),
+        Json::Object(all) => all.values().any(has_placeholder),
+        _ => sample == "{}",
+    }
+}
+
+/// Whether a request is invalid for what an object lacks, and not for its type.
+fn wants_members(failure: &Failure) -> bool {
+    let phrases = ["missing properties", "none of the variants"];
+    failure.cause == Cause::InvalidRequest && phrases.iter().any(|one| failure.detail.contains(one))
+}
+
+fn in_parallel(
+    resources: BTreeMap<String, Resource>,
+    test: impl Fn(&str, Resource) -> Vec<(String, Report)> + Copy + Send,
+    finished: impl Fn(&str),
+) -> BTreeMap<String, Report> {
     let queue = Mutex::new(resources.into_iter());
     let next = || queue.lock().unwrap_or_else(PoisonError::into_inner).next();
-    let test = |name: &str, resource: Resource| {
-        if !resource.hooks.is_empty() {
-            let skipped =
-                Some("its hooks need the compiled crate: run `cargo test` there".to_owned());
-            let outcome = Outcome {
-                skipped,
-                ..Outcome::default()
-            };
-            return vec![(name.to_owned(), outcome)];
-        }
-        let more = view::attribute_cases(&resource, &cases.resources[name], attribute_depth);
-        // With one resource, the cost of a test does not grow with the API.
-        let resources = [(name.to_owned(), without_pauses(resource))].into();
-        let provider = declared::provider(&Provider {
-            resources,
-            ..base.clone()
-        });
-        let run = |cases: &Cases| {
-            tfsdk_acceptance::run(cases, name, document, Target::Declaration(provider), limit)
-        };
-        let outcome = run(cases);
-        let passed = outcome.skipped.is_none() && outcome.failure().is_none();
-        let more = more.into_iter().filter(|_| passed).map(|(path, case)| {
-            let cases = Cases {
-                provider: cases.provider.clone(),
-                resources: [(name.to_owned(), case)].into(),
-            };
-            (format!("{name}.{path}"), run(&cases))
-        });
-        more.chain([(name.to_owned(), outcome)]).collect()
-    };
     // More threads than cores, because a test also waits.
     let threads = 2 * std::thread::available_parallelism().map_or(1, usize::from);
     let (sender, outcomes) = mpsc::channel();
@@ -85,11 +168,12 @@ pub fn run(
 }
 
 fn only_settings(mut model: Provider) -> Provider {
-    model.data_sources.clear();
     model.actions.clear();
     model.ephemeral.clear();
     model.objects.clear();
     model.skipped.clear();
+    model.extensions.arguments.clear();
+    model.extensions.schemes.clear();
     if let Some(connection) = &mut model.connection {
         connection.rate_limit = None;
     }

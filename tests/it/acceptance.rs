@@ -1,5 +1,7 @@
 //! The generated lifecycle tests can fail, agree between crate and model, and sweep only test objects.
 
+mod checks;
+mod real;
 mod runner;
 
 use crate::golden::{inputs, model_of, root};

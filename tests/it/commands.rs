@@ -56,7 +56,7 @@ impl Project {
         output
     }
 
-    fn text(&self, words: &str) -> String {
+    pub(crate) fn text(&self, words: &str) -> String {
         String::from_utf8(self.output(words, 0).stdout).expect("UTF-8")
     }
 
@@ -64,7 +64,7 @@ impl Project {
         String::from_utf8(self.output(words, 1).stderr).expect("UTF-8")
     }
 
-    fn json(&self, words: &str) -> Value {
+    pub(crate) fn json(&self, words: &str) -> Value {
         serde_json::from_str(&self.text(&format!("{words} --format json"))).expect("JSON")
     }
 

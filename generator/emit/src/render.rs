@@ -37,6 +37,7 @@ const TEMPLATES: &[(&str, &str)] = &[
     template!("gitignore"),
     template!("model.yaml"),
     template!("tests/cases.yaml"),
+    template!("tests/checks.yaml"),
     template!("tests/lifecycle.rs"),
     template!("src/main.rs"),
     template!("src/provider.rs"),

@@ -7,15 +7,16 @@ use super::arguments::{Format, InputArguments};
 use super::{DONE, WRONG, input, report};
 use crate::diagnostic::nearest;
 use crate::files::Problem;
+use crate::lifecycle::Tests;
 use crate::report::{Analysis, one_line};
-use crate::{lifecycle, openapi, view};
+use crate::{openapi, view};
 use indicatif::{ProgressBar, ProgressStyle};
 use openapi_mock::Document;
 use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
-use tfsdk_acceptance::{Cases, KNOWN_FAILURES, OVERRIDES, Outcome, Step, Verdict};
+use tfsdk_acceptance::{Cases, Check, Checks, KNOWN_FAILURES, OVERRIDES, Report, Step, Verdict};
 
 const EXAMPLES: &str = "\
 Examples:
@@ -61,7 +62,10 @@ pub struct Arguments {
     live: live::LiveArguments,
 }
 
-type Outcomes = BTreeMap<String, Outcome>;
+type Reports = BTreeMap<String, Report>;
+
+/// The arguments that no response shows, by type name.
+type NeverRead = BTreeMap<String, Vec<String>>;
 
 pub fn run(arguments: &Arguments) -> u8 {
     let input = &arguments.input;
@@ -73,26 +77,31 @@ pub fn run(arguments: &Arguments) -> u8 {
         return live::run(arguments, url, analysis, complete)
             .unwrap_or_else(|problem| report::problem(&problem, input.format));
     }
-    let outcomes = match test(arguments, analysis) {
-        Ok(outcomes) => outcomes,
+    let mut never_read: NeverRead = (analysis.model.resources.iter())
+        .map(|(name, resource)| (name.clone(), view::never_read(resource)))
+        .collect();
+    let reports = match test(arguments, analysis) {
+        Ok(reports) => reports,
         Err(problem) => return report::problem(&problem, input.format),
     };
-    let failed = outcomes
+    never_read.retain(|name, paths| reports.contains_key(name) && !paths.is_empty());
+    let failed = reports
         .values()
         .filter(|one| one.failure().is_some())
         .count();
-    let skipped = outcomes
+    let skipped = reports
         .values()
-        .filter(|one| one.skipped.is_some())
+        .filter(|one| one.outcome.skipped.is_some())
         .count();
-    let passed = outcomes.len() - failed - skipped;
+    let passed = reports.len() - failed - skipped;
     if input.format == Format::Json {
         report::json(
-            &serde_json::json!({"passed": passed, "failed": failed, "skipped": skipped, "resources": outcomes}),
+            &serde_json::json!({"passed": passed, "failed": failed, "skipped": skipped, "resources": reports, "never_read": never_read}),
         );
     } else {
-        report::out(&table(&outcomes));
-        report::out(&details(&outcomes, input.verbose));
+        report::out(&table(&reports));
+        report::out(&unverified(&never_read));
+        report::out(&details(&reports, input.verbose));
         report::out(&format!(
             "\n{passed} passed, {failed} failed, {skipped} skipped\n"
         ));
@@ -108,21 +117,28 @@ pub fn run(arguments: &Arguments) -> u8 {
     )
 }
 
-fn test(arguments: &Arguments, analysis: Analysis) -> Result<Outcomes, Problem> {
+fn test(arguments: &Arguments, analysis: Analysis) -> Result<Reports, Problem> {
     let cases = cases(arguments, &analysis)?;
+    let checks = view::checks(&analysis.model, &cases);
+    let checks = overridden(arguments, checks, Checks::overridden)?;
     let mut bundle = crate::mock_moves::add(openapi::bundle(&analysis.api), &analysis.model);
     // Recorded failures are those of the crate's tests, whose mock is lenient.
     bundle[openapi_mock::STRICT] = (!arguments.record).into();
-    let contradictions = contradictions::of(&arguments.input, &analysis);
+    let contradictions = contradictions::of(&analysis);
     let document = Document::new(bundle).map_err(|error| Problem::bug(&error.to_string()))?;
     let style = ProgressStyle::with_template("{bar:30} {pos}/{len} ({elapsed}) {wide_msg}");
     let bar = ProgressBar::new(cases.resources.len() as u64)
         .with_style(style.unwrap_or_else(|_| ProgressStyle::default_bar()));
     bar.enable_steady_tick(Duration::from_millis(250));
-    let limit = Duration::from_secs(arguments.timeout.unwrap_or(TIMEOUT).into());
-    let depth = arguments.attributes.map_or(0, usize::from);
+    let tests = Tests {
+        cases: &cases,
+        checks: &checks,
+        document: &document,
+        limit: Duration::from_secs(arguments.timeout.unwrap_or(TIMEOUT).into()),
+        attribute_depth: arguments.attributes.map_or(0, usize::from),
+    };
     let reported = Cell::new(Instant::now());
-    let mut outcomes = lifecycle::run(analysis.model, &cases, &document, limit, depth, |name| {
+    let mut reports = tests.run(analysis.model, |name| {
         bar.set_message(name.to_owned());
         bar.inc(1);
         if bar.is_hidden()
@@ -139,18 +155,18 @@ fn test(arguments: &Arguments, analysis: Analysis) -> Result<Outcomes, Problem> 
     });
     bar.finish_and_clear();
     if !arguments.record {
-        contradictions::excuse(&mut outcomes, &contradictions);
+        contradictions::excuse(&mut reports, &contradictions);
     }
     if let (true, Some(folder)) = (arguments.record, &arguments.input.lock) {
-        record(&outcomes, &folder.join(KNOWN_FAILURES))?;
+        record(&reports, &folder.join(KNOWN_FAILURES))?;
     }
-    Ok(outcomes)
+    Ok(reports)
 }
 
-fn record(outcomes: &Outcomes, path: &Path) -> Result<(), Problem> {
+fn record(reports: &Reports, path: &Path) -> Result<(), Problem> {
     let mut text = "# Written by `gen test --record`. `cargo test` reports these failures and tolerates them.\n".to_owned();
-    for (name, outcome) in outcomes {
-        if let Some(((_, failure), signature)) = outcome.failure().zip(outcome.signature()) {
+    for (name, test) in reports {
+        if let Some(((_, failure), signature)) = test.failure().zip(test.signature()) {
             text += &format!(
                 "\n# {}\n{name}: \"{signature}\"\n",
                 one_line(&failure.detail)
@@ -175,18 +191,25 @@ fn overrides_path(arguments: &Arguments) -> Option<PathBuf> {
         .or(of_crate.filter(|path| path.exists()))
 }
 
+/// `generated` with the owner's overrides, which `merge` applies.
+fn overridden<T>(
+    arguments: &Arguments,
+    generated: T,
+    merge: fn(&T, &str) -> Result<T, String>,
+) -> Result<T, Problem> {
+    let Some(path) = overrides_path(arguments) else {
+        return Ok(generated);
+    };
+    let text = std::fs::read_to_string(&path).map_err(|error| error.to_string());
+    text.and_then(|text| merge(&generated, &text))
+        .map_err(|error| Problem {
+            sentence: format!("`{}`: {error}", path.display()),
+            help: "the file has the shape of `tests/cases.yaml` in a generated crate".to_owned(),
+        })
+}
+
 fn cases(arguments: &Arguments, analysis: &Analysis) -> Result<Cases, Problem> {
-    let mut cases = view::cases(&analysis.model);
-    if let Some(path) = overrides_path(arguments) {
-        let text = std::fs::read_to_string(&path).map_err(|error| error.to_string());
-        cases = text
-            .and_then(|text| cases.overridden(&text))
-            .map_err(|error| Problem {
-                sentence: format!("`{}`: {error}", path.display()),
-                help: "the file has the shape of `tests/cases.yaml` in a generated crate"
-                    .to_owned(),
-            })?;
-    }
+    let mut cases = overridden(arguments, view::cases(&analysis.model), Cases::overridden)?;
     let is_named = |name: &str, wanted: &str| name == wanted || analysis.short(name) == wanted;
     for wanted in &arguments.resources {
         if !cases.resources.keys().any(|name| is_named(name, wanted)) {
@@ -211,17 +234,21 @@ fn cases(arguments: &Arguments, analysis: &Analysis) -> Result<Cases, Problem> {
     Ok(cases)
 }
 
-fn table(outcomes: &Outcomes) -> String {
-    let titles = Step::ALL.map(|step| step.to_string());
-    let width = outcomes
+fn table(reports: &Reports) -> String {
+    let steps = Step::ALL.iter().map(Step::to_string);
+    let titles: Vec<_> = steps
+        .chain(Check::ALL.iter().map(Check::to_string))
+        .collect();
+    let width = reports
         .keys()
         .map(String::len)
         .fold("resource".len(), usize::max);
     let mut text = format!("{:width$}  {}  reason\n", "resource", titles.join("  "));
-    for (name, outcome) in outcomes {
+    for (name, test) in reports {
         let mut row = format!("{name:width$}  ");
-        for (step, title) in Step::ALL.iter().zip(&titles) {
-            let cell = match outcome.steps.get(step) {
+        let verdicts = BTreeMap::from_iter(test.verdicts());
+        for title in &titles {
+            let cell = match verdicts.get(title) {
                 Some(Verdict::Passed) => "ok",
                 Some(Verdict::NotApplicable(_)) => "n/a",
                 Some(Verdict::Failed(_)) => "FAIL",
@@ -229,9 +256,9 @@ fn table(outcomes: &Outcomes) -> String {
             };
             row += &format!("{cell:0$}  ", title.len());
         }
-        if let Some((_, failure)) = outcome.failure() {
+        if let Some((_, failure)) = test.failure() {
             row += &failure.cause.to_string();
-        } else if outcome.skipped.is_some() {
+        } else if test.outcome.skipped.is_some() {
             row += "skipped";
         }
         text += &format!("{}\n", row.trim_end());
@@ -239,10 +266,21 @@ fn table(outcomes: &Outcomes) -> String {
     text
 }
 
+fn unverified(never_read: &NeverRead) -> String {
+    let mut text = String::new();
+    if !never_read.is_empty() {
+        text += "\nThese arguments are never read back, so neither the test nor a plan shows whether the server has them:\n";
+    }
+    for (name, paths) in never_read {
+        text += &format!("  {name}: {}\n", paths.join(", "));
+    }
+    text
+}
+
 /// Why steps do not apply, counted by reason, and then each failure and skip.
-fn details(outcomes: &Outcomes, verbose: bool) -> String {
+fn details(reports: &Reports, verbose: bool) -> String {
     let mut reasons = BTreeMap::<_, usize>::new();
-    for (step, verdict) in outcomes.values().flat_map(|outcome| &outcome.steps) {
+    for (step, verdict) in reports.values().flat_map(Report::verdicts) {
         if let Verdict::NotApplicable(reason) = verdict {
             *reasons.entry((step, reason)).or_default() += 1;
         }
@@ -255,14 +293,15 @@ fn details(outcomes: &Outcomes, verbose: bool) -> String {
             one_line(reason)
         );
     }
-    for (name, outcome) in outcomes {
-        if verbose || outcome.skipped.is_some() || outcome.failure().is_some() {
+    for (name, test) in reports {
+        if verbose || test.outcome.skipped.is_some() || test.failure().is_some() {
             text += &format!("\n{name}\n");
-            for line in outcome
+            for line in test
+                .outcome
                 .requests
                 .iter()
                 .filter(|_| verbose)
-                .chain(&outcome.remarks())
+                .chain(&test.remarks())
             {
                 text += &format!("  {}\n", one_line(line));
             }

@@ -20,6 +20,9 @@ pub(crate) trait Driver {
     /// The default is the empty state.
     type State: Default;
 
+    async fn is_valid(&mut self, config: &Json) -> bool;
+    /// The attributes of a data source.
+    async fn read(&mut self, type_name: &str, config: &Json) -> Result<Json, Failure>;
     /// Refreshes and plans, without changing the state.
     async fn plan(&mut self, config: &Json) -> Result<Plan, Failure>;
     /// Refreshes, plans and applies.

@@ -1,19 +1,26 @@
 //! Lifecycle tests and sweepers for generated providers.
 //!
 //! A [`Case`] describes the test of one resource as data. [`run`] takes it through every [`Step`]
-//! against a mock that knows only the OpenAPI document. Generated crates call it through [`Suite`].
+//! against a mock that knows only the OpenAPI document. A [`Test`] adds the [`Checks`], and can use a
+//! real server. Generated crates call it through [`Suite`].
 #![deny(missing_docs)]
 
 mod driver;
 mod lifecycle;
+mod live;
 mod outcome;
+mod report;
 mod suite;
 pub mod sweep;
+mod test;
 
-pub use lifecycle::{Target, run};
 pub use outcome::{Cause, Failure, Outcome, Verdict};
+pub use report::Report;
 pub use suite::{DOCUMENT, KNOWN_FAILURES, OVERRIDES, Suite};
-pub use tfsdk_cases::{CASES, Case, Cases, MOCK_URL, Step, Values};
+pub use test::{Target, Test, run};
+pub use tfsdk_cases::{
+    CASES, CHECKS, Case, Cases, Check, Checks, MOCK_URL, ResourceChecks, Step, UNIQUE, Values,
+};
 
 /// Runs `work` on a runtime of its own, and abandons the tasks that outlive it.
 fn block_on<T>(work: impl Future<Output = T>) -> std::io::Result<T> {

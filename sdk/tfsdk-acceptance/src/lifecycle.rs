@@ -1,128 +1,74 @@
 //! The steps, and what each of them checks.
 
-use crate::driver::{Driver, Harness, Terraform};
-use crate::{Case, Cases, Cause, Failure, MOCK_URL, Outcome, Step, Verdict};
-use openapi_mock::{Document, Mock, Options};
+mod data_source;
+mod remove;
+
+use crate::driver::{Driver, Plan};
+use crate::{Case, Cause, Check, Failure, Report, Step, Verdict};
+use openapi_mock::Mock;
 use serde_json::Value as Json;
 use std::collections::BTreeMap;
-use std::path::Path;
 use std::time::Duration;
-use tfsdk_rest::{RestProvider, declaration, tfsdk};
-use tfsdk_testing::{Action, Core};
+use tfsdk_cases::ResourceChecks;
+use tfsdk_testing::Action;
 use tokio::time::{Instant, timeout_at};
-
-/// The provider under test, and what drives it.
-#[derive(Clone, Copy, Debug)]
-pub enum Target<'a> {
-    /// A declaration, served inside this process and driven by the harness.
-    Declaration(&'static declaration::Provider),
-    /// A provider binary, driven by the harness.
-    Binary(&'a Path),
-    /// A provider binary, driven by the real `terraform` or `tofu`.
-    Terraform(&'a Path),
-}
-
-/// Takes one resource through its lifecycle, on a mock of its own and within `limit`.
-/// Blocks, so it must not be called from asynchronous code.
-pub fn run(
-    cases: &Cases,
-    type_name: &str,
-    document: &Document,
-    target: Target<'_>,
-    limit: Duration,
-) -> Outcome {
-    crate::block_on(start(cases, type_name, document, target, limit))
-        .unwrap_or_else(|error| Err(error.into()))
-        .unwrap_or_else(|error| Outcome {
-            steps: [(Step::Create, Verdict::Failed(Cause::Setup.with(error)))].into(),
-            ..Outcome::default()
-        })
-}
-
-async fn start(
-    cases: &Cases,
-    type_name: &str,
-    document: &Document,
-    target: Target<'_>,
-    limit: Duration,
-) -> Result<Outcome, Box<dyn std::error::Error>> {
-    let case = cases
-        .resources
-        .get(type_name)
-        .ok_or("there is no such case")?;
-    if case.skip.is_some() {
-        return Ok(Outcome {
-            skipped: case.skip.clone(),
-            ..Outcome::default()
-        });
-    }
-    // To an endpoint without a path, a provider would add the base path of the real API.
-    let options = Options {
-        base_path: "/_mock/api",
-        ..Options::default()
-    };
-    let mock = Mock::start(document.clone(), options).await?;
-    for (path, object) in &case.given {
-        mock.put(path, object.clone());
-    }
-    let block = cases
-        .provider
-        .iter()
-        .chain(&case.provider)
-        .map(|(name, value)| match value {
-            Json::String(text) => (name, Json::from(text.replace(MOCK_URL, &mock.url()))),
-            other => (name, other.clone()),
-        });
-    let block: Json = block.collect();
-    let mut core = match target {
-        Target::Declaration(provider) => {
-            Core::direct(tfsdk::serve::service(RestProvider::new(provider))).await?
-        }
-        Target::Binary(binary) => Core::start(binary).await?,
-        Target::Terraform(binary) => {
-            let mut driver = Terraform::new(binary, type_name, &block);
-            return Ok(Lifecycle::new(case, &mock, &mut driver).run(limit).await);
-        }
-    };
-    core.configure(block).await?;
-    let mut driver = Harness {
-        core,
-        address: format!("{type_name}.test"),
-    };
-    let outcome = Lifecycle::new(case, &mock, &mut driver).run(limit).await;
-    // Lets the process remove its socket. One that is slow to stop is killed.
-    let _ = driver.core.shut_down().await;
-    Ok(outcome)
-}
 
 type Objects = BTreeMap<String, Json>;
 
-struct Lifecycle<'a, D> {
+/// What is tested, and where.
+#[derive(Clone, Copy)]
+pub(crate) struct Subject<'a> {
+    pub case: &'a Case,
+    pub checks: Option<&'a ResourceChecks>,
+    /// `None` on a real server, which can be seen and changed only through the provider.
+    pub mock: Option<&'a Mock>,
+}
+
+#[derive(Clone, Copy)]
+enum Stage<'a> {
+    Step(Step),
+    Check(Check, &'a ResourceChecks),
+}
+
+pub(crate) struct Lifecycle<'a, D: Driver> {
     case: &'a Case,
-    mock: &'a Mock,
+    checks: Option<&'a ResourceChecks>,
+    mock: Option<&'a Mock>,
     driver: &'a mut D,
     config: Json,
+    /// The state after the last write. Steps replace the driver's for a while, and may not get to restore it.
+    written: D::State,
+    /// How many requests have been checked against the document, or need not be.
+    checked: usize,
     before_create: Objects,
     before_update: Option<Objects>,
 }
 
+fn not_applicable(reason: &str) -> Result<Verdict, Failure> {
+    Ok(Verdict::NotApplicable(reason.to_owned()))
+}
+
 impl<'a, D: Driver> Lifecycle<'a, D> {
-    fn new(case: &'a Case, mock: &'a Mock, driver: &'a mut D) -> Self {
+    pub fn new(Subject { case, checks, mock }: Subject<'a>, driver: &'a mut D) -> Self {
         Self {
             case,
+            checks,
             mock,
             driver,
             config: case.create.clone().into(),
-            before_create: mock.objects(),
+            written: D::State::default(),
+            checked: 0,
+            before_create: mock.map(Mock::objects).unwrap_or_default(),
             before_update: None,
         }
     }
 
-    async fn run(mut self, limit: Duration) -> Outcome {
+    /// Afterwards the driver's state has the object, unless it was destroyed.
+    pub async fn run(mut self, limit: Duration) -> Report {
         let deadline = Instant::now() + limit;
-        let mut outcome = Outcome::default();
-        for step in Step::ALL {
-            let result = timeout_at(deadline, self.step(step)).await;
+        let mut report = Report::default();
+        for stage in self.stages() {
+            let result = timeout_at(deadline, self.stage(stage)).await;
             let result = result.unwrap_or_else(|_| {
                 Err(Cause::Timeout.with(format!("not finished after {limit:?}")))
             });
@@ -131,24 +77,47 @@ impl<'a, D: Driver> Lifecycle<'a, D> {
                 .check_requests()
                 .and(result)
                 .unwrap_or_else(Verdict::Failed);
-            outcome.steps.insert(step, verdict);
-            outcome.stored.insert(step, self.mock.objects());
-            if outcome.failure().is_some() {
+            match stage {
+                Stage::Step(step) => {
+                    report.outcome.stored.insert(step, self.objects());
+                    report.outcome.steps.insert(step, verdict)
+                }
+                Stage::Check(check, _) => report.checks.insert(check, verdict),
+            };
+            if report.failure().is_some() {
                 break;
             }
         }
-        let requests = self.mock.requests().into_iter();
-        outcome.requests = requests
+        let requests = self.mock.into_iter().flat_map(Mock::requests);
+        report.outcome.requests = requests
             .map(|one| format!("{} {} {}", one.method, one.path, one.status))
             .collect();
-        outcome
+        self.driver.set_state(self.written);
+        report
     }
 
-    fn check_requests(&self) -> Result<(), Failure> {
-        match self
-            .mock
-            .requests()
+    fn stages(&self) -> Vec<Stage<'a>> {
+        let mut stages = Vec::new();
+        for step in Step::ALL {
+            if let (Step::Disappears, Some(checks)) = (step, self.checks) {
+                stages.extend(Check::ALL.iter().map(|check| Stage::Check(*check, checks)));
+            }
+            stages.push(Stage::Step(step));
+        }
+        stages
+    }
+
+    fn objects(&self) -> Objects {
+        self.mock.map(Mock::objects).unwrap_or_default()
+    }
+
+    /// Checks the requests since the last call.
+    fn check_requests(&mut self) -> Result<(), Failure> {
+        let requests = self.mock.map(Mock::requests).unwrap_or_default();
+        let first = std::mem::replace(&mut self.checked, requests.len());
+        match requests
             .iter()
+            .skip(first)
             .find(|one| !one.violations.is_empty())
         {
             Some(one) => Err(Cause::InvalidRequest.with(format!(
@@ -161,51 +130,89 @@ impl<'a, D: Driver> Lifecycle<'a, D> {
         }
     }
 
-    async fn step(&mut self, step: Step) -> Result<Verdict, Failure> {
-        let not_applicable = |reason: &str| Ok(Verdict::NotApplicable(reason.to_owned()));
-        if let Some(reason) = self.case.not_applicable.get(&step) {
-            return not_applicable(reason);
+    async fn stage(&mut self, stage: Stage<'_>) -> Result<Verdict, Failure> {
+        let excuse = match stage {
+            Stage::Step(step) => self.case.not_applicable.get(&step),
+            Stage::Check(check, checks) => checks.not_applicable.get(&check),
+        };
+        match (excuse, stage) {
+            (Some(reason), _) => not_applicable(reason),
+            (_, Stage::Step(step)) => self.step(step).await,
+            (_, Stage::Check(Check::Remove, checks)) => self.remove(&checks.remove).await,
+            (_, Stage::Check(_, checks)) => self.read_data_sources(&checks.data_sources).await,
         }
+    }
+
+    async fn step(&mut self, step: Step) -> Result<Verdict, Failure> {
         match step {
-            Step::Create => self.driver.apply(&self.config).await?,
+            Step::Create => self.apply().await?,
             Step::Plan => self.expect(Action::NoOp, "after the create").await?,
             Step::Update if self.case.update.is_empty() => {
                 return not_applicable("the case has no value to change in place");
             }
             Step::Update => self.update().await?,
             Step::Import => self.import().await?,
-            Step::Drift => match self.before_update.take() {
-                Some(objects) => self.drift(&objects).await?,
-                None => return not_applicable("there is no update to undo"),
+            Step::Drift => return self.drift().await,
+            Step::Disappears => match self.mock {
+                Some(mock) => self.disappear(mock).await?,
+                None => return not_applicable("on a real server, the destroy step checks it"),
             },
-            Step::Disappears => self.disappear().await?,
             Step::Destroy => self.destroy().await?,
         }
         Ok(Verdict::Passed)
     }
 
+    async fn apply(&mut self) -> Result<(), Failure> {
+        let result = self.driver.apply(&self.config).await;
+        self.written = self.driver.state();
+        result
+    }
+
+    /// Values of a real server may be secrets, so its plans show only paths.
+    fn unexpected(&self, when: &str, mut plan: Plan) -> Failure {
+        if self.mock.is_none() {
+            for (_, change) in &mut plan.changes {
+                "differs".clone_into(change);
+            }
+        }
+        Cause::UnexpectedPlan.with(format!("{when}, {plan}"))
+    }
+
     async fn expect(&mut self, action: Action, when: &str) -> Result<(), Failure> {
         match self.driver.plan(&self.config).await? {
             plan if plan.action == action => Ok(()),
-            plan => Err(Cause::UnexpectedPlan.with(format!("{when}, {plan}"))),
+            plan => Err(self.unexpected(when, plan)),
         }
     }
 
     async fn update(&mut self) -> Result<(), Failure> {
-        self.before_update = Some(self.mock.objects());
+        self.before_update = Some(self.objects());
         for (name, value) in &self.case.update {
             self.config[name] = value.clone();
         }
         self.expect(Action::Update, "for a change in place").await?;
-        self.driver.apply(&self.config).await?;
+        self.apply().await?;
         self.expect(Action::NoOp, "after the update").await
     }
 
-    async fn import(&mut self) -> Result<(), Failure> {
-        let id = self.case.import_id(&self.driver.attributes());
-        let state = self.driver.state();
+    fn import_id(&self) -> String {
+        self.case.import_id(&self.driver.attributes())
+    }
+
+    /// Imports the object into an empty state, and returns the state that it had.
+    async fn reimport(&mut self) -> Result<D::State, Failure> {
+        let (id, state) = (self.import_id(), self.driver.state());
         self.driver.set_state(D::State::default());
         self.driver.import(&id).await?;
+        Ok(state)
+    }
+
+    async fn import(&mut self) -> Result<(), Failure> {
+        let when = match self.mock {
+            Some(_) => format!("after importing `{}`", self.import_id()),
+            None => "after the import".to_owned(),
+        };
+        let state = self.reimport().await?;
         let mut plan = self.driver.plan(&self.config).await?;
         self.driver.set_state(state);
         plan.changes
@@ -215,31 +222,56 @@ impl<'a, D: Driver> Lifecycle<'a, D> {
             Action::Update if plan.changes.is_empty() && !self.case.not_imported.is_empty() => {
                 Ok(())
             }
-            _ => Err(Cause::UnexpectedPlan.with(format!("after importing `{id}`, {plan}"))),
+            _ => Err(self.unexpected(&when, plan)),
         }
     }
 
-    async fn drift(&mut self, before_update: &Objects) -> Result<(), Failure> {
-        self.reset_mock(before_update);
+    async fn drift(&mut self) -> Result<Verdict, Failure> {
+        match (self.before_update.take(), self.mock) {
+            (None, _) => return not_applicable("there is no update to undo"),
+            (Some(objects), Some(mock)) => reset(mock, &objects),
+            (Some(_), None) if self.undo_update().await? => {}
+            (Some(_), None) => return not_applicable("the update cannot be undone in place"),
+        }
         self.expect(Action::Update, "after a change on the server")
             .await?;
-        self.driver.apply(&self.config).await?;
-        self.expect(Action::NoOp, "after repairing drift").await
+        self.apply().await?;
+        self.expect(Action::NoOp, "after repairing drift").await?;
+        Ok(Verdict::Passed)
     }
 
-    async fn disappear(&mut self) -> Result<(), Failure> {
-        let present = self.mock.objects();
-        self.reset_mock(&self.before_create);
+    /// Applies the first configuration with a copy of the state. Returns whether the old state now shows drift.
+    async fn undo_update(&mut self) -> Result<bool, Failure> {
+        let first = Json::from(self.case.create.clone());
+        if self.driver.plan(&first).await?.action != Action::Update {
+            return Ok(false);
+        }
+        let (id, stale) = (self.import_id(), self.driver.state());
+        let updated = std::mem::replace(&mut self.config, first);
+        self.apply().await?;
+        // After a rename, the old state finds no object.
+        if self.import_id() != id {
+            return Ok(false);
+        }
+        self.config = updated;
+        self.driver.set_state(stale);
+        Ok(true)
+    }
+
+    async fn disappear(&mut self, mock: &Mock) -> Result<(), Failure> {
+        let present = mock.objects();
+        reset(mock, &self.before_create);
         self.expect(Action::Create, "after removal on the server")
             .await?;
-        self.reset_mock(&present);
+        reset(mock, &present);
         Ok(())
     }
 
     async fn destroy(&mut self) -> Result<(), Failure> {
-        let (state, present) = (self.driver.state(), self.mock.objects());
+        let (state, present) = (self.driver.state(), self.objects());
         self.driver.destroy().await?;
-        if self.mock.objects() == present {
+        self.written = D::State::default();
+        if self.mock.is_some() && self.objects() == present {
             return Err(Cause::NotDestroyed.with("nothing changed on the server"));
         }
         // Where reads cannot show that an object is gone, that change is all the evidence there is.
@@ -252,18 +284,15 @@ impl<'a, D: Driver> Lifecycle<'a, D> {
             _ => Err(Cause::NotDestroyed.with("a read still finds the object")),
         }
     }
+}
 
-    fn reset_mock(&self, objects: &Objects) {
-        for path in self
-            .mock
-            .objects()
-            .keys()
-            .filter(|path| !objects.contains_key(*path))
-        {
-            self.mock.remove(path);
+fn reset(mock: &Mock, objects: &Objects) {
+    for path in mock.objects().keys() {
+        if !objects.contains_key(path) {
+            mock.remove(path);
         }
-        for (path, object) in objects {
-            self.mock.put(path, object.clone());
-        }
+    }
+    for (path, object) in objects {
+        mock.put(path, object.clone());
     }
 }

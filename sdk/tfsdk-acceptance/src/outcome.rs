@@ -20,9 +20,9 @@ pub enum Cause {
     ProviderError,
     /// The provider broke a rule of Terraform's protocol.
     ProtocolViolation,
-    /// The plan is not the one that the step expects.
+    /// The plan, or the result of a data source, is not the one that the step expects.
     UnexpectedPlan,
-    /// The object can still be read after it was destroyed.
+    /// The object can still be read after it was destroyed, or a value after it was removed.
     NotDestroyed,
     /// The time limit was reached.
     Timeout,
@@ -111,20 +111,20 @@ impl Outcome {
 
     /// One line for everything that did not pass.
     pub fn remarks(&self) -> Vec<String> {
-        let steps = self
-            .steps
-            .iter()
-            .filter_map(|(step, verdict)| match verdict {
-                Verdict::Passed => None,
-                Verdict::NotApplicable(reason) => Some(format!("{step} does not apply: {reason}")),
-                Verdict::Failed(Failure { cause, detail }) => {
-                    Some(format!("{step}: {cause}: {detail}"))
-                }
-            });
+        let steps = self.steps.iter();
+        let steps = steps.filter_map(|(step, verdict)| remark(step, verdict));
         self.skipped
             .iter()
             .map(|reason| format!("SKIPPED: {reason}"))
             .chain(steps)
             .collect()
+    }
+}
+
+pub(crate) fn remark(step: &impl fmt::Display, verdict: &Verdict) -> Option<String> {
+    match verdict {
+        Verdict::Passed => None,
+        Verdict::NotApplicable(reason) => Some(format!("{step} does not apply: {reason}")),
+        Verdict::Failed(Failure { cause, detail }) => Some(format!("{step}: {cause}: {detail}")),
     }
 }

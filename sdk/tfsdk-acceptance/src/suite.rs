@@ -3,7 +3,7 @@
 mod runner;
 
 use crate::sweep::{self, Mode};
-use crate::{CASES, Cases, Outcome, Target, run};
+use crate::{CASES, CHECKS, Cases, Checks, Report, Target, Test};
 use openapi_mock::Document;
 use std::collections::BTreeMap;
 use std::error::Error;
@@ -16,18 +16,21 @@ use tfsdk_testing::terraform::{require_terraform, terraform_binary};
 
 /// The owner's changes to the cases. The generator never writes this file.
 pub const OVERRIDES: &str = "tests/overrides.yaml";
-/// The failures that `gen test --record` has accepted: [`Outcome::signature`] by type name.
+/// The failures that `gen test --record` has accepted: [`Report::signature`] by type name.
 pub const KNOWN_FAILURES: &str = "tests/known_failures.yaml";
 /// The bundled OpenAPI document.
 pub const DOCUMENT: &str = "tests/openapi.json";
 
 const LIMIT: Duration = Duration::from_secs(180);
+/// Real objects may take as long as the provider's own timeouts allow.
+const REAL_LIMIT: Duration = Duration::from_secs(2 * 60 * 60);
 
 /// The tests of a generated crate. Its methods panic on failure, as tests do.
 pub struct Suite<'a> {
     folder: &'a str,
     binary: &'a str,
     cases: OnceLock<Cases>,
+    checks: OnceLock<Checks>,
     document: OnceLock<Document>,
 }
 
@@ -38,6 +41,7 @@ impl<'a> Suite<'a> {
             folder,
             binary,
             cases: OnceLock::new(),
+            checks: OnceLock::new(),
             document: OnceLock::new(),
         }
     }
@@ -53,15 +57,37 @@ impl<'a> Suite<'a> {
     pub fn cases(&self) -> &Cases {
         self.cases.get_or_init(|| {
             let cases: Cases = self.read(CASES, |text| Ok(serde_yaml::from_str(text)?));
-            match Path::new(self.folder).join(OVERRIDES).exists() {
+            match self.has(OVERRIDES) {
                 true => self.read(OVERRIDES, |text| Ok(cases.overridden(text)?)),
                 false => cases,
             }
         })
     }
 
+    /// The checks, with the owner's changes. A crate from before they existed has none.
+    pub fn checks(&self) -> &Checks {
+        self.checks.get_or_init(|| {
+            if !self.has(CHECKS) {
+                return Checks::default();
+            }
+            let checks: Checks = self.read(CHECKS, |text| Ok(serde_yaml::from_str(text)?));
+            match self.has(OVERRIDES) {
+                true => self.read(OVERRIDES, |text| Ok(checks.overridden(text)?)),
+                false => checks,
+            }
+        })
+    }
+
+    fn has(&self, file: &str) -> bool {
+        Path::new(self.folder).join(file).exists()
+    }
+
+    fn on_mock(&self, type_name: &str, target: Target<'_>) -> Report {
+        Test::new(self.cases(), self.checks(), type_name, LIMIT).on_mock(self.document(), target)
+    }
+
     fn known_failure(&self, type_name: &str) -> Option<String> {
-        if !Path::new(self.folder).join(KNOWN_FAILURES).exists() {
+        if !self.has(KNOWN_FAILURES) {
             return None;
         }
         let mut known: BTreeMap<String, String> =
@@ -103,12 +129,12 @@ impl<'a> Suite<'a> {
     #[track_caller]
     fn with_harness(&self, type_name: &str) -> Option<String> {
         let target = Target::Binary(Path::new(self.binary));
-        let outcome = run(self.cases(), type_name, self.document(), target, LIMIT);
-        let remarks = outcome.remarks();
-        if outcome.skipped.is_some() {
+        let report = self.on_mock(type_name, target);
+        let remarks = report.remarks();
+        if report.outcome.skipped.is_some() {
             return Some(remarks.join("; "));
         }
-        match (self.known_failure(type_name), outcome.signature()) {
+        match (self.known_failure(type_name), report.signature()) {
             (Some(known), Some(found)) if known == found => {
                 return Some(format!("KNOWN FAILURE: {}", remarks.join("; ")));
             }
@@ -117,7 +143,7 @@ impl<'a> Suite<'a> {
             )),
             _ => {}
         }
-        assert_passed(type_name, "the harness", &outcome);
+        assert_passed(type_name, "the harness", &report);
         for remark in remarks {
             announce(&format!("{type_name}: {remark}"));
         }
@@ -137,9 +163,30 @@ impl<'a> Suite<'a> {
     fn with_terraform(&self, type_name: &str) {
         let terraform = require_terraform().display();
         let target = Target::Terraform(Path::new(self.binary));
-        let outcome = run(self.cases(), type_name, self.document(), target, LIMIT);
-        assert_passed(type_name, "Terraform", &outcome);
+        let report = self.on_mock(type_name, target);
+        assert_passed(type_name, "Terraform", &report);
         announce(&format!("{type_name}: also passed with {terraform}"));
+    }
+
+    /// Returns the reason if the test did not run.
+    #[track_caller]
+    fn on_real_server(&self, type_name: &str) -> Option<String> {
+        let test = Test::new(self.cases(), self.checks(), type_name, REAL_LIMIT);
+        let report = test.on_real_server(Path::new(self.binary));
+        let remarks = report.remarks();
+        if report.outcome.skipped.is_some() {
+            return Some(remarks.join("; "));
+        }
+        assert!(
+            report.failure().is_none() && report.remaining.is_empty(),
+            "{type_name} failed on the real server:\n  {}\n\
+             Give other values under `resources.{type_name}` in {OVERRIDES}, or let `gen test --live` find the cause.",
+            remarks.join("\n  "),
+        );
+        for remark in remarks {
+            announce(&format!("{type_name}: {remark}"));
+        }
+        None
     }
 
     /// Lists the objects whose names start with `SWEEP_PREFIX` (default `tf-acc-`) in the account that
@@ -183,13 +230,13 @@ fn announce(line: &str) {
 }
 
 #[track_caller]
-fn assert_passed(type_name: &str, driver: &str, outcome: &Outcome) {
+fn assert_passed(type_name: &str, driver: &str, report: &Report) {
     assert!(
-        outcome.failure().is_none(),
+        report.failure().is_none(),
         "{type_name} failed with {driver}:\n  {}\nrequests:\n  {}\n\
          Correct the mapping, or give other values or `skip: REASON` under `resources.{type_name}` in {OVERRIDES}.\n\
          To accept all present failures, run `gen test --spec DOCUMENT --lock CRATE --record`.",
-        outcome.remarks().join("\n  "),
-        outcome.requests.join("\n  "),
+        report.remarks().join("\n  "),
+        report.outcome.requests.join("\n  "),
     );
 }

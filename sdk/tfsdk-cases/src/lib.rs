@@ -2,8 +2,10 @@
 
 #![deny(missing_docs)]
 
+mod checks;
 mod step;
 
+pub use checks::{CHECKS, Check, Checks, Live, Lookup, ResourceChecks, UNIQUE};
 pub use step::Step;
 
 use serde::{Deserialize, Serialize};
@@ -105,6 +107,7 @@ impl Cases {
                 ));
             }
         }
+        checks::take_overrides(&mut patch);
         let mut merged = serde_json::to_value(self).map_err(|error| error.to_string())?;
         json_patch::merge(&mut merged, &patch);
         serde_json::from_value(merged).map_err(|error| error.to_string())
@@ -135,7 +138,8 @@ impl Case {
     }
 }
 
-/// The value at a path such as `metadata.name`; null if there is none.
+/// The value at a path such as `metadata.name`; null if there is none. A block is a list of one object.
 pub fn attribute<'a>(object: &'a Json, path: &str) -> &'a Json {
-    path.split('.').fold(object, |value, name| &value[name])
+    path.split('.')
+        .fold(object, |value, name| &value.get(0).unwrap_or(value)[name])
 }

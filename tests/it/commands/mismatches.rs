@@ -159,7 +159,11 @@ fn responses_have_only_one_form_of_the_elements() {
     let union = json!({"anyOf": [of("string"), requiring(&of("integer"))]});
     let [request, response] = [union, of("string")]
         .map(|element| requiring(&json!({"additionalProperties": list(&element)})));
-    passes(&garden(&request, ("put", &request), &response));
+    let project = project(&garden(&request, ("put", &request), &response));
+    let excuse = "data_source: it omits unreturned members of objects in nested collections";
+    let overrides = format!("resources: {{garden_bed: {{not_applicable: {{{excuse}}}}}}}");
+    project.write("own.yaml", &overrides);
+    assert_has(&project.text("test --overrides own.yaml"), &[ALL_STEPS]);
 }
 
 #[test]

@@ -182,3 +182,34 @@ fn defects_found_in_real_documents_stay_fixed() {
         );
     }
 }
+
+#[test]
+fn only_a_failure_that_a_statement_about_the_server_explains_needs_a_live_test() {
+    let project = Project::new(&format!("{FARM}        from: {{type: string}}\n"));
+    project.write(
+        "own.yaml",
+        "resources: {farm_barn: {create: {name: null, from: a}}}",
+    );
+    let command = "test barn --overrides own.yaml";
+    project.write(
+        "mapping.yaml",
+        "resources: {barn: {attributes: {name: {optional: true}}}}",
+    );
+    super::assert_has(
+        &project.text(command),
+        &[
+            "needs a live test",
+            "`optional`",
+            "0 passed, 0 failed, 1 skipped",
+        ],
+    );
+    project.output(&format!("{command} --strict"), 1);
+
+    // Neither the name of an attribute nor a statement about other steps explains a failed update.
+    project.write(
+        "mapping.yaml",
+        "resources: {barn: {gone: [403], attributes: {from: {replace: true}}}}",
+    );
+    project.write("own.yaml", "resources: {farm_barn: {update: {from: b}}}");
+    project.output(command, 1);
+}

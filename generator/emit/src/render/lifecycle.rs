@@ -4,15 +4,20 @@ use super::text;
 use crate::files::Problem;
 use crate::model::Provider;
 use crate::{source, view};
-use tfsdk_cases::CASES;
+use tfsdk_cases::{CASES, CHECKS};
 
 /// Paths and texts.
-pub(super) fn files(model: &Provider) -> Result<[(String, String); 2], Problem> {
-    let tests = "tests/lifecycle.rs";
-    let mut cases = text(CASES, &())?;
-    source::write_yaml(&view::cases(model), &mut cases).map_err(|error| Problem::bug(&error))?;
+pub(super) fn files(model: &Provider) -> Result<[(String, String); 3], Problem> {
+    let (tests, cases) = ("tests/lifecycle.rs", view::cases(model));
     Ok([
         (tests.to_owned(), text(tests, &view::lifecycle(model))?),
-        (CASES.to_owned(), cases.trim_end().to_owned() + "\n"),
+        data(CASES, &cases)?,
+        data(CHECKS, &view::checks(model, &cases))?,
     ])
+}
+
+fn data(path: &str, content: &impl serde::Serialize) -> Result<(String, String), Problem> {
+    let mut yaml = text(path, &())?;
+    source::write_yaml(content, &mut yaml).map_err(|error| Problem::bug(&error))?;
+    Ok((path.to_owned(), yaml.trim_end().to_owned() + "\n"))
 }

@@ -1,15 +1,17 @@
 //! The lifecycle test of each resource, as data for `tfsdk-acceptance`.
 
 mod attribute;
+mod checks;
 mod sweep;
 
 pub use attribute::attribute_cases;
+pub use checks::{checks, never_read, removal};
 
 use super::examples::sample::{self, Sample};
 use super::name;
 use crate::model::{
-    AttributeMap, Authentication, Flow, Kind, Literal, NEEDED, OnDestroy, Operation, Presence,
-    Provider, Resource, Returned, Sent,
+    AttributeMap, Authentication, Flow, Kind, Literal, NEEDED, Nesting, OnDestroy, Operation,
+    Presence, Provider, Resource, Returned, Sent,
 };
 use serde::Serialize;
 use serde_json::{Value as Json, json};
@@ -156,7 +158,28 @@ fn case(resource: &Resource) -> Case {
     if let (Some(_), Some(read)) = (&resource.element, &resource.operations.read) {
         case.given.insert(filled(read, &case.create), json!({}));
     }
+    for (name, value) in case.create.iter_mut().chain(&mut case.update) {
+        present(resource, name, value);
+    }
     case
+}
+
+/// Writes the attribute at `address` as Terraform sees it: an object in a list or set block is its only element.
+fn present(resource: &Resource, address: &str, value: &mut Json) {
+    // Only blocks can contain blocks.
+    let Some(nesting) = resource.state.blocks.get(address) else {
+        return;
+    };
+    if value.is_object() && *nesting != Nesting::Single {
+        *value = json!([value.take()]);
+    }
+    let objects = match value {
+        Json::Array(elements) => elements.as_mut_slice(),
+        one => std::slice::from_mut(one),
+    };
+    for (name, member) in objects.iter_mut().filter_map(Json::as_object_mut).flatten() {
+        present(resource, &format!("{address}.{name}"), member);
+    }
 }
 
 fn configure(resource: &Resource, case: &mut Case) {

@@ -1,68 +1,83 @@
 //! Mappings that contradict the document on purpose, which a mock of that document cannot judge.
 
-use super::Outcomes;
-use crate::cli::arguments::InputArguments;
-use crate::cli::input;
+use super::Reports;
 use crate::report::Analysis;
-use crate::source;
-use serde_json::Value as Json;
-use std::collections::BTreeMap;
-use tfsdk_acceptance::{Cause, Outcome};
+use crate::source::Tree;
+use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_acceptance::{Cause, Failure, Report};
 
-/// Mapping keys that state how the server behaves.
-const STATEMENTS: [&str; 5] = ["undocumented", "gone", "soft_delete", "wait", "from"];
+/// The keys that the mapping sets for each resource, by type name.
+pub type Statements = BTreeMap<String, BTreeSet<String>>;
 
-/// The first such key of each resource that has one, by type name.
-pub fn of(input: &InputArguments, analysis: &Analysis) -> BTreeMap<String, &'static str> {
-    let path = input::mapping_path(input).filter(|path| path.is_file());
-    let text = path.and_then(|path| std::fs::read_to_string(path).ok());
-    let mapping: Json = text
-        .and_then(|text| source::from_yaml(&text).ok())
-        .unwrap_or_default();
-    let found = analysis.model.resources.keys().filter_map(|name| {
-        let own = statement(&mapping["resources"][analysis.short(name)]);
-        Some((
-            name.clone(),
-            own.or_else(|| statement(&mapping["defaults"]))?,
-        ))
-    });
-    found.collect()
+pub fn of(analysis: &Analysis) -> Statements {
+    let sources = &analysis.api.sources;
+    let mut shared = BTreeSet::new();
+    for file in (0..sources.count()).map(|number| sources.file(number)) {
+        if let Some(defaults) = file.tree.get("defaults") {
+            collect(defaults, &mut shared);
+        }
+    }
+    let of_resource = |name: &String| {
+        let mut keys = shared.clone();
+        if let Some(own) = analysis.mapping.resources.get(analysis.short(name))
+            && let Some(entry) = sources.file(own.position.file).at(&own.position.pointer)
+        {
+            collect(entry, &mut keys);
+        }
+        (name.clone(), keys)
+    };
+    analysis.model.resources.keys().map(of_resource).collect()
 }
 
-fn statement(entry: &Json) -> Option<&'static str> {
-    let entries = entry.as_object()?;
-    let own = STATEMENTS
-        .into_iter()
-        .find(|key| entries.contains_key(*key));
-    let in_header = entry["id"]
-        .as_str()
-        .filter(|id| id.starts_with("header:"))
-        .map(|_| "id");
-    own.or(in_header)
-        .or_else(|| entries.values().find_map(statement))
-}
-
-/// Turns the failures of those resources into skips. A request that violates the document still fails.
-pub fn excuse(outcomes: &mut Outcomes, contradictions: &BTreeMap<String, &str>) {
-    for (name, key) in contradictions {
-        let Some((step, failure)) = outcomes.get(name).and_then(Outcome::failure) else {
-            continue;
+fn collect(entry: &Tree, keys: &mut BTreeSet<String>) {
+    for (key, value) in entry.members() {
+        let text = value.as_str().unwrap_or_default();
+        let is_statement = match key.as_ref() {
+            "id" => text.starts_with("header:"),
+            "body" => matches!(text, "changed" | "full"),
+            _ => text != "none" && value.as_bool() != Some(false),
         };
-        if matches!(
-            failure.cause,
-            Cause::ProviderError | Cause::UnexpectedPlan | Cause::NotDestroyed | Cause::Timeout
-        ) {
-            let reason = format!(
-                "needs a live test (`--live`), because the mapping's `{key}` goes beyond the document; against the mock, {step}: {}",
+        keys.extend(is_statement.then(|| key.to_string()));
+        match key.as_ref() {
+            // The keys below these are names of the API.
+            "attributes" => (value.members().iter()).for_each(|(_, one)| collect(one, keys)),
+            "body" | "derived" | "headers" | "query" | "where" => {}
+            _ => collect(value, keys),
+        }
+    }
+}
+
+/// Whether the mapping key `key` states a behaviour of the server that would prevent this failure.
+fn explains(key: &str, step: &str, failure: &Failure) -> bool {
+    let is_violation = failure.cause == Cause::InvalidRequest;
+    let is_behaviour = matches!(
+        failure.cause,
+        Cause::ProviderError | Cause::UnexpectedPlan | Cause::NotDestroyed | Cause::Timeout
+    );
+    match key {
+        "undocumented" | "soft_delete" | "from" | "id" => is_behaviour,
+        "gone" => is_behaviour && matches!(step, "disappears" | "destroy"),
+        "wait" => matches!(failure.cause, Cause::ProviderError | Cause::Timeout),
+        "clear" | "default" => (is_behaviour || is_violation) && step == "remove",
+        "body" => (is_behaviour || is_violation) && matches!(step, "update" | "drift" | "remove"),
+        "optional" => is_violation && failure.detail.contains("missing properties"),
+        _ => false,
+    }
+}
+
+/// Turns the failures that the mapping's statements explain into skips.
+pub fn excuse(reports: &mut Reports, statements: &Statements) {
+    for (name, report) in reports {
+        let type_name = name.split('.').next().unwrap_or(name);
+        let mut keys = statements.get(type_name).into_iter().flatten();
+        if let Some((step, failure)) = report.failure()
+            && let Some(key) = keys.find(|key| explains(key, &step, failure))
+        {
+            *report = Report::skipped(&format!(
+                "needs a live test (`--live`), because the mapping's `{key}` goes beyond the document; \
+                 against the mock, {step}: {}",
                 failure.detail
-            );
-            outcomes.insert(
-                name.clone(),
-                Outcome {
-                    skipped: Some(reason),
-                    ..Outcome::default()
-                },
-            );
+            ));
         }
     }
 }

@@ -13,6 +13,18 @@ pub(crate) struct Harness {
 impl Driver for Harness {
     type State = Option<Instance>;
 
+    async fn is_valid(&mut self, config: &Json) -> bool {
+        let messages = self.core.validate(&self.address, config.clone()).await;
+        messages.is_ok()
+    }
+
+    async fn read(&mut self, type_name: &str, config: &Json) -> Result<Json, Failure> {
+        Ok(self
+            .core
+            .read_data_source(type_name, config.clone())
+            .await?)
+    }
+
     async fn plan(&mut self, config: &Json) -> Result<Plan, Failure> {
         let state = self.state();
         let plan = self.core.plan(&self.address, config.clone()).await?;

@@ -34,9 +34,14 @@ impl Terraform {
     }
 
     fn configure(&self, config: &Json) {
+        self.declare("resource", &self.type_name, config);
+    }
+
+    /// Makes this the only block of the configuration.
+    fn declare(&self, mode: &str, type_name: &str, config: &Json) {
         let mut config = config.clone();
         config["provider"] = PROVIDER.into();
-        let file = json!({"resource": {&self.type_name: {"test": config}}});
+        let file = json!({mode: {type_name: {"test": config}}});
         self.workspace.write("main.tf.json", &literal(&file));
     }
 
@@ -79,6 +84,21 @@ fn mark_unknown(value: &mut Json, unknown: &Json) {
 
 impl Driver for Terraform {
     type State = String;
+
+    async fn is_valid(&mut self, config: &Json) -> bool {
+        self.configure(config);
+        self.run(Workspace::validate).await.is_ok()
+    }
+
+    async fn read(&mut self, type_name: &str, config: &Json) -> Result<Json, Failure> {
+        let state = self.state();
+        self.set_state(String::new());
+        self.declare("data", type_name, config);
+        let result = self.run(Workspace::apply).await;
+        let attributes = self.attributes();
+        self.set_state(state);
+        result.map(|_| attributes)
+    }
 
     async fn plan(&mut self, config: &Json) -> Result<Plan, Failure> {
         self.configure(config);

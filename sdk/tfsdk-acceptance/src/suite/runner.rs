@@ -54,16 +54,22 @@ fn ignored(reason: String) -> Completion {
 impl Suite<'static> {
     /// The `main` of a test target with `harness = false`; `arguments` are those of the process.
     ///
-    /// The tests are `TYPE`, `TYPE::terraform` and `sweep`. Skipped cases, known failures and
+    /// The tests are `TYPE`, `TYPE::terraform` and `sweep`, and with `TF_ACC=1` also `TYPE::live`, which
+    /// uses the server and credentials of the provider's environment variables. Skipped cases, known failures and
     /// Terraform repeats that cannot run are reported as ignored, with the reason.
     pub fn main(&'static self, arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
         let mut options = Options::parse_from(arguments);
         let mut trials = Vec::new();
+        let is_live = std::env::var("TF_ACC").is_ok_and(|value| value == "1");
         for (name, case) in &self.cases().resources {
             let is_excused = self.excuse(name).is_some();
             trials.push(options.trial(name, is_excused, || self.with_harness(name)));
             if case.terraform || self.wants_terraform(name) {
                 trials.push(self.terraform_trial(name, &options));
+            }
+            if is_live && self.checks().resources.contains_key(name) {
+                let test = || self.on_real_server(name);
+                trials.push(options.trial(&format!("{name}::live"), case.skip.is_some(), test));
             }
         }
         trials.push(self.sweep_trial(&options));

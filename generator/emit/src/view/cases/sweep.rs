@@ -5,7 +5,7 @@ use crate::model::{Kind, OnDestroy, Operation, Presence, Provider, Resource, Ret
 use std::collections::BTreeMap;
 use tfsdk_cases::Listing;
 
-const NAMES: [&str; 7] = [
+pub const NAMES: [&str; 7] = [
     "name",
     "display_name",
     "title",

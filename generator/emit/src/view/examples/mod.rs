@@ -5,6 +5,6 @@
 
 pub mod example;
 pub mod hcl;
-mod parents;
+pub mod parents;
 pub mod sample;
 pub mod usage;

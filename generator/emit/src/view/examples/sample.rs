@@ -6,7 +6,7 @@ mod number;
 mod pattern;
 mod text;
 
-pub use change::{Change, change};
+pub use change::{Change, change, removable};
 pub use members::{Member, members};
 
 use crate::model::{Attribute, AttributeMap, Kind, Literal, Scalar, Validator};

@@ -2,7 +2,10 @@
 
 use super::members::with;
 use super::{Sample, of};
-use crate::model::{Attribute, AttributeMap, Kind, Presence, Returned, Sent, Validator};
+use crate::model::{
+    Attribute, AttributeMap, Clear, Kind, Literal, NEEDED, Presence, Reset, Returned, Sent,
+    Validator,
+};
 use serde_json::{Value as Json, json};
 
 /// How deep inside objects the value may be.
@@ -30,10 +33,51 @@ pub fn change(attributes: &AttributeMap) -> Option<Change> {
     inside(attributes, DEPTH)
 }
 
-fn inside(attributes: &AttributeMap, depth: usize) -> Option<Change> {
+/// The optional attributes whose removal has an effect, the best first, each with a value that is not its default.
+pub fn removable(attributes: &AttributeMap) -> impl Iterator<Item = (&String, Json)> {
+    let optional = candidates(attributes).into_iter().filter(|(_, one)| {
+        (one.presence == Presence::Optional
+            || one.default.is_some()
+            || one.effective_reset().is_some())
+            && one.returned == Returned::Always
+            && !one.inline
+            // The mapping sends null whatever the document allows, so a mock cannot judge it.
+            && !matches!(one.clear, Clear::Null | Clear::AlwaysNull)
+            && one.reasons.iter().all(|reason| reason.rule != NEEDED)
+    });
+    optional.filter_map(|(name, attribute)| {
+        // An update may allow only the first values of an enum.
+        let count = if is_enum(attribute) { 1 } else { 3 };
+        let samples = (0..count).filter_map(|which| of(attribute, which));
+        let mut values = samples
+            .filter(|one| !one.has_placeholder())
+            .filter_map(|one| one.to_json());
+        Some((name, values.find(|value| !is_default(attribute, value))?))
+    })
+}
+
+/// Whether a server that lacks the value may return the same.
+fn is_default(attribute: &Attribute, value: &Json) -> bool {
+    let default = match (&attribute.default, attribute.effective_reset()) {
+        (Some(default), _) => default,
+        (_, Some(Reset::To(default))) => default,
+        _ => return [json!(""), json!(0), json!(false), json!([]), json!({})].contains(value),
+    };
+    match default {
+        Literal::String(text) => value == text,
+        Literal::Boolean(flag) => value == flag,
+        Literal::Number(digits) => value.as_f64() == digits.parse().ok(),
+        Literal::Json(text) => serde_json::from_str(text).is_ok_and(|own: Json| own == *value),
+    }
+}
+
+/// The attributes that can change in place, the least likely to be interpreted first.
+fn candidates(attributes: &AttributeMap) -> Vec<(&String, &Attribute)> {
     let mut candidates: Vec<_> = attributes
         .iter()
-        .filter(|(name, one)| can_change(one) && !selects_others(attributes, name))
+        .filter(|(name, one)| {
+            can_change(one) && !selects_others(attributes, name) && !selects_variant(one)
+        })
         .collect();
     candidates.sort_by_key(|(name, one)| {
         (
@@ -54,20 +98,26 @@ fn inside(attributes: &AttributeMap, depth: usize) -> Option<Change> {
             one.presence != Presence::Required,
         )
     });
-    candidates.into_iter().find_map(|(name, attribute)| {
-        let values = values(attribute, depth)?;
+    candidates
+}
 
-        let mut before = Sample::Object(with(attributes, &[name], 0)).to_json()?;
-        let mut after = before.clone();
-        *before.get_mut(name)? = values.before;
-        after[name] = values.after;
-        let is_returned = values.is_returned && attribute.returned == Returned::Always;
-        Some(Change {
-            before,
-            after,
-            is_returned,
+fn inside(attributes: &AttributeMap, depth: usize) -> Option<Change> {
+    candidates(attributes)
+        .into_iter()
+        .find_map(|(name, attribute)| {
+            let values = values(attribute, depth)?;
+
+            let mut before = Sample::Object(with(attributes, &[name], 0)).to_json()?;
+            let mut after = before.clone();
+            *before.get_mut(name)? = values.before;
+            after[name] = values.after;
+            let is_returned = values.is_returned && attribute.returned == Returned::Always;
+            Some(Change {
+                before,
+                after,
+                is_returned,
+            })
         })
-    })
 }
 
 fn values(attribute: &Attribute, depth: usize) -> Option<Change> {
@@ -101,6 +151,17 @@ fn can_change(attribute: &Attribute) -> bool {
         && !attribute.replaces
         && attribute.replaces_when.is_empty()
         && !attribute.write_only
+}
+
+/// Whether it may be the discriminator of variants that were merged into one object.
+fn selects_variant(attribute: &Attribute) -> bool {
+    let mut reasons = attribute.reasons.iter();
+    is_enum(attribute) && reasons.any(|one| one.rule == NEEDED && one.because.contains("variant"))
+}
+
+fn is_enum(attribute: &Attribute) -> bool {
+    let mut validators = attribute.validators.iter();
+    validators.any(|validator| matches!(validator, Validator::OneOf(_)))
 }
 
 /// Whether the value of `name` decides which other attributes are allowed.

@@ -5,7 +5,12 @@ use crate::model::{Attribute, BYTES, Equality, Form, Literal, Validator};
 
 /// One of several texts that pass all checks, again from the first when there are no more.
 pub fn one(attribute: &Attribute, which: usize) -> Option<String> {
-    let validators: Vec<&Validator> = attribute.validators.iter().collect();
+    let in_path = attribute.reasons.iter();
+    let in_path = in_path.filter(|reason| reason.rule == "example.path_pattern");
+    let in_path: Vec<_> = in_path
+        .map(|reason| Validator::Pattern(reason.because.clone()))
+        .collect();
+    let validators: Vec<&Validator> = attribute.validators.iter().chain(&in_path).collect();
     let form = match attribute.equality {
         Equality::Form(form) => of_form(form),
         Equality::Json => &["{}"],

@@ -1,0 +1,68 @@
+//! The result of a test with its checks.
+
+use crate::outcome::remark;
+use crate::{Check, Failure, Outcome, Verdict};
+use serde::ser::{Serialize, SerializeStruct, Serializer};
+use std::collections::BTreeMap;
+
+/// An [`Outcome`] with the results of the checks. It serialises like one that has them among its steps.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Report {
+    /// The steps of the case.
+    pub outcome: Outcome,
+    /// The checks that were reached.
+    pub checks: BTreeMap<Check, Verdict>,
+    /// The objects on a real server that could not be destroyed.
+    pub remaining: Vec<String>,
+}
+
+impl Report {
+    /// Of a test that did not run.
+    pub fn skipped(reason: &str) -> Self {
+        let mut report = Self::default();
+        report.outcome.skipped = Some(reason.to_owned());
+        report
+    }
+
+    /// The steps and then the checks, by name.
+    pub fn verdicts(&self) -> impl Iterator<Item = (String, &Verdict)> {
+        let steps = self.outcome.steps.iter();
+        let checks = self.checks.iter();
+        (steps.map(|(step, verdict)| (step.to_string(), verdict)))
+            .chain(checks.map(|(check, verdict)| (check.to_string(), verdict)))
+    }
+
+    /// The step or check that failed.
+    pub fn failure(&self) -> Option<(String, &Failure)> {
+        self.verdicts().find_map(|(name, verdict)| match verdict {
+            Verdict::Failed(failure) => Some((name, failure)),
+            _ => None,
+        })
+    }
+
+    /// The step or check and the cause of the failure, as in `remove: not-destroyed`.
+    pub fn signature(&self) -> Option<String> {
+        self.failure()
+            .map(|(name, failure)| format!("{name}: {}", failure.cause))
+    }
+
+    /// One line for everything that did not pass.
+    pub fn remarks(&self) -> Vec<String> {
+        let mut remarks = self.outcome.remarks();
+        let checks = self.checks.iter();
+        remarks.extend(checks.filter_map(|(check, verdict)| remark(check, verdict)));
+        remarks.extend(self.remaining.iter().cloned());
+        remarks
+    }
+}
+
+impl Serialize for Report {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let mut fields = serializer.serialize_struct("Report", 3)?;
+        fields.serialize_field("skipped", &self.outcome.skipped)?;
+        fields.serialize_field("steps", &BTreeMap::from_iter(self.verdicts()))?;
+        fields.serialize_field("requests", &self.outcome.requests)?;
+        fields.end()
+    }
+}

@@ -1,0 +1,148 @@
+//! Starts the provider and its server for the test of one resource.
+
+use crate::driver::{Harness, Terraform};
+use crate::lifecycle::{Lifecycle, Subject};
+use crate::{Case, Cases, Cause, Checks, MOCK_URL, Outcome, Report, Step, UNIQUE, Verdict, live};
+use openapi_mock::{Document, Mock, Options};
+use serde_json::Value as Json;
+use std::error::Error;
+use std::path::Path;
+use std::time::Duration;
+use tfsdk_rest::declaration::{self, Extensions};
+use tfsdk_rest::{RestProvider, tfsdk};
+use tfsdk_testing::Core;
+
+/// What `{unique}` is on the mock, which holds no other objects.
+const MOCK_MARKER: &str = "tf-acc-mock";
+
+/// The provider under test, and what drives it.
+#[derive(Clone, Copy, Debug)]
+pub enum Target<'a> {
+    /// A declaration, served inside this process and driven by the harness.
+    Declaration(&'static declaration::Provider),
+    /// A provider binary, driven by the harness.
+    Binary(&'a Path),
+    /// A provider binary, driven by the real `terraform` or `tofu`.
+    Terraform(&'a Path),
+}
+
+/// Takes one resource through its lifecycle, on a mock of its own and within `limit`.
+/// Blocks, so it must not be called from asynchronous code.
+pub fn run(
+    cases: &Cases,
+    type_name: &str,
+    document: &Document,
+    target: Target<'_>,
+    limit: Duration,
+) -> Outcome {
+    let checks = Checks::default();
+    let test = Test::new(cases, &checks, type_name, limit);
+    test.on_mock(document, target).outcome
+}
+
+/// The test of one resource, with its checks. Running it blocks, so that must not be done in asynchronous code.
+#[derive(Clone, Copy)]
+pub struct Test<'a> {
+    pub(crate) cases: &'a Cases,
+    pub(crate) checks: &'a Checks,
+    pub(crate) type_name: &'a str,
+    pub(crate) limit: Duration,
+    extensions: Extensions,
+}
+
+impl<'a> Test<'a> {
+    /// A test that fails once it has taken longer than `limit`.
+    pub fn new(cases: &'a Cases, checks: &'a Checks, type_name: &'a str, limit: Duration) -> Self {
+        Self {
+            cases,
+            checks,
+            type_name,
+            limit,
+            extensions: Extensions::new(),
+        }
+    }
+
+    /// Serves a [`Target::Declaration`] with `extensions`. A binary has its own.
+    #[must_use]
+    pub fn extended(self, extensions: &Extensions) -> Self {
+        Self {
+            extensions: *extensions,
+            ..self
+        }
+    }
+
+    /// Runs it on a mock of its own.
+    pub fn on_mock(self, document: &Document, target: Target<'_>) -> Report {
+        self.block_on(async |case| self.with_mock(case, document, target).await)
+    }
+
+    /// Runs it on the server that the provider's environment variables select, and destroys what it creates.
+    pub fn on_real_server(self, binary: &Path) -> Report {
+        self.block_on(async |case| live::run(self, case, binary).await)
+    }
+
+    fn block_on(self, run: impl AsyncFnOnce(&Case) -> Result<Report, Box<dyn Error>>) -> Report {
+        let result = match self.cases.resources.get(self.type_name) {
+            None => Err("there is no such case".into()),
+            Some(Case {
+                skip: Some(reason), ..
+            }) => Ok(Report::skipped(reason)),
+            Some(case) => crate::block_on(run(case)).unwrap_or_else(|error| Err(error.into())),
+        };
+        result.unwrap_or_else(|error| {
+            let mut report = Report::default();
+            let failed = Verdict::Failed(Cause::Setup.with(error));
+            report.outcome.steps.insert(Step::Create, failed);
+            report
+        })
+    }
+
+    async fn with_mock(
+        self,
+        case: &Case,
+        document: &Document,
+        target: Target<'_>,
+    ) -> Result<Report, Box<dyn Error>> {
+        // To an endpoint without a path, a provider would add the base path of the real API.
+        let options = Options {
+            base_path: "/_mock/api",
+            ..Options::default()
+        };
+        let mock = Mock::start(document.clone(), options).await?;
+        for (path, object) in &case.given {
+            mock.put(path, object.clone());
+        }
+        let block = self.cases.provider.iter().chain(&case.provider);
+        let mut block: Json = block.map(|(name, value)| (name, value.clone())).collect();
+        live::replace(&mut block, MOCK_URL, &mock.url());
+        let mut case = case.clone();
+        for value in case.create.values_mut().chain(case.update.values_mut()) {
+            live::replace(value, UNIQUE, MOCK_MARKER);
+        }
+        let subject = Subject {
+            case: &case,
+            checks: self.checks.resources.get(self.type_name),
+            mock: Some(&mock),
+        };
+        let mut core = match target {
+            Target::Declaration(provider) => {
+                let provider = RestProvider::new(provider).extended(&self.extensions);
+                Core::direct(tfsdk::serve::service(provider)).await?
+            }
+            Target::Binary(binary) => Core::start(binary).await?,
+            Target::Terraform(binary) => {
+                let mut driver = Terraform::new(binary, self.type_name, &block);
+                return Ok(Lifecycle::new(subject, &mut driver).run(self.limit).await);
+            }
+        };
+        core.configure(block).await?;
+        let mut driver = Harness {
+            core,
+            address: format!("{}.test", self.type_name),
+        };
+        let report = Lifecycle::new(subject, &mut driver).run(self.limit).await;
+        // Lets the process remove its socket. One that is slow to stop is killed.
+        let _ = driver.core.shut_down().await;
+        Ok(report)
+    }
+}
