@@ -300,6 +300,13 @@ fn mistakes_are_errors_that_name_the_fix() {
             "pagination: none",
             "`pagination` does not apply",
         ),
+        ("into: usage", "into: name", "another name for `into`"),
+        (
+            "      rooms: {key",
+            "      name: {key",
+            "another name for the members",
+        ),
+        ("add: PUT", "add: DELETE", "swap `add` and `remove`"),
         ("into: usage", "mask: x", "`mask` does not apply"),
     ] {
         let found = messages(&document(), &MAPPING.replace(right, wrong));

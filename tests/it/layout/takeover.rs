@@ -65,6 +65,17 @@ async fn the_first_change_may_be_a_removal_and_sends_no_zero_values() {
 }
 
 #[tokio::test]
+async fn a_removed_number_is_sent_as_zero() {
+    let (api, mut core) = taking_over(&foreign_state()).await;
+    core.refresh(WIDGET).await.unwrap();
+    let mut sized = config();
+    sized["size"] = 3.into();
+    converge(&mut core, &sized, Action::Update).await;
+    converge(&mut core, &config(), Action::Update).await;
+    assert_eq!(api.object(PATH).unwrap()["size"], 0);
+}
+
+#[tokio::test]
 async fn a_create_only_argument_that_stays_empty_replaces_nothing() {
     let mut state = foreign_state();
     state["zone"] = Json::Null;

@@ -28,6 +28,7 @@ fn the_draft_breaks_only_what_it_lists() {
             "- resources without a match: `depot_invoice`",
             "- data sources without a certain match: `depot_weather`",
             "- arguments of the provider block: `proxy`",
+            "# Check that the old provider also deleted and recreated the object",
         ],
     );
     project.run("init --from schema.json --print --strict", 1);

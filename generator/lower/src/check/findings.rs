@@ -161,6 +161,7 @@ fn advice(resource: &str, address: Option<&str>, key: &str) -> String {
         None if ["import", "identity", "upgrades", "moved_from"].contains(&key) => {
             format!("correct or remove `{key}`; docs/regeneration.md has examples")
         }
+        None if key == "derived" => "correct or remove the entry of `derived`".to_owned(),
         None => format!(
             "correct it in the mapping under `resources: {resource}:`, or omit the resource with \
              `ignore: [{resource}]`"

@@ -2,6 +2,7 @@
 
 use super::findings::Findings;
 use super::{attribute, operation};
+use crate::diagnostic::nearest;
 use crate::model::{Attribute, AttributeMap, Kind, Nesting, Presence, Resource, import_names};
 use crate::naming;
 use std::collections::BTreeMap;
@@ -140,7 +141,14 @@ fn derivable(resource: &Resource, name: &str, template: &str) -> Result<(), Stri
         import_names(template).map_err(|why| format!("the template is invalid, because {why}"))?
     {
         let why = match operation::at(source, &resource.attributes) {
-            None => "is not an attribute",
+            None => {
+                let near = nearest(resource.attributes.keys(), source);
+                let near = near.map(|near| format!("; did you mean `{near}`?"));
+                return Err(format!(
+                    "`{source}` is not an attribute outside a collection{}",
+                    near.unwrap_or_default()
+                ));
+            }
             Some(one) if one.sensitive || one.write_only => "is a secret",
             Some(one) if !attribute::is_single(&one.kind) || one.presence == Presence::Constant => {
                 "is not a scalar stored in the state"

@@ -100,6 +100,7 @@ impl<'a> Successor<'a> {
             entry.remark("Check that the old `id` is the API's. If it includes a parent, rename `id` and use `derived`.");
         }
         self.keep_ignored(entry, &outcome);
+        self.note_replacements(entry, &outcome);
         entry.adopt("attributes", attributes);
         let from_provider = from_provider.into_iter().map(|(name, _)| name).collect();
         Written {
@@ -256,6 +257,30 @@ impl<'a> Successor<'a> {
         [format!("{noun}_id"), "api_id".to_owned()]
             .into_iter()
             .find(is_free)
+    }
+
+    /// A schema does not show which changes replace an object, and an empty plan does not either.
+    fn note_replacements(&self, entry: &mut Node, outcome: &Outcome) {
+        let replaces = |address: &str| {
+            let mut object = Some(&self.new.attributes);
+            let mut found = None;
+            for name in address.split('.') {
+                found = object.and_then(|all| all.get(name));
+                object = found.and_then(|one| one.kind.object());
+            }
+            found.is_some_and(|one| one.replaces)
+        };
+        let names = outcome
+            .names
+            .iter()
+            .filter(|(address, _)| replaces(address));
+        let names = Vec::from_iter(names.map(|(_, old)| format!("`{old}`")));
+        if !names.is_empty() {
+            entry.remark(&format!(
+                "Check that the old provider also deleted and recreated the object for a change of {}.",
+                names.join(", ")
+            ));
+        }
     }
 
     /// A `PUT` would reset the properties that the draft ignores.

@@ -104,8 +104,7 @@ impl RestAction {
         let declaration = self.declaration;
         let client = self.client.as_deref().ok_or_else(|| {
             Failure::new(
-                "The provider is not configured, so it cannot call the API. Check the provider \
-                 block.",
+                "The provider is not configured, so it cannot call the API. Report this bug to its maintainer.",
             )
         })?;
         let mut arguments = with_nulls(declaration.arguments, request.config);

@@ -3,8 +3,9 @@
 use super::memory::Memory;
 use super::tolerance::is_zero;
 use super::visit::{Beside, entry_key, member, visit};
-use crate::declaration::{Attribute, Kind, Presence};
+use crate::declaration::{Attribute, Clear, Kind, Presence};
 use crate::reconcile::holds_secrets;
+use crate::schema::is_valid;
 use tfsdk::Value;
 
 /// Takes out of `state` what the predecessor hid from `prior`, and remembers it as filled in by the server: optional
@@ -84,6 +85,7 @@ pub(crate) fn drop_zeros(
             true
         },
     );
+    zero_removed_numbers(attributes, prior, plan);
     visit(
         attributes,
         prior,
@@ -94,6 +96,27 @@ pub(crate) fn drop_zeros(
                 && (beside.other.is_null() || attribute.replaces)
             {
                 value.clone_from(beside.other);
+            }
+            true
+        },
+    );
+}
+
+/// The predecessor sent 0 for a removed number. Null would leave it unchanged on many servers.
+fn zero_removed_numbers(attributes: &'static [Attribute], prior: &Value, plan: &mut Value) {
+    let zero = Value::from(0_i64);
+    visit(
+        attributes,
+        plan,
+        &Beside::root(prior, &Value::Null),
+        &mut |attribute, value, beside| {
+            if matches!(attribute.kind, Kind::Integer | Kind::Number)
+                && (attribute.presence, attribute.clear) == (Presence::Optional, Clear::ByBody)
+                && value.is_null()
+                && !is_zero(beside.prior)
+                && is_valid(attribute, &zero)
+            {
+                value.clone_from(&zero);
             }
             true
         },

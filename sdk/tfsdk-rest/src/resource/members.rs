@@ -3,7 +3,7 @@
 use super::RestResource;
 use super::identity::put;
 use super::waiting::Trouble;
-use crate::convergence::member;
+use crate::convergence::{is_respelled, member};
 use crate::declaration::{Attribute, Body, Kind, Operation, Resource, Step};
 use crate::equality::identifying;
 use crate::exchange::{Exchange, Refusal, Reply, fitting};
@@ -93,7 +93,8 @@ fn partition(attribute: &Attribute, all: &[Value], others: &[Value]) -> (Vec<Val
 }
 
 /// The requests that lead from `stored` to `planned`, and remove nothing but `removable` elements.
-/// Additions come first, because APIs refuse to remove the last owner.
+/// Additions come first, because APIs refuse to remove the last owner. But an element that is only
+/// respelled is removed first: a server that ignores letter case would lose it otherwise.
 fn edits_between(
     attribute: &Attribute,
     [stored, planned, removable]: [&[Value]; 3],
@@ -101,9 +102,16 @@ fn edits_between(
     let added = partition(attribute, planned, stored).1;
     let unwanted = partition(attribute, stored, planned).1;
     let removed = partition(attribute, &unwanted, removable).0;
-    let added = added.into_iter().map(|one| (Edit::Add, one));
-    added
-        .chain(removed.into_iter().map(|one| (Edit::Remove, one)))
+    let is_readded = |old: &Value| added.iter().any(|new| is_respelled(old, new));
+    let (early, late): (Vec<_>, Vec<_>) = removed.into_iter().partition(is_readded);
+    let stages = [
+        (Edit::Remove, early),
+        (Edit::Add, added),
+        (Edit::Remove, late),
+    ];
+    let edits = stages.into_iter();
+    edits
+        .flat_map(|(edit, elements)| elements.into_iter().map(move |one| (edit, one)))
         .collect()
 }
 
@@ -238,6 +246,24 @@ mod tests {
     use crate::declaration::{STRING, set};
     use proptest::collection::btree_set;
     use proptest::prelude::*;
+
+    #[test]
+    fn a_respelled_member_is_removed_before_it_is_added() {
+        let [stored, planned] = [["ann", "bob"], ["Ann", "cy"]].map(|all| all.map(Value::string));
+        let edits = edits_between(&set("users", &STRING), [&stored, &planned, &stored]);
+        let edits = Vec::from_iter(
+            edits
+                .iter()
+                .map(|(edit, one)| (*edit, one.as_str().unwrap())),
+        );
+        let wanted = [
+            (Edit::Remove, "ann"),
+            (Edit::Add, "Ann"),
+            (Edit::Add, "cy"),
+            (Edit::Remove, "bob"),
+        ];
+        assert_eq!(edits, wanted);
+    }
 
     proptest! {
         #[test]

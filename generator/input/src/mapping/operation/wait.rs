@@ -120,7 +120,7 @@ impl Reader<'_> {
             self.wrong(
                 at,
                 tree,
-                "an object with `done`, the states in which the object is ready",
+                "an object that has `done`; `done` is missing: list the states in which the object is ready",
             );
             return None;
         }

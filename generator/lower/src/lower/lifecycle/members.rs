@@ -13,7 +13,7 @@ use crate::model::{
     Argument, Attribute, AttributeMap, Body, Kind, PlanRule, Presence, Returned, Sent, Then, When,
 };
 use crate::naming;
-use crate::openapi::{Api, Location, Operation, Property, Shape};
+use crate::openapi::{Api, Location, Method, Operation, Property, Shape};
 use crate::source::Position;
 use serde_json::{Value as Json, json};
 
@@ -35,6 +35,21 @@ impl<'a> Followed<'a> {
         sink: &mut Sink,
     ) -> Option<Vec<Then>> {
         let context = self.subject.context;
+        let is_collection = |one: &Attribute| matches!(one.kind, Kind::List(_) | Kind::Set(_));
+        if attributes
+            .get(name)
+            .is_some_and(|one| one.presence != Presence::Computed && !is_collection(one))
+        {
+            sink.push(
+                Diagnostic::error(
+                    Code::NameCollision,
+                    format!("`{name}` is already an argument that is not a list or set"),
+                )
+                .at(&own.position, "")
+                .help("choose another name for the members"),
+            );
+            return None;
+        }
         let listing = self.listing(name, own, sink)?;
         let (key, kind) = key(context.api, &listing.element, own, sink)?;
         let wire = json_pointer::of(&[&listing.property]) + "/*" + &key;
@@ -110,6 +125,16 @@ impl<'a> Followed<'a> {
         let (context, element) = (self.subject.context, format!("{name}.{edit}"));
         let api = context.api;
         let operation = &api.operations[lookup::find(api, own, sink)?];
+        if edit == "added" && operation.method == Method::Delete {
+            refuse(
+                operation,
+                own,
+                "cannot add a member",
+                "swap `add` and `remove`",
+                sink,
+            );
+            return None;
+        }
         let mut call = request::lower(
             api,
             context.servers,

@@ -287,7 +287,8 @@ impl RestResource {
                 Ok(None) => {
                     return Ok(Poll::Done(Err(Trouble::Fault(Failure::new(
                         "The request was accepted, but the API reports that the object does not \
-                         exist.",
+                         exist. Check in the API whether it failed or was deleted, and then run \
+                         `terraform plan`.",
                     )))));
                 }
                 Ok(Some(decoded)) => decoded,

@@ -44,7 +44,7 @@ impl Standing {
                 "Part of the provider's configuration is not known before apply, and this operation needs the API. Create the resources that the provider block depends on first, with -target or in a separate configuration."
             }
             Self::Deferred(_) => {
-                "Part of the provider's configuration is not known before apply, so all of its resources and data sources are deferred."
+                "Part of the provider's configuration is not known before apply, so all of its resources and data sources are deferred. Apply this plan, and then plan again."
             }
         };
         Err(Diagnostics::from_error(
