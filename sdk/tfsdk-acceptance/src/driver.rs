@@ -8,12 +8,11 @@ pub(crate) use terraform::Terraform;
 
 use crate::Failure;
 use serde_json::Value as Json;
-use std::collections::BTreeSet;
+
 use std::fmt;
 use tfsdk_testing::Action;
-
-/// Stands for an unknown value in a planned object.
-const UNKNOWN: &str = "(known after apply)";
+use tfsdk_testing::changes::Summary;
+pub(crate) use tfsdk_testing::changes::json;
 
 /// Manages one resource.
 pub(crate) trait Driver {
@@ -40,36 +39,12 @@ pub(crate) struct Plan {
     pub changes: Vec<(String, String)>,
 }
 
-impl Plan {
-    fn new(action: Action, before: &Json, after: &Json) -> Self {
-        let mut plan = Self {
-            action,
-            changes: Vec::new(),
-        };
-        if matches!(action, Action::Update | Action::Replace) {
-            plan.compare("", before, after);
-        }
-        plan
-    }
-
-    fn compare(&mut self, path: &str, before: &Json, after: &Json) {
-        match (before, after) {
-            _ if before == after || after == UNKNOWN => {}
-            (Json::Object(_) | Json::Null, Json::Object(new)) if !new.is_empty() => {
-                let old = before.as_object().into_iter().flat_map(|old| old.keys());
-                for name in old.chain(new.keys()).collect::<BTreeSet<_>>() {
-                    let path = format!("{path}.{name}");
-                    self.compare(path.trim_start_matches('.'), &before[name], &after[name]);
-                }
-            }
-            (Json::Array(old), Json::Array(new)) if old.len() == new.len() => {
-                for (old, new) in old.iter().zip(new) {
-                    self.compare(path, old, new);
-                }
-            }
-            _ => self
-                .changes
-                .push((path.to_owned(), format!("{before} -> {after}"))),
+impl From<Summary> for Plan {
+    fn from(summary: Summary) -> Self {
+        let describe = |(path, before, after)| (path, format!("{before} -> {after}"));
+        Self {
+            action: summary.action,
+            changes: summary.changes.into_iter().map(describe).collect(),
         }
     }
 }
@@ -87,10 +62,4 @@ impl fmt::Display for Plan {
             .iter()
             .try_for_each(|(path, change)| write!(f, "; {path}: {change}"))
     }
-}
-
-/// A value of the harness as JSON.
-pub(crate) fn json(value: &tfsdk_testing::Value) -> Json {
-    let known = value.map_unknowns(&|_| tfsdk_testing::Value::text(UNKNOWN));
-    serde_json::from_str(&tfsdk_testing::value::to_json(&known)).unwrap_or_default()
 }

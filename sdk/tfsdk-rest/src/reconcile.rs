@@ -359,15 +359,29 @@ pub(crate) fn holds_secrets(kind: &Kind) -> bool {
 
 /// `answer` as a data source stores it: no members that answers cannot be trusted to have.
 pub(crate) fn shown(kind: &Kind, answer: &Value) -> Value {
+    shown_in(kind, answer, false)
+}
+
+/// Objects in a collection of collections have a plain type, which has every member.
+fn shown_in(kind: &Kind, answer: &Value, is_plain: bool) -> Value {
+    let shown = |element: &Kind, value| {
+        shown_in(
+            element,
+            value,
+            is_plain || !matches!(element, Kind::Object(_)),
+        )
+    };
     match (kind, answer) {
         (Kind::Object(attributes), answer @ Value::Object(_)) => {
             let answer = chosen(attributes, &Value::Null, answer);
-            let returned = attributes
-                .iter()
-                .filter(|a| a.returned && !a.write_only && a.is_shown());
-            Value::object(returned.map(|attribute| {
-                let member = answer.attribute(attribute.name).unwrap_or(&Value::Null);
-                (attribute.name, shown(&attribute.kind, member))
+            let members = attributes.iter().filter(|a| a.is_shown());
+            Value::object(members.filter_map(|attribute| {
+                let member = match attribute.returned && !attribute.write_only {
+                    true => answer.attribute(attribute.name).unwrap_or(&Value::Null),
+                    false if is_plain => &Value::Null,
+                    false => return None,
+                };
+                Some((attribute.name, shown_in(&attribute.kind, member, is_plain)))
             }))
         }
         (Kind::List(element), Value::List(elements)) => {

@@ -224,6 +224,8 @@ resources:
               - one_of:
                 - hose
                 - can
+              example:
+                string: can
               reasons:
               - rule: presence.optional_in_answer
                 because: it is optional in requests, and responses return the server's value if it is omitted

@@ -211,6 +211,8 @@ resources:
         - one_of:
           - herb
           - tree
+        example:
+          string: tree
         reasons:
         - rule: presence.required
           because: the create request requires it

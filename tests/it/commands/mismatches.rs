@@ -159,11 +159,7 @@ fn responses_have_only_one_form_of_the_elements() {
     let union = json!({"anyOf": [of("string"), requiring(&of("integer"))]});
     let [request, response] = [union, of("string")]
         .map(|element| requiring(&json!({"additionalProperties": list(&element)})));
-    let project = project(&garden(&request, ("put", &request), &response));
-    let excuse = "data_source: it omits unreturned members of objects in nested collections";
-    let overrides = format!("resources: {{garden_bed: {{not_applicable: {{{excuse}}}}}}}");
-    project.write("own.yaml", &overrides);
-    assert_has(&project.text("test --overrides own.yaml"), &[ALL_STEPS]);
+    passes(&garden(&request, ("put", &request), &response));
 }
 
 #[test]
@@ -279,4 +275,64 @@ fn responses_expand_and_respell_request_fields() {
         {"id": of("string"), "is_admin": of("boolean"), "lead": team, "teams": list(&team)}});
     let project = passes(&garden(&request, ("put", &request), &response));
     assert_has(&project.text("explain bed.teams"), &["teams.*.slug"]);
+}
+
+#[test]
+fn a_parent_in_the_path_has_a_pattern() {
+    let project = Project::new(include_str!("../mock/docks.yaml"));
+    assert_has(
+        &project.text("test -v"),
+        &[ALL_STEPS, "POST /ports/port-abcd/cranes"],
+    );
+}
+
+#[test]
+fn only_the_update_repeats_the_id() {
+    let bed = with_name(&of("string"));
+    let mut update = bed.clone();
+    update["properties"]["bed_uuid"] = of("string");
+    let text = garden(&bed, ("put", &update), &bed).to_string();
+    let project = Project::new(
+        &text
+            .replace(ITEM, "/beds/{bed_uuid}")
+            .replace(r#""id""#, r#""uuid""#),
+    );
+    let tests = project.json("test --attributes");
+    assert_eq!(tests["resources"]["garden_bed.bed_uuid"], Value::Null);
+    assert_eq!(
+        tests["resources"]["garden_bed"]["steps"]["update"],
+        "passed"
+    );
+}
+
+#[test]
+fn the_update_takes_another_structure_than_a_list_of_strings() {
+    let create = with_name(&list(&of("string")));
+    for other in [list(&of("object")), only(&list(&of("string")))] {
+        let project = project(&garden(&create, ("patch", &with_name(&other)), &create));
+        let steps = &project.json("test --attributes")["resources"]["garden_bed.value"]["steps"];
+        assert_eq!(steps["create"], "passed");
+    }
+}
+
+#[test]
+fn only_the_request_has_variants() {
+    let kind = |values: Value| json!({"type": "string", "enum": values});
+    let variants = [
+        json!({"required": ["kind"], "properties": {"kind": kind(json!(["open"]))}}),
+        json!({"required": ["kind", "key"], "properties": {"kind": kind(json!(["locked"])), "key": of("string")}}),
+    ];
+    let request = with_name(&json!({"oneOf": variants}));
+    let response = with_name(&json!({"properties": {"kind": kind(json!(["locked", "open"]))}}));
+    let project = project(&garden(&request, ("put", &request), &response));
+    let excuse = "update: its sample may switch the variant";
+    project.write(
+        "own.yaml",
+        &format!("resources: {{garden_bed: {{not_applicable: {{{excuse}}}}}}}"),
+    );
+    let tests = project.json("test --attributes --overrides own.yaml");
+    assert_eq!(
+        tests["resources"]["garden_bed.value"]["steps"]["create"],
+        "passed"
+    );
 }

@@ -1,8 +1,9 @@
 //! The driver that needs nothing but Rust.
 
-use super::{Driver, Plan, json};
+use super::{Driver, Plan};
 use crate::{Cause, Failure};
 use serde_json::Value as Json;
+use tfsdk_testing::changes::Summary;
 use tfsdk_testing::{Core, Instance};
 
 pub(crate) struct Harness {
@@ -32,11 +33,7 @@ impl Driver for Harness {
         if self.state() != state {
             self.set_state(state);
         }
-        Ok(Plan::new(
-            plan.action,
-            &json(&plan.prior),
-            &json(&plan.planned),
-        ))
+        Ok(Summary::of(&plan).into())
     }
 
     async fn apply(&mut self, config: &Json) -> Result<(), Failure> {

@@ -1,11 +1,11 @@
 //! The driver that runs the real `terraform` or `tofu`.
 
-use super::{Driver, Plan, UNKNOWN};
+use super::{Driver, Plan};
 use crate::{Cause, Failure};
 use serde_json::{Value as Json, json};
 use std::path::Path;
 use std::sync::Arc;
-use tfsdk_testing::Action;
+use tfsdk_testing::changes::Summary;
 use tfsdk_testing::terraform::{HOST, Output, Workspace};
 
 const STATE: &str = "terraform.tfstate";
@@ -65,23 +65,6 @@ fn literal(file: &Json) -> String {
     file.to_string().replace("${", "$${").replace("%{", "%%{")
 }
 
-fn mark_unknown(value: &mut Json, unknown: &Json) {
-    match (value, unknown) {
-        (value, Json::Bool(true)) => *value = UNKNOWN.into(),
-        (Json::Object(members), Json::Object(unknown)) => {
-            for (name, unknown) in unknown {
-                mark_unknown(members.entry(name).or_insert(Json::Null), unknown);
-            }
-        }
-        (Json::Array(elements), Json::Array(unknown)) => {
-            for (element, unknown) in elements.iter_mut().zip(unknown) {
-                mark_unknown(element, unknown);
-            }
-        }
-        _ => {}
-    }
-}
-
 impl Driver for Terraform {
     type State = String;
 
@@ -103,23 +86,14 @@ impl Driver for Terraform {
     async fn plan(&mut self, config: &Json) -> Result<Plan, Failure> {
         self.configure(config);
         if self.run(Workspace::plan).await?.code != HAS_CHANGES {
-            return Ok(Plan::new(Action::NoOp, &Json::Null, &Json::Null));
+            return Ok(Summary::of_shown(&Json::Null).into());
         }
         let shown = self
             .run(|workspace| workspace.run(&["show", "-json", "plan"]))
             .await?;
         let plan: Json =
             serde_json::from_str(&shown.stdout).map_err(|error| Cause::Setup.with(error))?;
-        let change = &plan["resource_changes"][0]["change"];
-        let action = match (change["actions"][0].as_str(), change["actions"].get(1)) {
-            (_, Some(_)) => Action::Replace,
-            (Some("create"), _) => Action::Create,
-            (Some("update"), _) => Action::Update,
-            _ => return Err(Cause::UnexpectedPlan.with(change)),
-        };
-        let mut after = change["after"].clone();
-        mark_unknown(&mut after, &change["after_unknown"]);
-        Ok(Plan::new(action, &change["before"], &after))
+        Ok(Summary::of_shown(&plan).into())
     }
 
     async fn apply(&mut self, config: &Json) -> Result<(), Failure> {

@@ -3,8 +3,9 @@
 use crate::infer::keywords::choice;
 use crate::infer::reason;
 use crate::lower::field::per_body::Shapes;
-use crate::model::{Attribute, AttributeMap, NEEDED, Presence, Validator};
+use crate::model::{Attribute, AttributeMap, Kind, Literal, NEEDED, Presence, Validator};
 use crate::openapi::{Api, Schema};
+use crate::source::Tree;
 
 /// Notes what the update requires, and what the first of the create's merged forms does.
 pub fn note(api: &Api, shapes: &Shapes, attributes: &mut AttributeMap) {
@@ -27,6 +28,7 @@ pub fn note_first_form(api: &Api, create: &Schema, attributes: &mut AttributeMap
     if let Some(first) = choice(create).and_then(|choice| choice.branches.first()) {
         let first = api.schema(&first.position);
         mark(attributes, because, |one| requires(&first, one));
+        select(api, &first, attributes);
     } else if !attributes
         .values()
         .flat_map(|one| &one.validators)
@@ -34,6 +36,19 @@ pub fn note_first_form(api: &Api, create: &Schema, attributes: &mut AttributeMap
     {
         let names = api.required_by_first_branch(&create.position);
         mark(attributes, because, |one| names.contains(&one.wire));
+    }
+}
+
+/// Gives each string for which `variant` allows one value that value as its example.
+fn select(api: &Api, variant: &Schema, attributes: &mut AttributeMap) {
+    for attribute in attributes.values_mut() {
+        if let Some(property) = variant.property(&attribute.wire)
+            && let [Tree::String(only)] = api.schema(&property.schema).values.as_slice()
+            && attribute.kind == Kind::String
+            && !matches!(attribute.presence, Presence::Computed | Presence::Constant)
+        {
+            attribute.example = Some(Literal::String(only.to_string()));
+        }
     }
 }
 
@@ -46,7 +61,7 @@ fn is_choice(validator: &Validator) -> bool {
 
 fn requires(schema: &Schema, attribute: &Attribute) -> bool {
     schema
-        .property(&attribute.wire)
+        .property(&attribute.request_property())
         .is_some_and(|property| property.required)
 }
 

@@ -73,13 +73,22 @@ pub fn is_closed(request: &Schema) -> bool {
 }
 
 /// Whether one takes a single value and the other an object or a list, which no server converts.
-pub fn are_incompatible(create: &Schema, update: &Schema) -> bool {
+pub fn are_incompatible(api: &Api, create: &Schema, update: &Schema) -> bool {
+    if let (Shape::Array(Some(one)), Shape::Array(Some(other))) = (&create.shape, &update.shape) {
+        let [one, other] = [one, other].map(|element| api.schema(element));
+        return [(&one, &other), (&other, &one)]
+            .into_iter()
+            .any(|(one, other)| {
+                Scalars::of(&one.shape).is_some() && matches!(other.shape, Shape::Object(_))
+            });
+    }
     [(create, update), (update, create)]
         .into_iter()
         .any(|(one, other)| {
             let is_structure =
                 matches!(other.shape, Shape::Array(_)) || !other.properties().is_empty();
             Scalars::of(&one.shape).is_some() && is_structure
+                || matches!(one.shape, Shape::Array(_)) && !other.properties().is_empty()
         })
 }
 

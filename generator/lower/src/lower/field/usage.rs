@@ -73,7 +73,7 @@ impl Usage {
         let fits = |update: &Schema| {
             create
                 .as_ref()
-                .is_none_or(|create| !compatibility::are_incompatible(create, update))
+                .is_none_or(|create| !compatibility::are_incompatible(api, create, update))
         };
         let update =
             update.and_then(|(required, schema)| (required || fits(&schema)).then_some(schema));

@@ -94,6 +94,10 @@ pub fn is_server_assigned(paths: &Paths<'_>, name: &str, attribute: &Attribute) 
     let Some(Field { bodies, .. }) = paths.fields.get(&attribute.wire) else {
         return false;
     };
+    // The create does not take it, and the update only repeats it.
+    if is_optional && attribute.sent == Sent::OnUpdate && is_id_name(name) {
+        return true;
+    }
     let (Some(created), true) = (&bodies.created, is_optional) else {
         return false;
     };

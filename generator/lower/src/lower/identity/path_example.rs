@@ -53,6 +53,17 @@ pub fn suit(api: &Api, operation: &Operation, name: &str, attribute: &mut Attrib
         .chain(documented);
     if let Some(text) = candidates.find(|text| accepts(&wanted, text) && accepts(attribute, text)) {
         attribute.example = Some(Literal::String(text.to_owned()));
+        return;
+    }
+    // Examples and tests generate a value from the pattern.
+    for validator in &wanted.validators {
+        if let Validator::Pattern(pattern) = validator {
+            let reason = crate::infer::reason("example.path_pattern", pattern.clone());
+            attribute.example = None;
+            if !attribute.reasons.contains(&reason) {
+                attribute.reasons.push(reason);
+            }
+        }
     }
 }
 

@@ -91,7 +91,7 @@ pub fn project(table: &mut Table<'_>) {
 fn is_unread(api: &Api, row: &Row) -> bool {
     // An update that takes another shape omits the value, so reading it back would plan a replacement.
     if let (Some(create), Some(update)) = (&row.sent, &row.field.bodies.update)
-        && compatibility::are_incompatible(create, &api.schema(&update.schema))
+        && compatibility::are_incompatible(api, create, &api.schema(&update.schema))
     {
         return false;
     }
