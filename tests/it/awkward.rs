@@ -2,6 +2,7 @@
 //! generators each test is about, `tests/cases/README.md` tells.
 
 mod answers;
+mod associations;
 mod calls;
 mod changes;
 mod choices;

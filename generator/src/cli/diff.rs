@@ -70,7 +70,7 @@ fn changes(arguments: &DiffArguments) -> Option<Vec<Change>> {
             |sources, number, sink| match provider_schema::is_schema_file(
                 &sources.file(number).tree,
             ) {
-                true => Some(Earlier::Schema(sources.clone(), number)),
+                true => Some(Earlier::Schema(Box::new(sources.clone()), number)),
                 false => Some(Earlier::Model(
                     replay::read(sources, number, sink).ok()?.into(),
                 )),
@@ -97,7 +97,7 @@ fn changes(arguments: &DiffArguments) -> Option<Vec<Change>> {
 enum Earlier {
     Model(Box<Provider>),
     /// Read later, because the new provider's name selects one of the file's providers.
-    Schema(Sources, usize),
+    Schema(Box<Sources>, usize),
 }
 
 /// Opens a file, or the model in a crate's folder, and prints the diagnostics.

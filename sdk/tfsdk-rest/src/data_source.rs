@@ -268,6 +268,8 @@ impl RestDataSource {
                 accepted.call,
                 other.noun()
             ))),
+            // An association has nothing to return but its existence.
+            None if declaration.attributes.iter().all(|one| !one.returned) => Ok(BTreeMap::new()),
             None => Err(Failure::new(format!(
                 "{} returned no object. Check the data source's arguments.",
                 accepted.call
