@@ -104,7 +104,7 @@ pub struct Failure {
     pub attribute: String,
     /// The configuration at the time.
     pub config: Json,
-    /// The server's value of the attribute before the test set it.
+    /// The server's value of the attribute before the test set it, or the object before its delete.
     pub before: Stored,
     /// The object as a raw read returned it.
     pub stored: Option<Json>,
@@ -115,6 +115,8 @@ pub struct Failure {
     pub fixes: Vec<Fix>,
     /// Whether the server has updated some argument of the resource in place.
     pub has_other_update: bool,
+    /// Whether the list shows the attribute for other objects only.
+    pub is_returned_for_others: bool,
     /// Whether the sample may be to blame. A fix is still tried, but the report only has a note.
     pub is_doubtful: bool,
 }
@@ -133,6 +135,7 @@ impl Failure {
             traffic: Vec::new(),
             fixes: Vec::new(),
             has_other_update: false,
+            is_returned_for_others: false,
             is_doubtful: false,
         })
     }

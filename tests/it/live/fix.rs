@@ -85,6 +85,74 @@ fn a_value_that_is_never_returned() {
 }
 
 #[test]
+fn a_create_only_argument_that_responses_omit_while_it_is_unset() {
+    assert_fixed("admin: {replace: true}", |call| {
+        if let ("PATCH", Some(body)) = (call.method, call.body.as_object_mut()) {
+            body.remove("admin");
+        }
+        let (status, mut body) = call.usual();
+        if body["admin"] == false {
+            body.as_object_mut().map(|all| all.remove("admin"));
+        }
+        (status, body)
+    });
+}
+
+#[test]
+fn a_dropped_value_that_other_objects_have_is_not_called_unreturned() {
+    let shop = Shop::start(|call| {
+        let (status, mut body) = call.usual();
+        for object in call.objects.values_mut().chain([&mut body]) {
+            if object["name"] == "example" {
+                object["admin"] = true.into();
+            } else {
+                object.as_object_mut().map(|all| all.remove("admin"));
+            }
+        }
+        (status, body)
+    });
+    let report = shop.project.json("shelf --fix", 0);
+    let notes = report["resources"]["shop_shelf"]["notes"].to_string();
+    assert!(notes.contains("although other objects have it"), "{report}");
+    assert_eq!(shop.project.read("mapping.yaml"), None);
+}
+
+/// The report of a run without `--fix`, on a server that sets `flag` instead of deleting.
+fn report_of_flagged_deletion(flag: &'static str) -> String {
+    let shop = Shop::start(move |call| match call.objects.get_mut(call.path) {
+        Some(object) if call.method == "DELETE" => {
+            object[flag] = true.into();
+            (204, Json::Null)
+        }
+        _ => match call.usual() {
+            (status, Json::Array(all)) => (
+                status,
+                all.into_iter().filter(|one| one[flag] != true).collect(),
+            ),
+            other => other,
+        },
+    });
+    shop.project.json("shelf", 1).to_string()
+}
+
+#[test]
+fn a_deletion_marker_is_suggested_instead_of_empty_values() {
+    let report = report_of_flagged_deletion("deleted");
+    assert!(report.contains("soft_delete: deleted"), "{report}");
+    assert!(!report.contains("gone: ["), "{report}");
+}
+
+#[test]
+fn a_value_that_was_empty_before_the_delete_does_not_mean_gone() {
+    let report = report_of_flagged_deletion("hidden");
+    assert!(
+        report.contains("after a deletion on the server"),
+        "{report}"
+    );
+    assert!(!report.contains("gone: ["), "{report}");
+}
+
+#[test]
 fn soft_deletion() {
     assert_fixed("soft_delete: deleted_at", |call| {
         match call.objects.get_mut(call.path) {

@@ -96,6 +96,7 @@ pub fn location(evidence: &Evidence) -> Vec<Fix> {
             // A server that returns the attribute at other times has refused this value.
             if is_withheld
                 && !is_anywhere
+                && !evidence.failure.is_returned_for_others
                 && (evidence.failure.cause == Cause::ProviderWarning
                     || evidence.step == Step::Import && one.attribute.replaces)
                 && !body::is_empty(one.configured)

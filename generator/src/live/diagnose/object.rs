@@ -226,14 +226,19 @@ pub fn emptied(evidence: &Evidence) -> Vec<Fix> {
     let stored = failure
         .stored
         .iter()
-        .filter(|_| matches!(evidence.step, Step::Destroy | Step::Disappears));
+        .filter(|_| matches!(evidence.step, Step::Destroy | Step::Disappears))
+        .filter(|stored| deletion_mark(stored).is_none());
     let sent = failure
         .object
         .as_ref()
         .and_then(|one| Some(&one.creation.as_ref()?.sent));
     let properties = stored.filter_map(Json::as_object).flatten();
+    // A property that was empty before the delete would match objects that exist.
     let emptied = properties.filter(|(key, value)| {
-        body::is_empty(value) && sent.is_some_and(|sent| !body::is_empty(&sent[key]))
+        let has_value = |object: &Json| !body::is_empty(&object[key]);
+        body::is_empty(value)
+            && sent.is_some_and(has_value)
+            && failure.before.value().is_some_and(has_value)
     });
     let body: Json = emptied
         .map(|(key, value)| (key.clone(), value.clone()))

@@ -4,6 +4,7 @@ use super::Lifecycle;
 use crate::live::body::{self, Stored};
 use crate::live::outcome::{Cause, Failure, Step};
 use crate::live::plan::{Class, Probe, Quotas, candidates};
+use crate::model::Sent;
 use serde_json::Value as Json;
 
 /// Each method returns whether a sound object is left for the following steps.
@@ -123,18 +124,20 @@ impl Lifecycle<'_> {
                 && probe.class == Class::Words
                 && failure.attribute == path;
         if !is_guess || !is_ignored && !self.is_disliked(&failure) {
-            return self.record(Step::Update, path, Err(failure)).await;
+            return self
+                .record_change(Step::Update, path, failure, is_guess)
+                .await;
         }
         if !is_ignored || replaces || !self.can_renew() {
             return self.note_rejection(path, configured, &failure).await;
         }
         // The sample is valid if a create stores it. Otherwise it may be out of range, or depend on another argument.
         let mut failure = self.with_evidence(failure).await;
-        self.extra = Some((path.to_owned(), value.clone()));
-        let is_valid = probe.in_create
-            && self.renew().await
-            && self.read_argument(path, value).await.covers(value);
-        self.extra = None;
+        let is_missing = self.is_missing(path, &failure);
+        let is_valid = probe.in_create && self.is_stored_by_create(path, value).await;
+        if is_valid && is_missing {
+            blame_update(&mut failure, path);
+        }
         failure.is_doubtful = !is_valid;
         match is_valid || value.is_boolean() {
             true => self.outcome.record(Step::Update, path, Err(failure)),
@@ -144,6 +147,76 @@ impl Lifecycle<'_> {
                 .push(failure.as_note(&self.recipe.type_name, path)),
         }
         false
+    }
+
+    /// Records a failed change. A value that is missing afterwards is either never returned or
+    /// ignored by updates, which only a create with it can distinguish.
+    pub(super) async fn record_change(
+        &mut self,
+        step: Step,
+        path: &str,
+        failure: Box<Failure>,
+        is_guess: bool,
+    ) -> bool {
+        let mut failure = self.with_evidence(failure).await;
+        let value = body::get(&failure.config, path).clone();
+        let may_be_create_only = self
+            .recipe
+            .attribute(path)
+            .is_some_and(|one| !one.replaces && one.sent != Sent::OnUpdate);
+        if self.is_missing(path, &failure) {
+            let is_returned = self.is_listed_for_others(path, &value).await;
+            if may_be_create_only && self.is_stored_by_create(path, &value).await {
+                blame_update(&mut failure, path);
+            } else if is_returned {
+                failure.is_doubtful = is_guess;
+                failure.is_returned_for_others = true;
+                failure.message =
+                    format!("`{path}` was not stored, although other objects have it");
+            }
+        }
+        if self.context.server.stopped().is_none() {
+            self.outcome.record(step, path, Err(failure));
+        }
+        false
+    }
+
+    /// Whether the provider has warned of a value that the server's object lacks.
+    fn is_missing(&self, path: &str, failure: &Failure) -> bool {
+        let value = body::get(&failure.config, path);
+        let lacks_it = |object| {
+            self.stored(object, path, value)
+                .value()
+                .is_none_or(body::is_empty)
+        };
+        failure.cause == Cause::ProviderWarning
+            && failure.attribute == path
+            && !body::is_empty(value)
+            && failure.stored.as_ref().is_some_and(lacks_it)
+    }
+
+    /// Whether the list shows the property for some object, but not for the subject.
+    async fn is_listed_for_others(&self, path: &str, value: &Json) -> bool {
+        let (server, marker) = (&self.context.server, &self.subject.marker);
+        let Some(index) = server.latest(marker) else {
+            return false;
+        };
+        let (all, _) = server.list(&server.object(index)).await.unwrap_or_default();
+        let has_it = |one: &Json| {
+            self.stored(one, path, value)
+                .value()
+                .is_some_and(|own| !body::is_empty(own))
+        };
+        let own = all.iter().find(|one| body::is_marked(one, marker));
+        own.is_some_and(|own| !has_it(own)) && all.iter().any(has_it)
+    }
+
+    /// Replaces the subject by one that is created with the value.
+    async fn is_stored_by_create(&mut self, path: &str, value: &Json) -> bool {
+        self.extra = Some((path.to_owned(), value.clone()));
+        let is_stored = self.renew().await && self.read_argument(path, value).await.covers(value);
+        self.extra = None;
+        is_stored
     }
 
     /// Whether the schema, the server or its task refused the value as such.
@@ -180,4 +253,10 @@ impl Lifecycle<'_> {
         body::set(&mut self.subject.config, path, configured.clone());
         self.expect_stable("").await.is_ok()
     }
+}
+
+/// Replaces the provider's warning, which suggests `read: never`.
+fn blame_update(failure: &mut Failure, path: &str) {
+    failure.cause = Cause::NotStored;
+    failure.message = format!("a create stores `{path}`, but an update does not");
 }

@@ -209,14 +209,16 @@ impl Lifecycle<'_> {
                 {
                     self.note_rejection(path, &configured, &failure).await
                 }
-                result => {
-                    self.record(
+                Err(failure) => {
+                    self.record_change(
                         Step::Reference,
                         path,
-                        result.map_err(|failure| failure.of(path)),
+                        failure.of(path),
+                        !reference.is_needed,
                     )
                     .await
                 }
+                Ok(()) => self.record(Step::Reference, path, Ok(())).await,
             };
             if !is_sound && !self.renew().await {
                 return false;

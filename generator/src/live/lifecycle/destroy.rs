@@ -4,7 +4,7 @@ use super::read::import_id;
 use super::terraform::Terraform;
 use super::{Instance, Lifecycle};
 use crate::live::Context;
-use crate::live::body;
+use crate::live::body::{self, Stored};
 use crate::live::fix::Fix;
 use crate::live::outcome::{Cause, Checked, Failure, Step};
 use crate::live::report::Leftover;
@@ -33,7 +33,14 @@ impl Lifecycle<'_> {
         let address = self.subject.address.clone();
         let state = self.terraform.state(&address);
         let before = self.look().await.found();
-        let result = self.expect_destroyed(before).await;
+        let with_before = |mut failure: Box<Failure>| {
+            failure.before = before.clone().map_or(Stored::Absent, Stored::Named);
+            failure
+        };
+        let result = self
+            .expect_destroyed(before.as_ref())
+            .await
+            .map_err(with_before);
         let is_destroyed = self.record(Step::Destroy, "", result).await;
         if self.recipe.is_singleton() {
             return self
@@ -48,11 +55,12 @@ impl Lifecycle<'_> {
                 _ => Err(self.unexpected(&plan, "after a deletion on the server")),
             });
             self.terraform.forget(&address);
-            self.record(Step::Disappears, "", result).await;
+            self.record(Step::Disappears, "", result.map_err(with_before))
+                .await;
         }
     }
 
-    async fn expect_destroyed(&mut self, before: Option<Json>) -> Checked {
+    async fn expect_destroyed(&mut self, before: Option<&Json>) -> Checked {
         self.terraform.destroy(&self.subject.address).await?;
         self.expect_task_awaited().await?;
         let server = &self.context.server;
@@ -69,7 +77,7 @@ impl Lifecycle<'_> {
             Lookup::Found(found) if self.recipe.is_singleton() => {
                 has_deleted && !body::mentions(found, &format!(" {}", self.subject.marker))
             }
-            Lookup::Found(found) => object.is_soft_deleted(found) && Some(found) != before.as_ref(),
+            Lookup::Found(found) => object.is_soft_deleted(found) && Some(found) != before,
             Lookup::Missing => true,
             Lookup::Unknown => has_deleted,
         };

@@ -326,7 +326,7 @@ impl Server {
     }
 
     /// The elements of the object's collection, and whether they are certainly all.
-    pub(super) async fn list(&self, object: &Object) -> Option<(Vec<Json>, bool)> {
+    pub async fn list(&self, object: &Object) -> Option<(Vec<Json>, bool)> {
         let mut request = object.list.as_ref()?.request(object.id())?;
         if request.method != tfsdk_rest::declaration::Method::Get {
             request.body = object.search.as_deref().unwrap_or("{}").into();
