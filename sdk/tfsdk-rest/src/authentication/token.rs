@@ -311,8 +311,8 @@ impl TokenSource {
         let found = self.discovered.get_or_try_init(discover).await;
         found.cloned().map_err(|denied| match instead {
             Some((attribute, variable)) => self.denied(&denied).and(&format!(
-                "To skip discovery, set `{attribute}` in the provider block, or the environment \
-                 variable {variable}."
+                "Correct the discovery URL. To skip discovery instead, set `{attribute}` in the \
+                 provider block, or the environment variable {variable}."
             )),
             None => self.denied(&denied),
         })

@@ -91,7 +91,7 @@ pub(super) fn explain(
     if error.is_connect() {
         let origin = endpoint.origin();
         let address = request.address();
-        text.push_str(&format!(" The provider's `{address}` points to {origin}."));
+        text.push_str(&format!(" The provider's `{address}` points to {origin}. Check that it is correct, and that the API is running."));
     }
     // A change may have arrived although its answer has not.
     if request.method != Method::Get && !error.is_connect() && !error.is_builder() {
