@@ -16,8 +16,9 @@ pub struct Verdict {
 type Names = BTreeMap<String, Json>;
 
 /// Parts of messages which say that nobody knows whether it has happened.
-const DOUBTS: [&str; 4] = [
+const DOUBTS: [&str; 5] = [
     "may have",
+    "may still have",
     "probably exists",
     "not known whether",
     "was accepted",
