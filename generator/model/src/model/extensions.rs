@@ -27,7 +27,7 @@ pub struct Extensions {
 #[serde(deny_unknown_fields, default)]
 #[non_exhaustive]
 pub struct SchemeExtension {
-    /// A username and password answer digest challenges.
+    /// A username and password respond to digest challenges.
     #[serde(skip_serializing_if = "super::is_false")]
     pub digest: bool,
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -1,4 +1,4 @@
-//! HTTP digest authentication (RFC 7616): answers challenges, and keeps their nonces for later requests.
+//! HTTP digest authentication (RFC 7616): responds to challenges, and keeps their nonces for later requests.
 
 mod challenge;
 
@@ -33,7 +33,7 @@ pub(super) fn credentials(username: &str, password: &str) -> Credentials {
 }
 
 impl Digest {
-    /// Sends the request that `prepare` builds, and again after each challenge that is worth an answer.
+    /// Sends the request that `prepare` builds, and again after the first challenge and each stale nonce.
     pub(crate) async fn send<Sent>(
         &self,
         server: &'static str,
@@ -44,7 +44,7 @@ impl Digest {
         Sent: Future<Output = Result<reqwest::Response, SendError>>,
     {
         let mut current = self.take(server);
-        let mut answered = 0;
+        let mut challenges = 0;
         loop {
             let mut request = prepare()?;
             if let Some(challenge) = &mut current {
@@ -58,12 +58,12 @@ impl Digest {
             }
             current = match Challenge::strongest(response.headers()) {
                 // Not every server marks an expired nonce as stale, so a kept one always gets a second try.
-                Some(next) if answered == 0 => Some(next),
-                Some(next) if next.stale && answered < MOST_CHALLENGES => Some(next),
-                None if answered == 0 => return Err(unanswerable()),
+                Some(next) if challenges == 0 => Some(next),
+                Some(next) if next.stale && challenges < MOST_CHALLENGES => Some(next),
+                None if challenges == 0 => return Err(unsupported_challenge()),
                 _ => return Ok(response),
             };
-            answered += 1;
+            challenges += 1;
         }
     }
 
@@ -83,7 +83,7 @@ impl Digest {
         challenge: &mut Challenge,
     ) -> Result<(), SendError> {
         let client_nonce = super::nonce().map_err(SendError::unsent)?;
-        let text = challenge.answer(&Message {
+        let text = challenge.authorization(&Message {
             username: &self.username,
             password: &self.password,
             method: request.method().as_str(),
@@ -91,14 +91,14 @@ impl Digest {
             body: attempt::body(request),
             client_nonce: &client_nonce,
         });
-        let mut value = HeaderValue::try_from(text).map_err(|_| unanswerable())?;
+        let mut value = HeaderValue::try_from(text).map_err(|_| unsupported_challenge())?;
         value.set_sensitive(true);
         request.headers_mut().insert(AUTHORIZATION, value);
         Ok(())
     }
 }
 
-fn unanswerable() -> SendError {
+fn unsupported_challenge() -> SendError {
     SendError::unsent(Failure::new(
         "The API returned 401 Unauthorized without a supported digest challenge (MD5, SHA-256 or \
          SHA-512-256). Check the provider's `endpoint`, and that the API uses digest \

@@ -1,4 +1,4 @@
-//! A digest challenge, and the `Authorization` header that answers it. No IO.
+//! A digest challenge, and the `Authorization` header that responds to it. No IO.
 
 use http::HeaderMap;
 use http::header::WWW_AUTHENTICATE;
@@ -42,7 +42,7 @@ pub(super) struct Challenge {
     count: u32,
 }
 
-/// What an answer covers.
+/// The inputs of a digest response.
 pub(super) struct Message<'a> {
     pub username: &'a str,
     pub password: &'a str,
@@ -113,7 +113,7 @@ impl Challenge {
     }
 
     /// The value of `Authorization` for the next use of the nonce.
-    pub(super) fn answer(&mut self, message: &Message<'_>) -> String {
+    pub(super) fn authorization(&mut self, message: &Message<'_>) -> String {
         self.count = self.count.wrapping_add(1);
         let mut parameters = vec![
             self.username(message.username),
@@ -226,8 +226,11 @@ mod tests {
             ("opaque=without-qop", "7b2cc3b30e75b4777ea31027084363fd"),
         ] {
             let mut challenge = strongest(&[format!("Digest {REST}, {parameters}")]).unwrap();
-            let answer = challenge.answer(&EXAMPLE);
-            assert!(answer.contains(response), "{parameters}: {answer}");
+            let authorization = challenge.authorization(&EXAMPLE);
+            assert!(
+                authorization.contains(response),
+                "{parameters}: {authorization}"
+            );
         }
     }
 
@@ -245,14 +248,14 @@ mod tests {
     #[test]
     fn the_count_grows_until_the_server_sends_another_nonce() {
         let mut challenge = strongest(&[format!("Digest {REST}, qop=auth")]).unwrap();
-        challenge.answer(&EXAMPLE);
+        challenge.authorization(&EXAMPLE);
         let mut headers = HeaderMap::new();
         challenge = challenge.continued(&headers);
-        assert!(challenge.answer(&EXAMPLE).contains("nc=00000002"));
+        assert!(challenge.authorization(&EXAMPLE).contains("nc=00000002"));
         let info = "qop=auth, nextnonce=\"n2\"".parse().unwrap();
         headers.insert("authentication-info", info);
-        let answer = challenge.continued(&headers).answer(&EXAMPLE);
-        assert!(answer.contains("nonce=\"n2\"") && answer.contains("nc=00000001"));
+        let authorization = challenge.continued(&headers).authorization(&EXAMPLE);
+        assert!(authorization.contains("nonce=\"n2\"") && authorization.contains("nc=00000001"));
     }
 
     proptest! {
@@ -260,8 +263,8 @@ mod tests {
         fn no_text_can_add_a_parameter(realm in "[ -~]{0,20}", username in ".{1,12}") {
             let text = format!("Digest {}, nonce=n, qop=auth", quoted("realm", &realm));
             let message = Message { username: &username, ..EXAMPLE };
-            let answer = strongest(&[text]).unwrap().answer(&message);
-            let parsed = http_auth::parse_challenges(&answer).unwrap();
+            let authorization = strongest(&[text]).unwrap().authorization(&message);
+            let parsed = http_auth::parse_challenges(&authorization).unwrap();
             prop_assert_eq!(parsed[0].params.len(), 8);
             prop_assert_eq!(parameter(&parsed[0], "realm"), Some(realm));
         }
