@@ -5,6 +5,7 @@ use std::io::{BufRead as _, BufReader};
 use std::process::{Child, Command, ExitStatus, Stdio};
 use std::sync::mpsc::{Receiver, channel};
 use std::time::Duration;
+use tempfile::NamedTempFile;
 use tfsdk_testing::terraform::Workspace;
 
 /// It ends when dropped.
@@ -12,15 +13,17 @@ use tfsdk_testing::terraform::Workspace;
 pub struct Preview {
     child: Child,
     lines: Receiver<String>,
+    log: NamedTempFile,
 }
 
 impl Preview {
     /// Runs `command`, which is `gen preview` with its input.
     pub fn start(command: &mut Command) -> Self {
+        let log = NamedTempFile::new().expect("a temporary file");
         let command = command
             .args(["--format", "json"])
             .stdout(Stdio::piped())
-            .stderr(Stdio::null());
+            .stderr(log.reopen().expect("the log"));
         let mut child = command.spawn().expect("gen runs");
         let output = BufReader::new(child.stdout.take().expect("a pipe"));
         let (sender, lines) = channel();
@@ -30,20 +33,24 @@ impl Preview {
                 .map_while(Result::ok)
                 .try_for_each(|line| sender.send(line))
         });
-        Self { child, lines }
+        Self { child, lines, log }
     }
 
     /// Waits for the next event of this name.
     pub fn event(&self, name: &str) -> Json {
+        let mut others = String::new();
         loop {
-            let line = self
-                .lines
-                .recv_timeout(Duration::from_secs(60))
-                .expect(name);
+            let line = self.lines.recv_timeout(Duration::from_secs(60));
+            let line = line.unwrap_or_else(|error| {
+                let log = std::fs::read_to_string(&self.log).unwrap_or_default();
+                panic!("no event `{name}` ({error}); `gen preview` printed:\n{others}{log}")
+            });
             let event: Json = serde_json::from_str(&line).expect("JSON");
             if event["event"] == name {
                 return event;
             }
+            others.push_str(&line);
+            others.push('\n');
         }
     }
 

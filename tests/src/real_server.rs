@@ -4,6 +4,7 @@ use crate::build;
 use std::net::TcpListener;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 /// One server at a time: they are heavy, and two that start at once could choose one port.
@@ -109,6 +110,24 @@ impl RealServer {
         self.setting("BASE_URL")
     }
 
+    /// The OpenAPI document that the server publishes.
+    ///
+    /// # Panics
+    /// When it is not complete JSON, also after retries: a server that has just started may still be busy.
+    pub fn document(&self) -> String {
+        let path = self.setting("OPENAPI_URL").replace(&self.url(), "");
+        let mut failures = Vec::new();
+        for _ in 0..5 {
+            let (status, body) = self.call("GET", &path, &[&self.setting("AUTH_HEADER")], "");
+            if status == 200 && serde_json::from_str::<serde::de::IgnoredAny>(&body).is_ok() {
+                return body;
+            }
+            failures.push(format!("{status}, {} bytes: {body:.200}", body.len()));
+            std::thread::sleep(std::time::Duration::from_secs(2));
+        }
+        panic!("GET {path} returned no document: {failures:#?}");
+    }
+
     /// Calls the server behind Terraform's back: status and body.
     ///
     /// # Panics
@@ -161,14 +180,18 @@ fn scripts() -> PathBuf {
 }
 
 /// A port that is free together with the next two, which some servers need as well.
+///
+/// A server needs seconds to bind it. Meanwhile the kernel could give an ephemeral port to another test's mock.
 fn free_ports() -> u16 {
-    for _ in 0..100 {
-        let first = TcpListener::bind("127.0.0.1:0").expect("a port");
-        let port = first.local_addr().expect("an address").port();
-        let is_free = |next: u16| TcpListener::bind(("127.0.0.1", next)).is_ok();
-        if (1..=2).all(|step| port.checked_add(step).is_some_and(is_free)) {
-            return port;
-        }
-    }
-    panic!("no three free ports in a row");
+    const BELOW_EPHEMERAL: std::ops::Range<u16> = 10_000..32_000;
+    static TAKEN: AtomicUsize = AtomicUsize::new(0);
+    let all = Vec::from_iter(BELOW_EPHEMERAL.step_by(3));
+    // Test processes that run together have close ids, and must start far apart.
+    let start = std::process::id() as usize * 997;
+    std::iter::repeat_with(|| all[(start + TAKEN.fetch_add(1, Ordering::Relaxed)) % all.len()])
+        .take(all.len())
+        .find(|first| {
+            (*first..first + 3).all(|port| TcpListener::bind(("127.0.0.1", port)).is_ok())
+        })
+        .expect("three free ports in a row")
 }

@@ -118,11 +118,7 @@ impl Switch {
             .run(&["providers", "schema", "-json"])
             .success()
             .stdout;
-        let path = self
-            .server
-            .setting("OPENAPI_URL")
-            .replace(&self.server.url(), "");
-        let [schema, document] = [("schema", schema), ("document", self.get(&path).1)]
+        let [schema, document] = [("schema", schema), ("document", self.server.document())]
             .map(|(name, text)| workspace.write(&format!("{name}.json"), &text));
         let generator = |command: &str| {
             let mut generator = Command::new(build::program("gen"));

@@ -44,12 +44,7 @@ fn generator(command: &str, document: &Path, mapping: &Json) -> Command {
 fn document(server: &RealServer, suite: &Suite) -> PathBuf {
     let text = match &suite.document {
         Some(file) => std::fs::read_to_string(build::shared(file)).expect("the corpus"),
-        None => {
-            let path = server.setting("OPENAPI_URL").replace(&server.url(), "");
-            server
-                .call("GET", &path, &[&server.setting("AUTH_HEADER")], "")
-                .1
-        }
+        None => server.document(),
     };
     let file = server.folder().join("document.json");
     std::fs::write(&file, text).expect("a document");
