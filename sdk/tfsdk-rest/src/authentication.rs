@@ -59,7 +59,12 @@ impl fmt::Debug for Credentials {
 /// 128 random bits as text.
 fn nonce() -> Result<String, Failure> {
     let bytes: [u8; 16] = ring::rand::generate(&ring::rand::SystemRandom::new())
-        .map_err(|_| Failure::new("The system's random number generator failed."))?
+        .map_err(|_| {
+            Failure::new(
+                "The system's random number generator failed. Check this system's random number \
+             source, then run Terraform again.",
+            )
+        })?
         .expose();
     Ok(format!("{:032x}", u128::from_be_bytes(bytes)))
 }

@@ -236,7 +236,7 @@ impl RestDataSource {
         let declaration = self.declaration;
         let read: &'static Operation = &declaration.read;
         let accepted = match exchange.call(read, arguments, Some(content)).await? {
-            Reply::Gone(failure) => return Err(failure.and(NO_SUCH)),
+            Reply::Gone(failure) => return Err(failure.advise(NO_SUCH)),
             reply => reply.accepted()?,
         };
         let json = exchange.json(read, &accepted, declaration.attributes)?;
@@ -287,7 +287,7 @@ impl RestDataSource {
         loop {
             let element = match elements.next().await? {
                 Found::Element(element) => element,
-                Found::Gone(failure) => return Err(failure.and(NO_SUCH)),
+                Found::Gone(failure) => return Err(failure.advise(NO_SUCH)),
                 Found::End => return Ok(Value::list(values)),
             };
             let mut misfits = Vec::new();

@@ -155,11 +155,12 @@ impl<'a> Elements<'a> {
             self.unread = self.walk.claims_more().map(|sign| self.incomplete(&sign));
         }
         match &self.unread {
-            Some(unread) if most == 0 && !self.is_lookup() => Err(Failure::new(unread).and(
-                "Narrow the search, or ask the provider's maintainer to set the list's \
-                 `pagination` in the mapping: how to get the next page, `none` if one response \
-                 is complete, or `max` to accept a partial list.",
-            )),
+            Some(unread) if most == 0 && !self.is_lookup() => Err(Failure::new(unread)
+                .and("Narrow the search, or report this to the provider's maintainer.")
+                .for_maintainer(
+                    "set the list's `pagination` in the mapping: how to get the next page, `none` \
+                     if one response is complete, or `max` to accept a partial list.",
+                )),
             _ => Ok(Found::End),
         }
     }
@@ -194,14 +195,16 @@ impl<'a> Elements<'a> {
         };
         let (json, mut elements) = self.parse(&accepted).map_err(located)?;
         let next = self.walk.after(&accepted.answer, &json, &mut elements);
-        let next = next.map_err(|stuck| {
-            Failure::new(format!(
-                "Page {page} of {} {}, so the provider could not read the whole list. The \
-                 provider's maintainer must correct `pagination` in the mapping, or set \
-                 `pagination: none` if one response has all objects.",
-                accepted.call, stuck.0
-            ))
-        })?;
+        let next =
+            next.map_err(|stuck| {
+                Failure::new(format!(
+                "Page {page} of {} {}, so the provider could not read the whole list. Run \
+                 Terraform again. If the error persists, report it to the provider's maintainer.",
+accepted.call, stuck.0
+)).for_maintainer(
+                "correct `pagination` in the mapping, or set `pagination: none` if one response \
+                 has all objects.")
+            })?;
         self.next = self.goes_on(request, next)?;
         if self.next.is_none() && self.operation.pages.is_none() {
             let read = usize::try_from(self.walk.read()).unwrap_or(usize::MAX);

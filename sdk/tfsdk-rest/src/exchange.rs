@@ -1,17 +1,20 @@
 //! One call of an operation and the object in its answer.
 
 mod conditional;
+mod misfits;
 mod not_found;
+mod rejected;
 mod reply;
 
+pub(crate) use misfits::{fitting, other_forms};
 pub(crate) use reply::{Accepted, Refusal, Reply};
 
 use crate::client::{Answer, Client};
 use crate::declaration::{Attribute, Binding, Operation, Whole};
-use crate::failure::Failure;
+use crate::failure::{Failure, REPORT, RETRY};
 use crate::hooks::{self, Known, Owner};
 use crate::request::{Content, Request, Source, whole};
-use crate::response::{self, Decoded, Misfit, Weight};
+use crate::response::{self, Decoded, Misfit};
 use crate::secrets::{Secrets, Shown};
 use crate::tag::Tag;
 use conditional::not_the_version;
@@ -19,7 +22,7 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 use tfsdk::value::json::Json;
-use tfsdk::{Context, Diagnostics, Value};
+use tfsdk::{Context, Value};
 
 /// What all calls for one object share.
 #[derive(Clone, Debug)]
@@ -36,6 +39,8 @@ pub(crate) struct Exchange<'a> {
     /// Whether an earlier attempt of the last request may have been applied.
     doubtful: Arc<AtomicBool>,
     not_found: Arc<Mutex<Option<(Request, Answer)>>>,
+    /// The values of the last decoded object that do not match the schema.
+    misfits: Arc<Mutex<Vec<Misfit>>>,
     /// The object's version, where calls may name it.
     object: Option<(&'static Binding, Tag)>,
 }
@@ -63,6 +68,7 @@ impl<'a> Exchange<'a> {
             asked: Arc::default(),
             doubtful: Arc::default(),
             not_found: Arc::default(),
+            misfits: Arc::default(),
             object: None,
         }
     }
@@ -103,10 +109,12 @@ impl<'a> Exchange<'a> {
         object: &Json,
         base: &str,
     ) -> Result<Decoded, Failure> {
-        match self.understood(object)? {
-            None => Ok(response::decode(attributes, object, base)),
-            Some(object) => Ok(response::decode(attributes, &object, base)),
+        let understood = self.understood(object)?;
+        let decoded = response::decode(attributes, understood.as_ref().unwrap_or(object), base);
+        if let Ok(mut misfits) = self.misfits.lock() {
+            misfits.clone_from(&decoded.misfits);
         }
+        Ok(decoded)
     }
 
     /// An object of an answer as hooks have changed it; `None` when there are none.
@@ -138,7 +146,8 @@ impl<'a> Exchange<'a> {
             "{} returned {}, but not {wanted}{said}",
             accepted.call,
             accepted.answer.status_text()
-        ))
+)).or_advise("Check the provider's `endpoint` and credentials. If they are correct, contact the API's \
+     operator.")
     }
 
     /// What the server itself says in an answer.
@@ -149,11 +158,6 @@ impl<'a> Exchange<'a> {
     /// Text of an answer, for messages.
     pub(crate) fn shown_text(&self, text: &str) -> Shown {
         self.secrets.shown(text, 200)
-    }
-
-    /// What an answer has that does not fit.
-    pub(crate) fn misfit(&self, misfit: &Misfit) -> Failure {
-        Failure::new(misfit.describe(&self.secrets).to_string())
     }
 
     /// A value of an answer, for messages.
@@ -279,10 +283,13 @@ impl<'a> Exchange<'a> {
             let failure = self.client.refusal(request, &answer, &self.secrets);
             let failure = match answer.status {
                 412 => not_the_version(failure, request, &answer),
-                428 => failure.and(
-                    "The API requires an If-Match header. Ask the provider's maintainer to set \
-                     `etag: required` in the mapping.",
-                ),
+                400 | 422 if request.body.is_some() => {
+                    rejected::locate(failure, self.attributes, &answer.body)
+                }
+                428 => failure
+                    .and("The API requires an If-Match header, which the provider does not send.")
+                    .advise(REPORT)
+                    .for_maintainer("set `etag: required` in the mapping."),
                 408 | 500..=599 if answer.late.is_none() => failure.passing(),
                 _ if answer.is_rate_limited() && answer.late.is_none() => failure.passing(),
                 _ => failure,
@@ -309,8 +316,9 @@ impl<'a> Exchange<'a> {
         accepted: &Accepted,
         attributes: &[Attribute],
     ) -> Result<Json, Failure> {
-        let text = whole::text(whole, &accepted.answer.body)
-            .map_err(|what| Failure::new(format!("The response to {} {what}.", accepted.call)))?;
+        let text = whole::text(whole, &accepted.answer.body).map_err(|what| {
+            Failure::new(format!("The response to {} {what}.", accepted.call)).or_advise(REPORT)
+        })?;
         let mut json = Json::object();
         let mut attributes = attributes.iter();
         if let Some(attribute) = attributes.find(|one| one.name == whole.attribute()) {
@@ -325,7 +333,8 @@ impl<'a> Exchange<'a> {
             Some(cause) => Err(Failure::new(format!(
                 "The response to {} was truncated ({cause}).",
                 accepted.call
-            ))),
+            ))
+            .or_advise(RETRY)),
         }
     }
 
@@ -340,8 +349,12 @@ impl<'a> Exchange<'a> {
         if let Some(whole) = operation.answers {
             return self.whole(whole, accepted, attributes).map(Some);
         }
-        response::parse(&accepted.answer.body, &self.secrets)
-            .map_err(|what| Failure::new(format!("The response to {} {what}", accepted.call)))
+        response::parse(&accepted.answer.body, &self.secrets).map_err(|what| {
+            Failure::new(format!("The response to {} {what}", accepted.call)).or_advise(
+                "Check that the provider's `endpoint` points to the API and not to a web page or \
+                 proxy. If it does, contact the API's operator.",
+            )
+        })
     }
 
     /// The object in an answer to `operation`; `None` when the answer is empty.
@@ -398,51 +411,4 @@ fn place(operation: &Operation) -> String {
         "" => String::new(),
         unwraps => format!(" at `{unwraps}`"),
     }
-}
-
-/// Everything about an answer that does not fit its description, as one failure.
-///
-/// # Errors
-/// That there is something.
-pub(crate) fn fitting(exchange: &Exchange<'_>, decoded: &Decoded) -> Result<(), Failure> {
-    let mut texts = described(exchange, decoded, Weight::Wrong);
-    // Computed values are the whole result of anything but a managed resource.
-    if exchange.object.is_none() {
-        texts.extend(described(exchange, decoded, Weight::Computed));
-    }
-    match texts.is_empty() {
-        true => Ok(()),
-        false => Err(Failure::new(texts.join("\n"))),
-    }
-}
-
-/// Warns of forms that the provider does not know. The answer is all right otherwise.
-pub(crate) fn other_forms(
-    exchange: &Exchange<'_>,
-    decoded: &Decoded,
-    diagnostics: &mut Diagnostics,
-) {
-    for text in described(exchange, decoded, Weight::OtherForm) {
-        let detail = format!(
-            "{text} The provider reads the value as null, and applying the configuration \
-             overwrites it. A newer provider version may support this variant."
-        );
-        diagnostics.warning("Unknown variant in the response", detail);
-    }
-    for text in described(exchange, decoded, Weight::Computed) {
-        let detail = format!(
-            "{text} The attribute is null in the state. The provider's maintainer can read it with \
-             `{{type: json}}` in the attribute's mapping entry, or drop it with `{{ignore: true}}`."
-        );
-        diagnostics.warning("Unexpected type in the response", detail);
-    }
-}
-
-fn described(exchange: &Exchange<'_>, decoded: &Decoded, weight: Weight) -> Vec<String> {
-    let misfits = decoded.misfits.iter();
-    misfits
-        .filter(|misfit| misfit.weight == weight)
-        .take(5)
-        .map(|misfit| misfit.describe(&exchange.secrets).to_string())
-        .collect()
 }

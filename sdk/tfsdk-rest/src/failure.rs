@@ -1,14 +1,29 @@
-//! Why a call did not succeed, in words for the practitioner.
+//! Why an operation failed, and what the user can do about it.
 
 use std::fmt;
 use tfsdk::{AttributePath, Diagnostics};
 
-/// What is wrong and what to do about it. Never holds a secret: texts that may contain one are
-/// masked before they get here.
+/// Advice for a failure that a user cannot resolve.
+pub(crate) const REPORT: &str = "Report this to the provider's maintainer.";
+
+/// Advice for a failure that is likely to be temporary.
+pub(crate) const RETRY: &str =
+    "Run Terraform again later. If the error persists, contact the API's operator.";
+
+/// Starts the last paragraph of a message, which a user passes on instead of acting on it.
+pub(crate) const FOR_MAINTAINER: &str = "For the provider's maintainer:";
+
+/// Prints what happened, then what the user can do, then what the maintainer can do. Never holds a
+/// secret: text that may contain one is masked before it gets here.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Failure {
     text: String,
-    attribute: Option<&'static str>,
+    /// Applies unless a caller that knows the operation gives better advice.
+    default_advice: Option<Box<str>>,
+    for_maintainer: Option<Box<str>>,
+    attribute: Option<AttributePath>,
+    /// The status of the error response.
+    status: Option<u16>,
     /// Whether it may pass by itself.
     passing: bool,
     /// The headline, where the kind of failure has one of its own.
@@ -19,7 +34,10 @@ impl Failure {
     pub(crate) fn new(text: impl Into<String>) -> Self {
         Self {
             text: text.into(),
+            default_advice: None,
+            for_maintainer: None,
             attribute: None,
+            status: None,
             passing: false,
             summary: None,
         }
@@ -27,10 +45,25 @@ impl Failure {
 
     /// A failure that one attribute is to blame for.
     pub(crate) fn of_attribute(attribute: &'static str, text: impl Into<String>) -> Self {
-        Self {
-            attribute: Some(attribute),
-            ..Self::new(text)
-        }
+        Self::new(text).at(AttributePath::root().attribute(attribute))
+    }
+
+    /// Reports the failure at an attribute.
+    #[must_use]
+    pub(crate) fn at(mut self, path: AttributePath) -> Self {
+        self.attribute = Some(path);
+        self
+    }
+
+    #[must_use]
+    pub(crate) fn with_status(mut self, status: u16) -> Self {
+        self.status = Some(status);
+        self
+    }
+
+    /// Whether the API rejected the values in the request.
+    pub(crate) fn is_invalid_request(&self) -> bool {
+        matches!(self.status, Some(400 | 422))
     }
 
     /// The same under a headline of its own.
@@ -55,30 +88,66 @@ impl Failure {
     /// Adds an error under `summary`.
     pub(crate) fn report(self, summary: impl Into<String>, diagnostics: &mut Diagnostics) {
         let summary = self.summary.map_or_else(|| summary.into(), str::to_owned);
+        let detail = self.to_string();
         match self.attribute {
-            Some(name) => diagnostics.attribute_error(
-                AttributePath::root().attribute(name),
-                summary,
-                self.text,
-            ),
-            None => diagnostics.error(summary, self.text),
+            Some(path) => diagnostics.attribute_error(path, summary, detail),
+            None => diagnostics.error(summary, detail),
         }
     }
 
-    /// The same with a sentence after it.
+    /// Adds a sentence about what happened.
     #[must_use]
     pub(crate) fn and(mut self, sentence: &str) -> Self {
-        if !self.text.ends_with(['.', '!', '?', '…']) {
-            self.text.push('.');
-        }
-        self.text.push(' ');
-        self.text.push_str(sentence);
+        self.text = format!("{} {sentence}", self.cause());
         self
+    }
+
+    /// Starts the message with the request that the failure prevented.
+    #[must_use]
+    pub(crate) fn unsent(mut self, request: &str) -> Self {
+        self.text = format!("{request} was not sent. {}", self.cause());
+        self
+    }
+
+    /// Adds sentences that say what to do, in place of the default advice.
+    #[must_use]
+    pub(crate) fn advise(mut self, advice: &str) -> Self {
+        self.default_advice = None;
+        self.and(advice)
+    }
+
+    /// Sets the advice that ends the message unless [`Self::advise`] is called later.
+    #[must_use]
+    pub(crate) fn or_advise(mut self, advice: &str) -> Self {
+        self.default_advice = Some(advice.into());
+        self
+    }
+
+    /// Sets the change to the mapping that would prevent the failure.
+    #[must_use]
+    pub(crate) fn for_maintainer(mut self, fix: &str) -> Self {
+        self.for_maintainer = Some(fix.into());
+        self
+    }
+
+    /// The sentences without the default advice, for use inside another message.
+    pub(crate) fn cause(&self) -> String {
+        match self.text.ends_with(['.', '!', '?', '…']) {
+            true => self.text.clone(),
+            false => format!("{}.", self.text),
+        }
     }
 }
 
 impl fmt::Display for Failure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.text)
+        match &self.default_advice {
+            Some(advice) => write!(f, "{}\n\n{advice}", self.cause())?,
+            None => f.write_str(&self.text)?,
+        }
+        match &self.for_maintainer {
+            Some(fix) => write!(f, "\n\n{FOR_MAINTAINER} {fix}"),
+            None => Ok(()),
+        }
     }
 }

@@ -1,6 +1,7 @@
 //! Mismatches between the plan and the API's response, as data for tools that derive a mapping from them.
 
 use crate::declaration::{Attribute, Kind, Presence, Resource};
+use crate::failure::FOR_MAINTAINER;
 use crate::reconcile::Difference;
 use tfsdk::value::json::Json;
 use tfsdk::{PrivateState, Step};
@@ -113,7 +114,8 @@ impl Finding {
     /// The sentence that ends a warning.
     pub(crate) fn advice(&self, resource: &Resource) -> String {
         format!(
-            "If the API always does this, the provider's maintainer can add `attributes: {{{}: {}}}` to the mapping of {}.",
+            "{FOR_MAINTAINER} if the API always does this, add `attributes: {{{}: {}}}` to the \
+             mapping of {}.",
             self.attribute, self.mapping, resource.type_name
         )
     }

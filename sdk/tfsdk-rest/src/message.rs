@@ -1,5 +1,9 @@
 //! What a server says about a refusal, found in the forms that APIs use.
 
+mod fields;
+
+pub(crate) use fields::fields;
+
 use crate::secrets::{Ending, Secrets, Shown};
 use tfsdk::value::json::Json;
 
@@ -130,11 +134,6 @@ fn in_element(json: &Json) -> Option<String> {
 /// The message of an object, followed by its field errors.
 fn in_object(json: &Json) -> Option<String> {
     let members = json.as_object()?;
-    let is_list = |name: &str, value: &Json| {
-        let name = name.to_ascii_lowercase().replace(['-', '_'], "");
-        matches!(value, Json::Array(_) | Json::Object(_))
-            && LISTS.iter().any(|end| name.ends_with(end))
-    };
     // Each member is visited once, or nesting would take exponential time.
     let text = |name: &&str| {
         members
@@ -156,13 +155,21 @@ fn in_object(json: &Json) -> Option<String> {
 
 /// A list of errors, one error, or errors by field. A field may well be called `title` or `description`.
 fn in_list(json: &Json) -> Option<String> {
-    let is_one_error = ["message", "msg"]
-        .iter()
-        .any(|name| json.get(name).and_then(Json::as_str).is_some());
     match json {
-        Json::Object(_) if !is_one_error => by_field(json),
+        Json::Object(_) if !is_one_error(json) => by_field(json),
         _ => in_json(json),
     }
+}
+
+fn is_list(name: &str, value: &Json) -> bool {
+    let name = name.to_ascii_lowercase().replace(['-', '_'], "");
+    matches!(value, Json::Array(_) | Json::Object(_)) && LISTS.iter().any(|end| name.ends_with(end))
+}
+
+fn is_one_error(json: &Json) -> bool {
+    ["message", "msg"]
+        .iter()
+        .any(|name| json.get(name).and_then(Json::as_str).is_some())
 }
 
 /// Messages under the names of the fields that they are about.

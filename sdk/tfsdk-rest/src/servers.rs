@@ -179,7 +179,8 @@ fn unfit(variable: &Variable, what: &str) -> Failure {
     Failure::of_attribute(
         variable.attribute,
         format!(
-            "The value of `{}`, a part of the API's URL, {what}.",
+            "The value of `{}`, a part of the API's URL, {what}. Correct it, or set the full URL \
+             in `endpoint`.",
             variable.attribute
         ),
     )

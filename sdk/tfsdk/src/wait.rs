@@ -72,7 +72,10 @@ impl From<WaitError> for Diagnostics {
             WaitError::Failed(diagnostics) => diagnostics,
             WaitError::Cancelled { what } => Diagnostics::from_error(
                 "Interrupted",
-                format!("Terraform was asked to stop while the provider waited for {what}."),
+                format!(
+                    "Terraform was asked to stop while the provider waited for {what}. Run \
+                     Terraform again to continue."
+                ),
             ),
             WaitError::TimedOut {
                 what,
@@ -84,7 +87,9 @@ impl From<WaitError> for Diagnostics {
                 let last = last.map_or_else(String::new, |state| {
                     format!(" Last seen: {}.", state.trim_end_matches('.'))
                 });
-                let advice = attribute.map_or_else(String::new, |attribute| {
+                let retry =
+                    || " Check the operation in the API, then run Terraform again.".to_owned();
+                let advice = attribute.map_or_else(retry, |attribute| {
                     format!(" If it needs more time, set {attribute} to more than {limit}.")
                 });
                 Diagnostics::from_error(

@@ -360,3 +360,15 @@ async fn an_undocumented_envelope_is_removed() {
     w.on_server()["data"]["title"] = json!("b");
     assert_eq!(w.next(&json!({"title": "a"})).await, Action::Update);
 }
+
+#[tokio::test]
+async fn a_configured_value_of_an_unexpected_type_gets_one_piece_of_advice() {
+    let properties = json!({"size": {"type": "integer"}});
+    let mut w = widget("put", properties, "", |one| {
+        one["size"] = json!({"bytes": 1})
+    })
+    .await;
+    let warnings = w.apply(&json!({"size": 1})).await;
+    assert_eq!(warnings.matches("{type: json}").count(), 1, "{warnings}");
+    assert!(!warnings.contains("was planned"), "{warnings}");
+}

@@ -128,13 +128,15 @@ impl RestAction {
         request.progress.send(format!("Calling {name}")).await;
         let accepted = match exchange.send(&call).await? {
             Reply::Gone(failure) => {
-                return Err(failure.and("The object was not found. Check the action's arguments."));
+                return Err(
+                    failure.advise("The object was not found. Check the action's arguments.")
+                );
             }
             reply => reply.done()?,
         };
         self.wait(&exchange, &accepted, &arguments, request.progress)
             .await
-            .map_err(|failure| failure.and(ACCEPTED))?;
+            .map_err(|failure| failure.advise(ACCEPTED))?;
         let said = tell::answer(declaration.tells, &exchange, &accepted);
         request.progress.send(said).await;
         Ok(())

@@ -90,8 +90,12 @@ impl ClientKey {
             Some(half) => signature.and_then(|der| fixed_width(&der, half)),
             None => signature,
         };
-        let signature = signature
-            .ok_or_else(|| Failure::new("The provider could not sign the client assertion."))?;
+        let signature = signature.ok_or_else(|| {
+            Failure::new(
+                "The provider could not sign the client assertion. Check the private key in the \
+                 provider configuration.",
+            )
+        })?;
         Ok(format!("{message}.{}", URL_SAFE_NO_PAD.encode(signature)))
     }
 }

@@ -50,7 +50,10 @@ impl<'a> Attempt<'a> {
     pub fn argument(&self, name: &str) -> Result<&'a str, String> {
         let (variable, value) = self.hook.argument(name)?;
         value.ok_or_else(|| {
-            format!("Set `{name}` in the provider block, or the environment variable {variable}.")
+            format!(
+                "`{name}` is not configured. Set it in the provider block, or the environment \
+                 variable {variable}."
+            )
         })
     }
 
@@ -178,5 +181,5 @@ pub(super) fn body(request: &reqwest::Request) -> &[u8] {
 }
 
 fn bug(what: &str) -> String {
-    format!("The `before_request` hook set {what}. Report this to the provider's maintainer.")
+    format!("The `before_request` hook set {what}.")
 }

@@ -178,17 +178,14 @@ impl TokenSource {
     ) -> Result<Answered, Denied> {
         if (200..300).contains(&status) {
             return asking::token(self.grant(), headers, body).map_err(|what| {
-                denied(format!(
-                    "The response to the token request {place} {what}. Check the provider's \
-                     token URL or endpoint."
-                ))
+                denied(format!("The response to the token request {place} {what}."))
             });
         }
         if (300..400).contains(&status) {
             return Err(denied(format!(
                 "The token request {place} was redirected ({status}). The provider did not \
-                 follow the redirect because the request contains credentials. Configure the \
-                 redirect's target URL instead."
+                 follow the redirect because the request contains credentials. The token URL must \
+                 be the redirect's target."
             )));
         }
         let content_type = headers.get(CONTENT_TYPE);

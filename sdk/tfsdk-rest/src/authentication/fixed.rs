@@ -74,7 +74,11 @@ fn basic(
     if user.contains(':') {
         return Err(Failure::of_attribute(
             attributes.0,
-            format!("`{}` must not contain a colon.", attributes.0),
+            format!(
+                "`{}` must not contain a colon, which basic authentication uses as a separator. \
+                 Use a username without one.",
+                attributes.0
+            ),
         ));
     }
     let mut credentials = Credentials::default();

@@ -70,7 +70,10 @@ impl Hook {
         function(&mut attempt).map_err(|text| {
             let mut secrets = secrets.clone();
             secrets.extend(&self.secrets);
-            Failure::new(secrets.shown(&text, 600).to_string())
+            Failure::new(secrets.shown(&text, 600).to_string()).or_advise(
+                "Check the credentials and other arguments of the provider. If they are correct, \
+                 report this to the provider's maintainer.",
+            )
         })
     }
 
@@ -80,7 +83,7 @@ impl Hook {
         let (source, given) = found.ok_or_else(|| {
             format!(
                 "The `before_request` hook reads the argument `{name}`, which the provider does \
-                 not declare. Report this to the provider's maintainer."
+                 not declare."
             )
         })?;
         Ok((source.1, given.as_ref().map(Given::text)))

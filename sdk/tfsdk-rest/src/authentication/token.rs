@@ -255,10 +255,12 @@ impl TokenSource {
                 lasts: None,
                 refresh: None,
             }),
-            Err(why) => Err(self.failure(&format!(
-                "The provider could not obtain a token from {}: {why}.",
-                self.origins
-            ))),
+            Err(why) => Err(self
+                .failure(&format!(
+                    "The provider could not obtain a token from {}: {why}.",
+                    self.origins
+                ))
+                .or_advise("Check that this source provides a token, then run Terraform again.")),
         };
         match self.grant.flow {
             Flow::File => return fixed(file::read(first.first().map_or("", String::as_str))),
@@ -310,7 +312,7 @@ impl TokenSource {
         let discover = || self.discover(&url, settings, context);
         let found = self.discovered.get_or_try_init(discover).await;
         found.cloned().map_err(|denied| match instead {
-            Some((attribute, variable)) => self.denied(&denied).and(&format!(
+            Some((attribute, variable)) => self.denied(&denied).advise(&format!(
                 "Correct the discovery URL. To skip discovery instead, set `{attribute}` in the \
                  provider block, or the environment variable {variable}."
             )),
@@ -348,8 +350,14 @@ impl TokenSource {
     fn denied(&self, denied: &Denied) -> Failure {
         let failure = self.failure(&denied.text);
         match denied.error.as_deref() {
-            None if denied.passing => failure.passing(),
-            None => failure,
+            None if denied.passing => failure
+                .or_advise(
+                    "Check that the token URL is correct and its server is available, then run \
+                 Terraform again.",
+                )
+                .passing(),
+            None => failure
+                .or_advise("Check the token URL or `endpoint` in the provider configuration."),
             Some("invalid_scope") => failure.and(&format!(
                 "The provider requested the scopes {:?}. Check that the client is allowed to use \
                  them.",

@@ -294,10 +294,10 @@ async fn refusals_are_told_without_secrets() {
     .await;
     assert_eq!(
         text,
-        "The token request POST http://mock/token returned 401: invalid_client: no (sensitive) \
-         like this. The request used `id` in the provider block and `secret` in the provider \
-         block. Check that the credentials are correct and still valid. POST /things was not \
-         sent."
+        "POST /things was not sent. The token request POST http://mock/token returned 401: \
+         invalid_client: no (sensitive) like this. The request used `id` in the provider block \
+         and `secret` in the provider block. Check that the credentials are correct and still \
+         valid."
     );
     assert_eq!(asked, 1);
     let (text, _) = failure(|_| answer(200, r#"{"token":"secret-token"}"#)).await;
@@ -345,7 +345,8 @@ async fn a_token_that_the_api_repeats_is_masked() {
     let failure = called(&client(&mock, CLIENT, &pair())).await.unwrap_err();
     assert_eq!(
         failure.to_string(),
-        "POST /things returned 403 Forbidden: (sensitive) may not do that"
+        "POST /things returned 403 Forbidden: (sensitive) may not do that.\n\nUse credentials \
+         that have permission for this request, or ask the API's operator to grant it."
     );
 }
 
@@ -396,7 +397,8 @@ async fn a_program_prints_a_token() {
         let text = failure.unwrap_err().to_string();
         assert!(
             text.starts_with(
-                "The provider could not obtain a token from `command` in the provider block: "
+                "POST /things was not sent. The provider could not obtain a token from `command` \
+                 in the provider block: "
             ),
             "{text}"
         );

@@ -45,8 +45,7 @@ impl Sender<'_> {
         let hook = &settings.sign_in.hook;
         hook.apply(&mut built, request.anonymous, self.secrets)
             .map_err(|failure| {
-                let sentence = format!("{} was not sent.", request.describe(self.secrets));
-                SendError::unsent(failure.and(&sentence))
+                SendError::unsent(failure.unsent(&request.describe(self.secrets)))
             })?;
         Ok(built)
     }

@@ -9,6 +9,7 @@ mod next;
 mod observed;
 pub(crate) mod rate_limit;
 mod redirect;
+mod refusal;
 pub(crate) mod retry;
 mod see_other;
 mod signing;
@@ -244,6 +245,7 @@ impl Client {
                 request.describe(secrets),
                 why(context)
             ))
+            .or_advise(resume(context))
         };
         if context.is_cancelled() {
             return Err(SendError::unsent(unsent()));
@@ -280,7 +282,7 @@ impl Client {
                     if request.method == Method::Get { "" } else {
                         " The API may still have applied the request."
                     }
-                ))))
+                )).or_advise(resume(context))))
             }
         };
         log.done(&result, started.elapsed());
@@ -383,32 +385,6 @@ impl Client {
         }
         headers
     }
-
-    /// What to say about an answer that refuses `request`.
-    pub(crate) fn refusal(&self, request: &Request, answer: &Answer, secrets: &Secrets) -> Failure {
-        let mut failure = Failure::new(format!(
-            "{} returned {}{}",
-            request.describe(secrets),
-            answer.status_text(),
-            match answer
-                .message(secrets)
-                .filter(|said| !answer.status_text().ends_with(said.as_str()))
-            {
-                Some(message) => format!(": {message}"),
-                None => ".".to_owned(),
-            }
-        ));
-        if let Some(late) = &answer.late {
-            failure = failure.and(late);
-        }
-        if let Some(reset) = answer.reset() {
-            failure = failure.and(&format!("The rate limit resets in {} s.", reset.as_secs()));
-        }
-        if matches!(answer.status, 401 | 403) && !answer.is_rate_limited() {
-            failure = self.explained(failure, request, answer);
-        }
-        failure
-    }
 }
 
 /// All cookies travel in one header.
@@ -491,5 +467,14 @@ pub(crate) fn why(context: &Context) -> &'static str {
         "the operation took too long"
     } else {
         "Terraform was interrupted"
+    }
+}
+
+/// What to do after [`why`].
+pub(crate) fn resume(context: &Context) -> &'static str {
+    if context.is_overdue() {
+        "Run Terraform again. If the operation needs more time, increase its value in `timeouts`."
+    } else {
+        "Run Terraform again to continue."
     }
 }

@@ -63,13 +63,13 @@ impl Client {
             let token = tokio::select! {
                 biased;
                 token = source.token(&self.settings, context) => token.map_err(|failure| {
-                    failure.and(&format!("{} was not sent.", request.describe(secrets)))
+                    failure.unsent(&request.describe(secrets))
                 })?,
                 () = context.cancelled() => return Err(Failure::new(format!(
                     "{} was not sent because {}.",
                     request.describe(secrets),
                     why(context)
-                ))),
+                )).or_advise(super::resume(context))),
             };
             signed.credentials.extend(&token.credentials);
             signed.tokens.push((source.clone(), token));
@@ -90,7 +90,7 @@ impl Client {
             _ => return failure,
         };
         if !choice.lacking.is_empty() {
-            return failure.and(&format!(
+            return failure.advise(&format!(
                 "This operation requires its own credentials, which are not configured: set {}.",
                 choice.lacking
             ));
@@ -103,12 +103,12 @@ impl Client {
         let origins = Vec::from_iter(origins).join(" and ");
         match (origins.is_empty(), choice.tokens.is_empty()) {
             (true, _) if ways.is_empty() => failure,
-            (true, _) => failure.and(&format!("No credentials are configured: set {ways}.")),
-            (false, true) => failure.and(&format!(
+            (true, _) => failure.advise(&format!("No credentials are configured: set {ways}.")),
+            (false, true) => failure.advise(&format!(
                 "The request used {origins}. Check that the credentials are correct and still \
                  valid."
             )),
-            (false, false) => failure.and(&format!(
+            (false, false) => failure.advise(&format!(
                 "The API rejected a token obtained with {origins}, and then a new one. Check \
                  that these tokens are valid for this API."
             )),

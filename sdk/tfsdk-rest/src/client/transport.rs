@@ -4,7 +4,7 @@
 use super::{SendError, Settings};
 use crate::declaration::Method;
 use crate::endpoint::Endpoint;
-use crate::failure::Failure;
+use crate::failure::{Failure, RETRY};
 use crate::request::Request;
 use crate::secrets::{Secrets, Shown};
 use rustls::ClientConfig;
@@ -97,7 +97,14 @@ pub(super) fn explain(
     if request.method != Method::Get && !error.is_connect() && !error.is_builder() {
         text.push_str(" The API may still have applied the request.");
     }
-    let failure = Failure::new(text);
+    let failure = match kind(error) {
+        _ if error.is_connect() => Failure::new(text),
+        Kind::NotHttp => Failure::new(text).or_advise(&format!(
+            "Check the scheme and port of the provider's `{}`.",
+            request.address()
+        )),
+        _ => Failure::new(text).or_advise(RETRY),
+    };
     if error.is_builder() {
         SendError::lasting(failure)
     } else if timed_out && !error.is_connect() {

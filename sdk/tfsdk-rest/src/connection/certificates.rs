@@ -68,8 +68,8 @@ pub(super) fn pem(attribute: &'static str, text: &str) -> Result<String, Failure
         Failure::of_attribute(
             attribute,
             format!(
-                "`{attribute}` is neither PEM (`-----BEGIN …`) nor the path of a file that can be \
-                 read: {what}."
+                "`{attribute}` is neither PEM (`-----BEGIN …`) nor the path of a file that can \
+                 be read: {what}. Set it to the PEM text, or correct the path."
             ),
         )
     };
@@ -92,7 +92,10 @@ pub(super) fn read(
         Ok(found) if !found.is_empty() => Ok(found),
         _ => Err(Failure::of_attribute(
             attribute,
-            format!("`{attribute}` contains no valid PEM certificate."),
+            format!(
+                "`{attribute}` contains no valid PEM certificate. Set it to text that starts \
+                 with `-----BEGIN CERTIFICATE-----`, or to the path of such a file."
+            ),
         )),
     }
 }
@@ -107,8 +110,8 @@ pub(super) fn key(
         Failure::of_attribute(
             attribute,
             format!(
-                "`{attribute}` contains no valid PEM private key. Keys with a passphrase are not \
-                 supported."
+                "`{attribute}` contains no valid PEM private key. Set it to a key without a \
+                 passphrase, or to the path of such a file."
             ),
         )
     })

@@ -40,8 +40,12 @@ pub(super) fn read(
     }
     let mut headers = HeaderMap::new();
     for (name, value) in pairs {
-        let wrong =
-            |what: &str| Failure::of_attribute(attribute, format!("The header {name:?} {what}."));
+        let wrong = |what: &str| {
+            Failure::of_attribute(
+                attribute,
+                format!("The header {name:?} {what}. Correct it in `{attribute}`, or remove it."),
+            )
+        };
         let known: HeaderName = name.parse().map_err(|_| wrong("has an invalid name"))?;
         if OURS.contains(&known) {
             return Err(wrong("is managed by the HTTP client and cannot be set"));

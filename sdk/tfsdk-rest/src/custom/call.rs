@@ -138,7 +138,7 @@ impl Call {
         if let Some(cause) = &answer.cut_off {
             let call = request.describe(&secrets);
             return Err(Failure::new(format!(
-                "The response to {call} was truncated ({cause})."
+                "The response to {call} was truncated ({cause}). Run Terraform again."
             )));
         }
         Ok(Reply {

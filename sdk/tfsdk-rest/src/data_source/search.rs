@@ -43,7 +43,7 @@ impl RestDataSource {
         loop {
             let element = match elements.next().await? {
                 Found::Element(element) => element,
-                Found::Gone(failure) => return Err(failure.and(NO_SUCH)),
+                Found::Gone(failure) => return Err(failure.advise(NO_SUCH)),
                 Found::End => break,
             };
             if crate::response::is_excluded(attributes, self.declaration.soft_delete, &element.json)
@@ -120,7 +120,7 @@ impl RestDataSource {
             .collect();
         let more = if count > named.len() { ", …" } else { "" };
         match named.is_empty() {
-            true => String::new(),
+            true => " Narrow the search with its arguments.".to_owned(),
             false => format!(
                 " Set `{key}` instead, to one of {}{more}.",
                 named.join(", ")

@@ -172,7 +172,7 @@ async fn what_goes_wrong_on_a_later_page_names_the_page() {
         let failure = all(&URL, &mock).await.unwrap_err();
         assert!(failure.contains(words), "{failure}");
         let place = "The error occurred on page 2 of the list, after 2 objects.";
-        assert!(failure.ends_with(place), "{failure}");
+        assert!(failure.contains(place), "{failure}");
     }
 }
 

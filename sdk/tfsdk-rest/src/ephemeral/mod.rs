@@ -201,7 +201,9 @@ impl RestEphemeral {
         let exchange = self.exchange(request.context, &known)?;
         let accepted = match call(&exchange, renew, &known).await? {
             Reply::Gone(failure) => {
-                return Err(failure.and("The ephemeral resource has expired. Run Terraform again."));
+                return Err(
+                    failure.advise("The ephemeral resource has expired. Run Terraform again.")
+                );
             }
             reply => reply.accepted()?,
         };

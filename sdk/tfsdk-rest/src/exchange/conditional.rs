@@ -64,8 +64,8 @@ pub(super) fn not_the_version(failure: Failure, request: &Request, answer: &Answ
     let is_conditional = request.headers.iter().any(|(name, _)| name == IF_MATCH);
     match (is_conditional, answer.doubtful) {
         (false, _) => failure,
-        (true, false) => failure.and(tag::CHANGED),
-        (true, true) => failure.and(
+        (true, false) => failure.advise(tag::CHANGED),
+        (true, true) => failure.advise(
             "The object has changed since Terraform last read it, either by an earlier attempt \
              of this request or outside Terraform. Plan again to see its current state, then \
              apply.",

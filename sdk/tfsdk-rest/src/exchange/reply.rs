@@ -50,9 +50,10 @@ impl Reply {
     /// The refusal; where the call may have been carried out all the same, it says so.
     pub(crate) fn done(self) -> Result<Accepted, Failure> {
         match self {
-            Self::Refused(failure, Refusal::Fault) => {
-                Err(failure.and("The API may still have applied the request."))
-            }
+            Self::Refused(failure, Refusal::Fault) => Err(failure.and(
+                "The API may still have applied the request, so check its result before you \
+                     retry.",
+            )),
             reply => reply.accepted(),
         }
     }

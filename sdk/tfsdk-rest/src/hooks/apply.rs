@@ -154,7 +154,10 @@ pub(crate) fn deleted(resource: &Resource, known: Known<'_>, diagnostics: &mut D
     if let Some(Err(why)) = hook.map(|hook| hook(known)) {
         diagnostics.warning(
             "Object deleted, but cleanup failed",
-            format!("The provider's hook `after_delete` failed: {why}"),
+            format!(
+                "The provider's hook `after_delete` failed: {why}\n\nThe object itself is \
+                 deleted. Check the API for anything that it left behind."
+            ),
         );
     }
 }
@@ -202,6 +205,8 @@ fn told(place: &str, attribute: Option<&str>, outcome: Outcome) -> Result<(), Fa
             Some(name) => format!("{place}.{name}"),
             None => place.to_owned(),
         };
-        Failure::new(format!("The provider's hook `{place}` failed: {why}"))
+        Failure::new(format!("The provider's hook `{place}` failed: {why}")).or_advise(
+            "If the configuration is not the cause, report this to the provider's maintainer.",
+        )
     })
 }

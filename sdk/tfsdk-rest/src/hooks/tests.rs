@@ -183,7 +183,7 @@ async fn hooks_step_in_at_every_call() {
     let deleted = front.delete(&state).await;
     assert!(!deleted.has_errors());
     assert!(
-        text(&deleted).ends_with("hook `after_delete` failed: the cup is dirty"),
+        text(&deleted).contains("hook `after_delete` failed: the cup is dirty\n"),
         "{deleted:?}"
     );
     let lines = mock.lines();

@@ -201,7 +201,9 @@ impl Validator for AtMostOne {
     fn validate(&self, path: &AttributePath, value: &Value, diagnostics: &mut Diagnostics) {
         let count = value.as_elements().unwrap_or_default().len();
         if count > 1 {
-            let detail = format!("At most one block is allowed, but there are {count}.");
+            let detail = format!(
+                "At most one block is allowed, but there are {count}. Remove the extra blocks."
+            );
             diagnostics.attribute_error(path.clone(), "Too many blocks", detail);
         }
     }

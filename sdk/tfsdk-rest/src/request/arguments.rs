@@ -109,7 +109,7 @@ pub(super) fn headers(
             };
             Failure::new(format!(
                 "{from} cannot be sent in the header {header}: it has a line break or another \
-                 control character."
+                 control character. Remove it, for example with trimspace()."
             ))
         })?;
         headers.push((name, value));
@@ -146,13 +146,16 @@ fn value(given: &Argument, source: Source<'_>) -> Result<Option<(Json, Option<St
     };
     let declared = source.attributes.iter().find(|a| a.name == name);
     let json = match declared {
-        Some(attribute) => encode::json(&attribute.kind, value, Phase::Create)
-            .map_err(|what| Failure::new(format!("The value of `{name}` {what}."))),
+        Some(attribute) => encode::json(&attribute.kind, value, Phase::Create).map_err(|what| {
+            Failure::new(format!(
+                "The value of `{name}` {what}. Correct it in the configuration."
+            ))
+        }),
         // A member of an object.
         None => argument(value).map(Json::from).ok_or_else(|| {
             Failure::new(format!(
                 "`{name}` cannot be sent in a query or header: only strings, numbers and \
-                 booleans can."
+                 booleans can. Report this to the provider's maintainer."
             ))
         }),
     };

@@ -106,7 +106,10 @@ pub(super) fn member(
     }
     json(&attribute.kind, value, phase)
         .map(Some)
-        .map_err(|what| Failure::new(format!("The value of `{}` {what}.", attribute.name)))
+        .map_err(|what| {
+            Failure::new(format!("The value of `{}` {what}.", attribute.name))
+                .or_advise("Correct it in the configuration.")
+        })
 }
 
 /// The JSON of `value`; the error completes the sentence "the value …".
@@ -131,9 +134,8 @@ pub(super) fn json(kind: &Kind, value: &Value, phase: Phase) -> Result<Json, Str
                 .map(|(key, value)| Ok((key.as_str(), json(element, value, phase)?)));
             members.collect::<Result<Json, String>>()
         }
-        (Kind::Object(attributes), value @ Value::Object(_)) => {
-            object(attributes, value, phase).map_err(|failure| format!("is invalid: {failure}"))
-        }
+        (Kind::Object(attributes), value @ Value::Object(_)) => object(attributes, value, phase)
+            .map_err(|failure| format!("is invalid: {}", failure.cause().trim_end_matches('.'))),
         (_, Value::String(text)) => Ok(Json::String(text.clone())),
         (_, Value::Number(number)) => Ok(Json::Number(number.clone())),
         (_, Value::Bool(value)) => Ok(Json::Bool(*value)),

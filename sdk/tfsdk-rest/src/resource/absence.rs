@@ -22,7 +22,16 @@ const GATEWAY: [&str; 5] = ["route", "backend", "upstream", "gateway", "proxy"];
 
 /// Whether this runtime has never seen the object.
 pub(crate) fn is_foreign(private: &PrivateState) -> bool {
-    !matches!(private.get_key(SEEN_AT), Ok(Some(_))) && !Memory::load(private).is_imported()
+    !was_seen(private) && !Memory::load(private).is_imported()
+}
+
+/// Whether the object was imported and has not been read yet.
+pub(super) fn is_being_imported(private: &PrivateState) -> bool {
+    !was_seen(private) && Memory::load(private).is_imported()
+}
+
+fn was_seen(private: &PrivateState) -> bool {
+    matches!(private.get_key(SEEN_AT), Ok(Some(_)))
 }
 
 impl RestResource {
@@ -95,7 +104,7 @@ impl RestResource {
             return Ok(());
         }
         match self.occupant(exchange, known).await {
-            Ok(Some(_)) => Err(not_found.and(&format!(
+            Ok(Some(_)) => Err(not_found.advise(&format!(
                 "The object can still be read, so it stays in the state. Check that the \
                  credentials have permission to delete it. {FORGET}"
             ))),
@@ -124,7 +133,8 @@ impl RestResource {
             .message(&accepted.answer)
             .map_or_else(String::new, |message| format!(": {message}"));
         Err(Failure::new(format!(
-            "{} returned {} with an error{message}. The object still exists, so it stays in the state.",
+            "{} returned {} with an error{message}. The object still exists, so it stays in the \
+             state. Resolve the cause that the API reports, then apply again.",
             accepted.call,
             accepted.answer.status_text()
         )))
@@ -173,6 +183,14 @@ impl RestResource {
                 return Ok(());
             }
             tried += &format!(", {} returned {}", exchange.describe(&probe), other.status);
+        }
+        if let Some(advice) = self.import_advice(private) {
+            return Err(Failure::new(format!(
+                "{} returned 404 Not Found, so nothing was imported. {advice} If the ID is \
+                 correct, check the provider's `{}`.",
+                exchange.describe(request),
+                request.address()
+            )));
         }
         Err(Failure::new(format!(
             "{} returned 404 Not Found{tried}, and the provider cannot confirm that the response \

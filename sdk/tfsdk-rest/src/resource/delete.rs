@@ -32,7 +32,8 @@ impl RestResource {
                         self.declaration.type_name
                     ),
                     "The provider does not delete objects of this resource type. The object \
-                     still exists in the API, and Terraform no longer manages it.",
+                     still exists in the API, and Terraform no longer manages it. If you no \
+                     longer need it, remove it outside Terraform.",
                 );
                 Ok(())
             }

@@ -45,9 +45,10 @@ impl RestResource {
                 Reply::Gone(failure) => match intent {
                     Intent::Take => return Ok(Reply::Gone(failure)),
                     Intent::Put(_) => {
-                        return Err(
-                            failure.and("The parent object does not exist. Nothing was changed.")
-                        );
+                        return Err(failure.advise(
+                            "The parent object does not exist. Nothing was changed. Create it \
+                             first, or correct the arguments that refer to it.",
+                        ));
                     }
                 },
                 reply => reply.accepted().map_err(|failure| {
@@ -83,7 +84,7 @@ impl RestResource {
                 Reply::Refused(failure, Refusal::Conflict | Refusal::Stale) => {
                     Err(failure.and(&format!(
                         "The provider tried twice to update {}, and another client changed it \
-                         each time. Nothing was changed. Apply again.",
+                         each time.",
                         accepted.call.trim_start_matches("GET ")
                     )))
                 }
@@ -114,7 +115,10 @@ impl RestResource {
         let which = find::described(exchange, &wanted);
         let call = &accepted.call;
         let is_new = matches!(intent, Intent::Put(content) if content.phase == Phase::Create);
-        let gone = || Failure::new(format!("{call} returned no element with {which}."));
+        let gone = || {
+            Failure::new(format!("{call} returned no element with {which}."))
+                .or_advise("Run `terraform plan` to refresh the state.")
+        };
         let intended = |current: Option<&Json>| match intent {
             _ if is_new && current.is_some() => Err(Failure::new(format!(
                 "An element with {which} already exists in the response to {call}. Import it \

@@ -45,7 +45,7 @@ pub(super) fn explained(reply: Reply, operation: &Operation) -> Reply {
             Reply::Refused(failure, refusal @ (Refusal::Conflict | Refusal::Stale)),
             Some(IfMatch::Field(name)),
         ) => {
-            let failure = failure.and(&format!(
+            let failure = failure.advise(&format!(
                 "The update applies only to the version that Terraform last read (`{name}`), so \
                  nothing was overwritten. If the object has changed since, run `terraform plan` \
                  to review the changes, then apply again."
@@ -134,9 +134,10 @@ impl RestResource {
             Ok(None) if is_update => return Recovery::Failed(failure),
             Ok(None) => return Recovery::Done(Reply::Gone(failure)),
             Err(error) => {
-                return Recovery::Failed(
-                    failure.and(&format!("Reading the object again failed: {error}")),
-                );
+                return Recovery::Failed(failure.and(&format!(
+                    "Reading the object again failed: {}",
+                    error.cause()
+                )));
             }
         };
         if may_be_applied && self.is_applied(operation, content, &current) {
@@ -249,10 +250,11 @@ impl RestResource {
             false => Ok(()),
             true => Err(Failure::new(format!(
                 "{} returned no `ETag` header, which the provider needs for `If-Match`. Nothing \
-                 was changed. If the API does not send ETags, the provider's maintainer must set \
-                 `etag: never` in the mapping.",
+                 was changed. Check whether a proxy removes the header. If not, report this to \
+                 the provider's maintainer.",
                 read.call
-            ))),
+            ))
+            .for_maintainer("if the API sends no ETags, set `etag: never` in the mapping.")),
         }
     }
 }

@@ -53,7 +53,10 @@ pub(super) fn wanted<'a>(
         let value = value.filter(|value| !value.is_null()).ok_or_else(|| {
             Failure::of_attribute(
                 name,
-                format!("The provider needs `{name}` to find the object, but it has no value."),
+                format!(
+                    "The provider needs `{name}` to find the object, but it has no value. Set \
+                     it, or import the object again if the state lacks it."
+                ),
             )
         })?;
         Ok(Wanted {
@@ -131,7 +134,7 @@ impl RestResource {
                 None => Ok(Lookup::Absent),
                 Some(unread) => Err(Failure::new(format!(
                     "{unread} None of the objects read has {}, so it is not known whether the \
-                     object exists.",
+                     object exists. Report this to the provider's maintainer.",
                     described(exchange, &wanted)
                 ))),
             },

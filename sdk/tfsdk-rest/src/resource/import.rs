@@ -1,7 +1,7 @@
 //! Import by a text such as `north/7`, as the resource's template says.
 
 use super::identity::{put, put_into};
-use super::{RestResource, location};
+use super::{RestResource, absence, location};
 use crate::declaration::{Attribute, Kind, Presence, Resource};
 use crate::exchange::fitting;
 use crate::failure::Failure;
@@ -14,7 +14,7 @@ use crate::request::{declared, look_up, parameter_attribute};
 use crate::response::from_text;
 use tfsdk::resource::{ImportRequest, ImportResponse};
 use tfsdk::value::json::Json;
-use tfsdk::{Number, Value};
+use tfsdk::{Number, PrivateState, Value};
 
 impl RestResource {
     /// Starts the state from the id. Where there is a single object any text stands for it, and
@@ -40,7 +40,8 @@ impl RestResource {
         let exchange = self.exchange(self.client()?, request.context, Known::nothing());
         let Some(decoded) = self.fetch(&exchange, &response.state).await? else {
             return Err(Failure::new(
-                "The object to import does not exist in the API.",
+                "The object to import does not exist in the API. Check the provider's \
+                 `endpoint`, or create the object instead of importing it.",
             ));
         };
         fitting(&exchange, &decoded)?;
@@ -50,6 +51,20 @@ impl RestResource {
         // Every attribute may be null, and an import must store something. This key and value are valid.
         let _ = response.private.set_key("singleton", b"true");
         Ok(())
+    }
+
+    /// Advice for when the first read after an import fails; `None` for any other read.
+    pub(super) fn import_advice(&self, private: &PrivateState) -> Option<String> {
+        let binding = self.declaration.binding;
+        if binding.import_id.is_empty() || !absence::is_being_imported(private) {
+            return None;
+        }
+        let formats = [&[binding.import_id], binding.other_import_ids].concat();
+        Some(format!(
+            "Check the import ID: this provider expects the format {}, which may differ from \
+             that of other providers.",
+            placeholders(&formats.join(" or "))
+        ))
     }
 
     /// The parts of an id, which may lack those that the provider gives.
@@ -214,7 +229,12 @@ pub(crate) fn parse_template(
         if text.is_empty() {
             return Err(wrong_form(template, id));
         }
-        let value = typed(declared(resource.attributes, name), name, text)?;
+        let value = typed(declared(resource.attributes, name), name, text).map_err(|failure| {
+            Failure::new(format!(
+                "The import ID must have the format {}, where {failure}",
+                placeholders(template)
+            ))
+        })?;
         values.push((name.to_owned(), value));
         template_rest = after;
     }
@@ -224,8 +244,12 @@ pub(crate) fn parse_template(
     Ok(values)
 }
 
+fn placeholders(template: &str) -> String {
+    template.replace('{', "<").replace('}', ">")
+}
+
 fn wrong_form(template: &str, id: &str) -> Failure {
-    let form = template.replace('{', "<").replace('}', ">");
+    let form = placeholders(template);
     Failure::new(format!(
         "The import ID must have the format {form}, with a value for each part, but is \"{}\".",
         one_line(id, 200)

@@ -145,7 +145,7 @@ impl RestListResource {
             let element = match elements.next().await? {
                 Found::Element(element) => element,
                 Found::Gone(failure) => {
-                    return Err(failure.and(
+                    return Err(failure.advise(
                         "The collection was not found. Check the arguments of \
                         the `list` block.",
                     ));

@@ -144,6 +144,8 @@ impl RestResource {
     }
 }
 
+const TAINTED: &str = "The new object is saved as tainted, so the next apply replaces it.";
+
 #[cfg(test)]
 mod tests;
 
@@ -182,7 +184,15 @@ impl Resource for RestResource {
                 versions::remember(self.declaration, config, &mut response.private);
                 unreturned::note_created(self.declaration, config, &mut response.private);
             }
-            Err(failure) => failure.report(self.cannot("create"), &mut response.diagnostics),
+            Err(failure) => {
+                let is_saved = response.state().is_some_and(|state| !state.is_null());
+                // Waits explain in their own words how the resource was saved.
+                let failure = match is_saved && !failure.cause().contains(" saved ") {
+                    true => failure.and(TAINTED),
+                    false => failure,
+                };
+                failure.report(self.cannot("create"), &mut response.diagnostics);
+            }
         }
         if let Some((mut state, limits)) = response.state().cloned().zip(limits) {
             time_limits::keep(&mut state, limits);
@@ -197,8 +207,22 @@ impl Resource for RestResource {
     async fn read(&self, request: ReadRequest<'_>, response: &mut ReadResponse) {
         let limits = time_limits::given(self.declaration, request.prior);
         self.use_memory(Memory::load(&response.private));
-        if let Err(failure) = self.refresh(request, response).await {
-            failure.report(self.cannot("read"), &mut response.diagnostics);
+        let import_advice = self.import_advice(&response.private);
+        match (self.refresh(request, response).await, import_advice) {
+            (Err(failure), None) => failure.report(self.cannot("read"), &mut response.diagnostics),
+            (Err(failure), Some(advice)) => {
+                let failure = match failure.is_invalid_request() {
+                    true => failure.advise(&advice),
+                    false => failure,
+                };
+                failure.report(self.cannot("import"), &mut response.diagnostics);
+            }
+            // Terraform adds an error of its own, which cannot name the format.
+            (Ok(()), Some(advice)) if response.state.is_none() => response.diagnostics.warning(
+                format!("No {} to import", self.declaration.type_name),
+                format!("The API has no object with this ID. {advice}"),
+            ),
+            (Ok(()), _) => {}
         }
         if let Some(state) = response
             .state

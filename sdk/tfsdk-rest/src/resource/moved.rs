@@ -33,9 +33,11 @@ impl RestResource {
         let name = other[0].0;
         Err(Failure::new(format!(
             "The update was accepted and changed the object's ID: {}. The state has the new ID. \
-             The provider's maintainer must declare this in the mapping: `attributes: {{{name}: \
-             {{volatile: true}}}}`.",
+             Apply again to update the resources that refer to it.",
             moves.join(" and ")
+        ))
+        .for_maintainer(&format!(
+            "add `attributes: {{{name}: {{volatile: true}}}}` to the mapping."
         )))
     }
 }

@@ -125,7 +125,8 @@ impl RestResource {
                 "The API keeps values that are not configured",
                 format!(
                     "`{}` has values from before the import that the API does not remove. The \
-                     provider now treats them as set by the server, and plans do not show them.",
+                     provider now treats them as set by the server, and plans do not show them. \
+                     No action is needed.",
                     attribute.name
                 ),
             );
@@ -189,6 +190,14 @@ impl RestResource {
         diagnostics: &mut Diagnostics,
     ) -> Finding {
         let (exchange, path) = (written.exchange, &difference.path);
+        if let Some(misfit) = exchange.unreadable(path) {
+            // The API has a value, and only the provider reads it as null.
+            exchange.warn_of(&misfit, diagnostics);
+            return Finding {
+                mapping: "{type: json}".to_owned(),
+                ..Finding::of(self.declaration, difference, true)
+            };
+        }
         let [planned, returned] = match &difference.values {
             Some((planned, returned)) => {
                 [planned, returned].map(|value| exchange.shown(value).to_string())
@@ -215,13 +224,33 @@ impl RestResource {
                 ),
             };
         let finding = Finding::of(self.declaration, difference, config.is_some());
+        let contrast = contrast(&planned, &returned);
+        let action = match (config, is_removed) {
+            (Some(_), _) => {
+                "If the next plan shows a diff, configure a value that the API keeps, or add the attribute \
+     to `ignore_changes`."
+            }
+            (None, true) => {
+                "If the next plan shows a diff, put the value back in the configuration, or remove it \
+     outside Terraform."
+            }
+            (None, false) => "Run `terraform plan` to refresh the state with the API's value.",
+        };
         let detail = format!(
-            "`{}` was planned as {planned}, but the API returns {returned}.{cause} The next \
-             refresh shows the API's value.\n\n{}",
+            "`{}` {contrast}.{cause} {action}\n\n{}",
             exchange.shown_text(&path.to_string()),
             finding.advice(self.declaration)
         );
         diagnostics.attribute_warning(path.clone(), summary, detail);
         finding
+    }
+}
+
+/// Completes a sentence about an attribute. Responses often omit what is decoded as null.
+fn contrast(planned: &str, returned: &str) -> String {
+    match (planned, returned) {
+        ("null", "null") => "was removed, but the API keeps the key with a null value".to_owned(),
+        (_, "null") => format!("was planned as {planned}, but the API returns no value for it"),
+        _ => format!("was planned as {planned}, but the API returns {returned}"),
     }
 }

@@ -40,7 +40,8 @@ impl RestResource {
         response.created(state);
         Err(Failure::new(
             "Terraform was interrupted before the provider sent the requests that complete the \
-             new object. The resource is saved as tainted, so the next apply replaces it.",
+             new object. The resource is saved as tainted, so the next apply replaces it. Apply \
+             again to continue.",
         ))
     }
 
@@ -71,7 +72,7 @@ impl RestResource {
             true => Ok(()),
             false => Err(Failure::new(format!(
                 "The update was accepted, but Terraform was interrupted before the provider \
-                 called {}. The next plan shows the remaining changes.",
+                 called {}. Apply again to make the remaining changes.",
                 due.join(" and ")
             ))),
         }

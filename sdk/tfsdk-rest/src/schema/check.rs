@@ -237,11 +237,16 @@ impl Check {
         };
         let wanted = schema::Validator::describe(self);
         let subject = if self.is_about_key { "The key of " } else { "" };
-        diagnostics.attribute_error(
-            path.clone(),
-            "Value is not allowed",
-            format!("{subject}`{path}` must be {wanted}; {found}."),
-        );
+        let detail = match self.validator {
+            Validator::SizeAtLeast(_) => {
+                format!("`{path}` must have {wanted}. Add the missing ones.")
+            }
+            Validator::SizeAtMost(_) => {
+                format!("`{path}` must have {wanted}. Remove the extra ones.")
+            }
+            _ => format!("{subject}`{path}` must be {wanted}; {found}."),
+        };
+        diagnostics.attribute_error(path.clone(), "Value is not allowed", detail);
     }
 
     /// Whether the value passes; values of another type than the check is about do.

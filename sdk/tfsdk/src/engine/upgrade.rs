@@ -17,7 +17,12 @@ pub(crate) async fn upgrade(
     json: &[u8],
 ) -> Result<Value, Diagnostics> {
     let mut json = std::str::from_utf8(json)
-        .map_err(|_| fault(&target, "the stored state is not UTF-8."))?
+        .map_err(|_| {
+            fault(
+                &target,
+                "the stored state is not UTF-8. Restore the state from a backup.",
+            )
+        })?
         .to_owned();
     if version > target.schema.version {
         return Err(unusable(
@@ -48,7 +53,9 @@ async fn step(target: &Target<'_>, version: i64, json: &str) -> Result<String, D
         fault(
             target,
             format!(
-                "the state was stored with version {version} of the schema, and the provider cannot upgrade it to version {}.",
+                "the state was stored with version {version} of the schema, and the provider \
+                 cannot upgrade it to version {}. Use the provider release that stored it, or \
+                 remove the resource from the state and import it again.",
                 version + 1
             ),
         )
@@ -76,7 +83,10 @@ pub(super) fn read_json(target: &Target<'_>, json: &str) -> Result<Value, Diagno
             )
         })?;
     if state.is_null() {
-        return Err(fault(target, "the stored state is null."));
+        return Err(fault(
+            target,
+            "the stored state is null. Remove the resource from the state and import it again.",
+        ));
     }
     let state = stored::storable(target.members(), state);
     let faults = stored::check_known(target, &state);

@@ -195,14 +195,16 @@ impl Check<'_> {
         let count = u32::try_from(elements.len()).unwrap_or(u32::MAX);
         if certain && count < block.min_items {
             let detail = format!(
-                "At least {} blocks are required, but the configuration has {count}.",
+                "At least {} blocks are required, but the configuration has {count}. Add the \
+                 missing blocks.",
                 block.min_items
             );
             self.error(trail, "Too few blocks", &detail);
         }
         if certain && block.max_items != 0 && count > block.max_items {
             let detail = format!(
-                "At most {} blocks are allowed, but the configuration has {count}.",
+                "At most {} blocks are allowed, but the configuration has {count}. Remove the \
+                 extra blocks.",
                 block.max_items
             );
             self.error(trail, "Too many blocks", &detail);

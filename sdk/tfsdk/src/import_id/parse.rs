@@ -42,7 +42,7 @@ impl ImportId {
     fn wrong(&self, id: &str, what: &str) -> Diagnostics {
         let shown: String = id.chars().take(200).collect();
         let mut detail = format!(
-            "The import ID must have the form {}, but in {shown:?} {what}.",
+            "The import ID must have the form {}, but is {shown:?}: {what}.",
             self.form()
         );
         let separators: Vec<_> = self.parts.iter().rev().skip(1).collect();

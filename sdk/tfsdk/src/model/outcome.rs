@@ -7,7 +7,11 @@ use crate::value::ValueError;
 impl From<ValueError> for Diagnostics {
     fn from(error: ValueError) -> Self {
         let mut diagnostics = Self::new();
-        let detail = format!("The provider cannot use this value: {}.", error.message);
+        let detail = format!(
+            "The provider cannot use this value: {}. Correct it in the configuration, or report \
+             this to the provider's developers.",
+            error.message
+        );
         if error.path.is_root() {
             diagnostics.error("Unexpected value", detail);
         } else {

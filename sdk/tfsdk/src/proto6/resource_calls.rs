@@ -187,7 +187,9 @@ fn untouched(
     if deferred.is_none() {
         diagnostics.warning(
             "Planned without refreshing from the API",
-            "Part of the provider's configuration is not known before apply. The provider used the stored state, so this plan does not detect changes made outside Terraform.",
+            "Part of the provider's configuration is not known before apply. The provider used \
+             the stored state, so this plan does not detect changes made outside Terraform. Plan \
+             again after this apply to detect them.",
         );
     }
     Applied {

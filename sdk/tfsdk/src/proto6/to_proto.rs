@@ -71,7 +71,10 @@ pub(super) fn diagnostics(diagnostics: Diagnostics) -> Vec<proto::Diagnostic> {
         all.push(Diagnostic {
             severity,
             summary: "Too many diagnostics".to_owned(),
-            detail: format!("{} more diagnostics are not shown.", rest.len()),
+            detail: format!(
+                "{} more diagnostics are not shown. Resolve the others, then run Terraform again.",
+                rest.len()
+            ),
             path: None,
         });
     }

@@ -46,12 +46,10 @@ impl Limit {
     /// What to say about something that took longer; `how` is how it ended.
     pub(crate) fn overrun(&self, type_name: &str, doing: &str, how: &str) -> String {
         let length = crate::custom::Duration::from(self.duration);
-        let advice = self
-            .attribute
-            .as_ref()
-            .map_or_else(String::new, |attribute| {
-                format!(" If it needs more time, set {attribute} to more than {length}.")
-            });
+        let retry = || " Run terraform plan to see what remains to be done.".to_owned();
+        let advice = self.attribute.as_ref().map_or_else(retry, |attribute| {
+            format!(" If it needs more time, set {attribute} to more than {length}.")
+        });
         format!("{type_name}: {doing} took longer than {length}, {how}{advice}")
     }
 

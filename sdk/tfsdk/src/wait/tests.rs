@@ -92,7 +92,8 @@ async fn time_runs_out_with_the_last_state_in_the_message() {
     let messages = Diagnostics::from(outcome.expect_err("too late"));
     assert_eq!(
         messages.iter().next().expect("an error").detail,
-        "The provider waited 1m30s for the disk to be attached. Last seen: CREATING."
+        "The provider waited 1m30s for the disk to be attached. Last seen: CREATING. Check the \
+         operation in the API, then run Terraform again."
     );
 }
 

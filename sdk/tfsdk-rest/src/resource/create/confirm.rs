@@ -119,8 +119,11 @@ impl RestResource {
                 _ if waits => return Ok(()),
                 Err(failure) => {
                     return Err(failure
-                        .and(&format!("The object was created{}.", self.label(creation)))
-                        .and(&self.mapping_help(exchange, Some(evidence))));
+                        .and(&format!(
+                            "The object was created{}, but could not be read.",
+                            self.label(creation)
+                        ))
+                        .for_maintainer(&self.mapping_help(exchange, Some(evidence))));
                 }
                 Ok(None) if retries.pause().await => {}
                 Ok(None) => {
@@ -219,11 +222,13 @@ impl RestResource {
         let failure = Failure::new(format!(
             "The API created the object with an ID{} that differs from the configured one{}. The \
              resource is saved as tainted with the API's ID, so Terraform can destroy it. If the \
-             API assigns IDs, remove `{}` from the configuration, or ask the provider's \
-             maintainer to add `id: {}` to this resource's mapping.",
+             API assigns IDs, remove `{}` from the configuration.",
             self.told(exchange, &found.state),
             self.told(exchange, &object.state),
-            evidence.name,
+            evidence.name
+        ))
+        .for_maintainer(&format!(
+            "add `id: {}` to this resource's mapping.",
             exchange.shown_text(&found.candidate.selector)
         ));
         response.created(found.state);
@@ -238,11 +243,13 @@ impl RestResource {
     ) -> Failure {
         Failure::new(format!(
             "{} was accepted, but the API reports that the new object{} does not exist. If that \
-             ID is wrong, Terraform cannot destroy the object{}: {LOOK}. {} If reads lag behind \
-             writes, the mapping needs `consistency: {{read_retry: 1m}}` instead.",
+             ID is wrong, Terraform cannot destroy the object{}: {LOOK}.",
             creation.accepted.call,
             self.told(creation.exchange, state),
-            self.label(creation),
+            self.label(creation)
+        ))
+        .for_maintainer(&format!(
+            "{} If reads lag behind writes, set `consistency: {{read_retry: 1m}}` instead.",
             self.mapping_help(creation.exchange, evidence)
         ))
     }
@@ -250,12 +257,12 @@ impl RestResource {
     fn read_another(&self, creation: &Creation<'_>, state: &Value, evidence: &Evidence) -> Failure {
         Failure::new(format!(
             "{} was accepted, but the returned ID{} belongs to a different object, which the \
-             provider did not change. The new object probably exists{}: {LOOK}. {}",
+             provider did not change. The new object probably exists{}: {LOOK}.",
             creation.accepted.call,
             self.told(creation.exchange, state),
-            self.label(creation),
-            self.mapping_help(creation.exchange, Some(evidence))
+            self.label(creation)
         ))
+        .for_maintainer(&self.mapping_help(creation.exchange, Some(evidence)))
     }
 
     /// ` (`name` = "Tea")`: a configured value by which a person can find the object.
@@ -296,9 +303,8 @@ impl RestResource {
                 )
             });
         format!(
-            "The provider's maintainer can specify the ID of {} in the mapping: {}`id: \
-             ATTRIBUTE`, `id: /POINTER`, `id: header:NAME` or `find: {{where: {{PROPERTY: \
-             ATTRIBUTE}}}}`.",
+            "specify the ID of {} in the mapping: {}`id: ATTRIBUTE`, `id: /POINTER`, `id: \
+             header:NAME` or `find: {{where: {{PROPERTY: ATTRIBUTE}}}}`.",
             self.declaration.type_name,
             lines.collect::<String>()
         )

@@ -96,10 +96,10 @@ impl RestResource {
         };
         Err(Failure::new(format!(
             "The object already exists{}, and creating it could overwrite it. Import it to \
-             manage it, or delete it first. If such objects always exist, the provider's \
-             maintainer can set `on_conflict: adopt` in the mapping.",
+             manage it, or delete it first.",
             self.told(exchange, &self.known(plan, &existing))
-        )))
+        ))
+        .for_maintainer("if such objects always exist, set `on_conflict: adopt` in the mapping."))
     }
 
     /// The object that a server which folds the case of ids would overwrite.
@@ -155,11 +155,11 @@ impl RestResource {
         }
         Err(Failure::new(format!(
             "{} was accepted, but the only matching object{} already existed, and the request \
-             may have changed it. Import it to manage it with Terraform. The provider's \
-             maintainer can prevent such requests with `on_conflict: error` in the mapping.",
+             may have changed it. Import it to manage it with Terraform.",
             creation.accepted.call,
             self.told(creation.exchange, state)
-        )))
+        ))
+        .for_maintainer("`on_conflict: error` in the mapping prevents such requests."))
     }
 
     /// Takes the object that is there into the state, changed to the plan.
@@ -218,7 +218,7 @@ impl RestResource {
             format!(
                 "The object{which} already existed, and the provider updated it to match the \
                  configuration. Terraform now manages it: destroying the resource destroys the \
-                 object."
+                 object. If that is not intended, remove it with `terraform state rm`."
             ),
         );
         response.created(updated.state);

@@ -270,7 +270,8 @@ impl RestResource {
             return Failure::new(format!(
                 "{answered}, but the provider cannot use the response, so it is not known \
                  whether the object was created{which}. If it was, Terraform does not manage it: \
-                 {LOOK}. {why}"
+                 {LOOK}. {}",
+                why.cause()
             ));
         }
         let names: Vec<_> = self
@@ -287,10 +288,11 @@ impl RestResource {
         Failure::new(format!(
             "{answered}, but the response lacks {}{}, which the provider needs to read the \
              object. The object probably exists{which}, but Terraform does not manage it: \
-             {LOOK}. {fix}",
+             {LOOK}.",
             names.join(" and "),
             found.collect::<String>()
         ))
+        .for_maintainer(&fix)
     }
 }
 
@@ -303,6 +305,7 @@ struct Unusable {
 
 /// A create was accepted, its answer does not tell the id, and looking for the object has failed.
 fn unfound(accepted: &Accepted, why: &Failure) -> Failure {
+    let why = why.cause();
     Failure::new(format!(
         "{} returned {}, so the object probably exists, but the response lacks its ID and the \
          search for it failed: {why} Terraform does not manage the object: {LOOK}.",

@@ -127,7 +127,10 @@ impl RestResource {
                 {
                     return Ok(None);
                 }
-                Err(failure.and("If the object already exists, import it instead of creating it."))
+                Err(failure.advise(
+                    "If the object already exists, import it instead of creating it. Otherwise \
+                     resolve the conflict that the API reports, then apply again.",
+                ))
             }
             Reply::Refused(failure, Refusal::Fault) => Err(failure.and(&format!(
                 "The API may have created the object despite the error: {LOOK}."

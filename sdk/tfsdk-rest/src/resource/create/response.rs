@@ -53,7 +53,8 @@ impl RestResource {
         match (objects.len(), objects.pop()) {
             (1, object) => Ok(object),
             (found, _) => Err(Failure::new(format!(
-                "{} returned a list of {} elements, of which {} the planned values.",
+                "{} returned a list of {} elements, of which {} the planned values. Report this \
+                 to the provider's maintainer.",
                 accepted.call,
                 elements.len(),
                 match found {

@@ -177,3 +177,23 @@ async fn an_object_that_is_still_read_was_not_deleted() {
             .contains("stays in the state")
     );
 }
+
+#[tokio::test]
+async fn a_failed_import_names_the_format_of_the_id() {
+    let servers: [(Server, &str); 3] = [
+        (|_| page(404, "No such page"), "Cannot import"),
+        (|_| answer(422, "not a UUID"), "Cannot import"),
+        (|_| missing("No such drink"), "No kiosk_drink to import"),
+    ];
+    for (server, summary) in servers {
+        let mut private = PrivateState::new();
+        crate::convergence::Memory::of_import().save(&mut private);
+        let text = text(&refreshed(&BY_PATCH, server, private).await.diagnostics);
+        assert!(text.starts_with(summary), "{text}");
+        assert!(
+            text.contains("import ID") && text.contains("<stand>/<id>"),
+            "{text}"
+        );
+        assert!(!text.contains("proxy"), "{text}");
+    }
+}

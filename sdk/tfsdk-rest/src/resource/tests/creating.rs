@@ -174,7 +174,9 @@ async fn deleting_what_is_gone_is_done() {
     let errors = text(&front.delete(&prior).await);
     assert_eq!(
         errors,
-        "Cannot delete kiosk_drink: DELETE /stands/n/drinks/7 returned 409 Conflict: in use"
+        "Cannot delete kiosk_drink: DELETE /stands/n/drinks/7 returned 409 Conflict: in \
+         use.\n\nCheck whether the object is in use, protected or busy. Resolve that, then apply \
+         again."
     );
 }
 

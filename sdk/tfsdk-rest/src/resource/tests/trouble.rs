@@ -28,7 +28,9 @@ async fn an_object_is_recorded_although_reading_fails() {
     assert_eq!(id(&response), Some(&7.into()));
     assert_eq!(
         text(&response.diagnostics),
-        "Cannot create kiosk_drink: GET /stands/n/drinks/7 returned 500 Internal Server Error: boom"
+        "Cannot create kiosk_drink: GET /stands/n/drinks/7 returned 500 Internal Server Error: \
+         boom. The new object is saved as tainted, so the next apply replaces it.\n\nRun \
+         Terraform again later. If the error persists, contact the API's operator."
     );
 }
 

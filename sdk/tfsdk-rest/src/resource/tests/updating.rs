@@ -73,13 +73,14 @@ async fn only_what_was_sent_can_be_refused_silently() {
     assert_eq!(
         text(&response.diagnostics),
         "The API did not store a value as planned: `name` was planned as \"Coffee\", but the API \
-         returns \"Tea\". The next refresh shows the API's value.\n\n\
-         If the API always does this, the provider's maintainer can add \
+         returns \"Tea\". If the next plan shows a diff, configure a value that the API keeps, or \
+         add the attribute to `ignore_changes`.\n\n\
+         For the provider's maintainer: if the API always does this, add \
          `attributes: {name: {replace: true}}` to the mapping of kiosk_drink.\n\
          The API has a value that was not planned: `mode` was planned as \"auto\", but the API \
-         returns \"manual\". The request did not include the value, so the API set it. \
-         The next refresh shows the API's value.\n\n\
-         If the API always does this, the provider's maintainer can add \
+         returns \"manual\". The request did not include the value, so the API set it. Run \
+         `terraform plan` to refresh the state with the API's value.\n\n\
+         For the provider's maintainer: if the API always does this, add \
          `attributes: {mode: {volatile: true}}` to the mapping of kiosk_drink."
     );
 }
@@ -99,8 +100,11 @@ async fn a_refused_update_changes_nothing() {
     assert_eq!(
         text(&response.diagnostics),
         "Cannot update kiosk_drink: PATCH /stands/n/drinks/7 returned 422 Unprocessable Entity: \
-         name: too bitter"
+         name: too bitter.\n\nCorrect `name` in the configuration. If the configuration is valid, \
+         report this to the provider's maintainer."
     );
+    let path = response.diagnostics.iter().find_map(|one| one.path.clone());
+    assert_eq!(path, Some(tfsdk::AttributePath::root().attribute("name")));
 }
 
 #[tokio::test]

@@ -65,8 +65,10 @@ impl RestResource {
         put(state, name, old);
         Err(Failure::new(format!(
             "The API accepted the update, but the object still has its old `{name}`. Replace it \
-             with `terraform apply -replace`. The provider's maintainer should add `attributes: \
-             {{{name}: {{replace: true}}}}` to the mapping."
+             with `terraform apply -replace`."
+        ))
+        .for_maintainer(&format!(
+            "add `attributes: {{{name}: {{replace: true}}}}` to the mapping."
         )))
     }
 }

@@ -209,11 +209,13 @@ impl Repair {
 
     /// The first write has succeeded, so a failed repair is a warning.
     pub(in crate::resource) fn report(&self, failure: &Failure, diagnostics: &mut Diagnostics) {
+        let failure = failure.cause();
         match self.kept.as_slice() {
             [] => diagnostics.warning(
                 "The API did not store all values",
                 format!("`{}` differed from the plan, and a follow-up update failed: \
-                    {failure}\n\nThe next plan shows any remaining changes.", self.lost.join("`, `")),
+                     {failure}\n\nRun `terraform plan` to see the remaining changes, and apply \
+                     again.", self.lost.join("`, `")),
             ),
             kept => diagnostics.warning(
                 "The API kept removed keys",

@@ -85,7 +85,7 @@ impl RestResource {
         match send(&first[0], &first[1]).await? {
             Reply::Gone(failure) => {
                 Err(failure
-                    .and("The object no longer exists. Plan and apply again to recreate it."))
+                    .advise("The object no longer exists. Plan and apply again to recreate it."))
             }
             Reply::Refused(failure, Refusal::Other) if !others.is_empty() => {
                 for [plan, prior] in &others {

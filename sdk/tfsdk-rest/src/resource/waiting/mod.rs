@@ -97,9 +97,10 @@ impl Trouble {
     /// As an error of a step that cannot go on later.
     pub(crate) fn failure(self) -> Failure {
         match self {
-            Self::Stopped => {
-                Failure::new("Terraform was interrupted before the operation finished.")
-            }
+            Self::Stopped => Failure::new(
+                "Terraform was interrupted before the operation finished. Run Terraform \
+                     again to continue.",
+            ),
             Self::Late(failure) | Self::Failed(failure, _) | Self::Fault(failure) => failure,
         }
     }
@@ -305,7 +306,8 @@ impl RestResource {
                         "The request was accepted, but the operation failed: `{name}` is `{}`{}",
                         exchange.shown_text(&state),
                         said.as_deref().unwrap_or(".")
-                    ));
+                    ))
+                    .or_advise(FAILED);
                     let trouble = Trouble::Failed(failure, Some(Box::new(decoded)));
                     Ok(Poll::Done(Err(trouble)))
                 }
@@ -437,6 +439,9 @@ pub(crate) fn patience(
         None => patience,
     }
 }
+
+const FAILED: &str =
+    "Correct the cause that the API reports, or ask the API's operator why the operation failed.";
 
 fn outcome<T>(
     context: &Context,

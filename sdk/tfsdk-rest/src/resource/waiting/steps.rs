@@ -137,7 +137,8 @@ impl RestResource {
         diagnostics.warning(
             format!("{name} is still being {done}"),
             "Terraform was interrupted, so the provider stopped waiting. The operation continues \
-             in the API, and the next plan or apply waits for it to finish.",
+             in the API, and the next plan or apply waits for it to finish. Run Terraform again \
+             to continue.",
         );
     }
 
@@ -162,7 +163,7 @@ impl RestResource {
             }
             Err(trouble) if underway.step == Step::Create && trouble.is_conflict() => {
                 let summary = format!("{} was not created", self.declaration.type_name);
-                let text = trouble.failure().and(
+                let text = trouble.failure().advise(
                     "Terraform does not manage the existing object with this ID. Import it \
                         to manage it.",
                 );
@@ -174,7 +175,7 @@ impl RestResource {
             Err(Trouble::Late(failure) | Trouble::Fault(failure))
                 if !self.missing_identity(&known).is_empty() =>
             {
-                return Err(failure.and(&format!(
+                return Err(failure.advise(&format!(
 "Only that operation can return the object's ID. If this error persists, remove the resource \
  with `terraform state rm`. The object may exist: {LOOK}.")));
             }
@@ -183,7 +184,7 @@ impl RestResource {
                     "An earlier operation on {} did not complete",
                     self.declaration.type_name
                 );
-                let text = trouble.failure().and(
+                let text = trouble.failure().advise(
                     "The provider refreshes the state from the API. \
                     Review the plan before you apply.",
                 );
@@ -241,7 +242,7 @@ impl RestResource {
                 Underway::forget(private);
                 Ok(())
             }
-            Err(trouble) => Err(trouble.failure().and(
+            Err(trouble) => Err(trouble.failure().advise(
                 "An earlier operation on the object has \
                 not finished, so the provider did not send the update. Apply again later.",
             )),

@@ -32,37 +32,38 @@ pub(crate) async fn track(
     let is_undeclared = std::ptr::eq(wait, &undeclared::TASK);
     let has_usual_states = is_undeclared
         || matches!(wait.sign, Sign::Path(_)) && wait.field.is_empty() && wait.error.is_empty();
-    let ask = || async {
-        let accepted = match exchange.follow(call, address).await {
-            // Nobody has promised that these credentials can read it.
-            Err(failure) | Ok(Reply::Refused(failure, _) | Reply::Gone(failure))
-                if is_undeclared && !failure.is_passing() =>
-            {
-                return Ok(Poll::Done(Ok(Some(Json::Null))));
-            }
-            Err(failure) => return pending_or(exchange, failure),
-            Ok(Reply::Refused(failure, _)) => return pending_or(exchange, failure),
-            // Many servers forget an operation soon after its end; the object tells more.
-            Ok(Reply::Gone(_)) if unknown.fetch_add(1, Ordering::Relaxed) >= UNKNOWN => {
-                return Ok(Poll::Done(Ok(None)));
-            }
-            Ok(Reply::Gone(failure)) => return pending(exchange, failure.to_string()),
-            Ok(Reply::Accepted(accepted)) => accepted,
-        };
-        unknown.store(0, Ordering::Relaxed);
-        let json = response::parse_quietly(&accepted.answer.body);
-        let verdict = match has_usual_states {
-            // A finished task may redirect to the object, whose status can be `running` for good.
-            true if json
-                .as_ref()
-                .is_some_and(|json| undeclared::is_object(exchange.attributes, json)) =>
-            {
-                Verdict::Done
-            }
-            true => undeclared::judge(accepted.answer.status, json.as_ref()),
-            false => judge::of_operation(wait, accepted.answer.status, json.as_ref()),
-        };
-        match verdict {
+    let ask =
+        || async {
+            let accepted = match exchange.follow(call, address).await {
+                // Nobody has promised that these credentials can read it.
+                Err(failure) | Ok(Reply::Refused(failure, _) | Reply::Gone(failure))
+                    if is_undeclared && !failure.is_passing() =>
+                {
+                    return Ok(Poll::Done(Ok(Some(Json::Null))));
+                }
+                Err(failure) => return pending_or(exchange, failure),
+                Ok(Reply::Refused(failure, _)) => return pending_or(exchange, failure),
+                // Many servers forget an operation soon after its end; the object tells more.
+                Ok(Reply::Gone(_)) if unknown.fetch_add(1, Ordering::Relaxed) >= UNKNOWN => {
+                    return Ok(Poll::Done(Ok(None)));
+                }
+                Ok(Reply::Gone(failure)) => return pending(exchange, failure.to_string()),
+                Ok(Reply::Accepted(accepted)) => accepted,
+            };
+            unknown.store(0, Ordering::Relaxed);
+            let json = response::parse_quietly(&accepted.answer.body);
+            let verdict = match has_usual_states {
+                // A finished task may redirect to the object, whose status can be `running` for good.
+                true if json
+                    .as_ref()
+                    .is_some_and(|json| undeclared::is_object(exchange.attributes, json)) =>
+                {
+                    Verdict::Done
+                }
+                true => undeclared::judge(accepted.answer.status, json.as_ref()),
+                false => judge::of_operation(wait, accepted.answer.status, json.as_ref()),
+            };
+            match verdict {
             Verdict::Done => Ok(Poll::Done(Ok(Some(json.unwrap_or(Json::Null))))),
             Verdict::Pending(state) => {
                 if let Some(progress) = progress {
@@ -85,7 +86,7 @@ pub(crate) async fn track(
                     "The request was accepted, but the operation failed: {} reports `{}`{said}",
                     accepted.call,
                     exchange.shown_text(&state)
-                ));
+)).or_advise(super::FAILED);
                 Ok(Poll::Done(Err(Trouble::Failed(failure, None))))
             }
             // Nobody has said that it would be there.
@@ -93,12 +94,13 @@ pub(crate) async fn track(
                 Ok(Poll::Done(Ok(None)))
             }
             Verdict::Silent => Ok(Poll::Done(Err(Trouble::Fault(Failure::new(format!(
-                "The response to {} has no operation status at `{}`. The provider's maintainer \
-                 must correct the wait in the mapping.",
-                accepted.call, wait.field
-            )))))),
+                "The response to {} has no operation status at `{}`, so the provider cannot \
+                 follow the operation. Check its result in the API, and report this to the \
+                 provider's maintainer.",
+accepted.call, wait.field
+)).for_maintainer("correct `wait` in the mapping."))))),
         }
-    };
+        };
     outcome(
         exchange.context,
         patience.until(exchange.context, ask).await,

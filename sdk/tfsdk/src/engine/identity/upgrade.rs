@@ -1,10 +1,9 @@
 //! Brings stored identities up to date.
 
-use crate::engine::faults::Faults;
 use crate::engine::{Target, guard};
 use crate::resource::{UpgradeIdentityRequest, UpgradeIdentityResponse};
 use crate::value::json::{Members, decode};
-use crate::{AttributePath, Diagnostics, Value};
+use crate::{Diagnostics, Value};
 
 /// Brings a stored identity up to date, one version after the other.
 ///
@@ -16,10 +15,15 @@ pub(crate) async fn upgrade(
     json: &[u8],
 ) -> Result<Value, Diagnostics> {
     let Some(schema) = target.identity.schema else {
-        return Err(fault(&target, "the resource type has no identity schema."));
+        return Err(fault(
+            &target,
+            "the resource type has no identity schema. Remove the resource from the state and \
+             import it again.",
+        ));
     };
     let mut json = std::str::from_utf8(json)
-        .map_err(|_| fault(&target, "the stored identity is not UTF-8."))?
+        .map_err(|_| fault(&target, "the stored identity is not UTF-8. Remove the resource from the state and import it \
+             again."))?
         .to_owned();
     if version > schema.version {
         return Err(fault(
@@ -44,21 +48,29 @@ pub(crate) async fn upgrade(
             fault(
                 &target,
                 &format!(
-                    "the provider cannot upgrade the identity from version {version} to version {next}."
+                    "the provider cannot upgrade the identity from version {version} to version \
+                     {next}. Remove the resource from the state and import it again."
                 ),
             )
         })?;
     }
-    let identity = decode(json.as_bytes(), &schema.value_type(), Members::Lenient)
-        .map_err(|error| fault(&target, &format!("{error}.")))?;
+    let identity =
+        decode(json.as_bytes(), &schema.value_type(), Members::Lenient).map_err(|error| {
+            fault(
+                &target,
+                &format!("{error}. Remove the resource from the state and import it again."),
+            )
+        })?;
     if identity.is_null() {
-        return Err(fault(&target, "the stored identity is null."));
+        return Err(fault(
+            &target,
+            "the stored identity is null. Remove the resource from the state and import it again.",
+        ));
     }
     Ok(identity)
 }
 
 fn fault(target: &Target<'_>, what: &str) -> Diagnostics {
-    let mut faults = Faults::new(target.type_name, "The stored identity cannot be used");
-    faults.at_path(AttributePath::root(), what);
-    faults.diagnostics
+    let detail = format!("{}: {what}", target.type_name);
+    Diagnostics::from_error("The stored identity cannot be used", detail)
 }
