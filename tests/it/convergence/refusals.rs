@@ -133,3 +133,29 @@ async fn a_shorter_secret_is_no_mask_of_the_old_one() {
     w.on_server()["password"] = json!("op");
     assert_eq!(w.next(&json!({"password": "open"})).await, Action::Update);
 }
+
+#[tokio::test]
+async fn the_check_after_a_404_sends_no_list_filters() {
+    let mut document = document(&plain());
+    let list = json!({"type": "array", "items": plain()});
+    document["paths"]["/v1/widgets"]["get"] = json!({
+        "parameters": [{"name": "colour", "in": "query", "schema": text()}],
+        "responses": {"200": {"description": "", "content": {"application/json": {"schema": list}}}},
+    });
+    let config = json!({"name": "a", "colour": "red"});
+    let api = Scripted::start(|line, body| match line {
+        "POST /v1/widgets" => (200, body.clone()),
+        "GET /v1/widgets/a" => (404, json!({"message": "no such widget"})),
+        _ => (200, json!([])),
+    })
+    .await;
+    let mut core = attach(&document, "", &api.url).await;
+    let plan = core.plan(WIDGET, config.clone()).await.unwrap();
+    core.apply_plan(&plan, config).await.unwrap();
+    api.take();
+    core.refresh(WIDGET).await.unwrap();
+    assert!(core.state(WIDGET).is_none());
+    let mut lines: Vec<_> = api.take().into_iter().map(|(line, _)| line).collect();
+    lines.retain(|line| line != "GET /v1/widgets/a");
+    assert_eq!(lines, ["GET /v1/widgets"]);
+}

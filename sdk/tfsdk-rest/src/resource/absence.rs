@@ -1,13 +1,14 @@
 //! Evidence that an object is gone. A 404 is not enough: proxies and wrong base paths return it too.
 
 use super::RestResource;
+use super::identity::put;
 use super::read::Lookup;
 use crate::client::Answer;
 use crate::convergence::Memory;
 use crate::declaration::{Method, Operation};
 use crate::exchange::{Accepted, Exchange};
 use crate::failure::Failure;
-use crate::request::{Content, Phase, Request};
+use crate::request::{Content, Phase, Request, parameter_attribute, path};
 use crate::response::{Decoded, parse_quietly, reports_error};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -211,6 +212,35 @@ impl RestResource {
         binding.list.as_ref().or(binding.find)
     }
 
+    /// `known` without the values that would only filter `list`. Those that locate the object, such as a
+    /// project, stay.
+    fn without_filters(&self, list: &Operation, known: &Value) -> Value {
+        let (binding, attributes) = (self.declaration.binding, self.declaration.attributes);
+        let in_path = path::parameters(list.path)
+            .filter_map(|name| parameter_attribute(name, attributes, binding.path_parameters));
+        let of_item = binding
+            .read
+            .iter()
+            .chain(&binding.delete)
+            .flat_map(|item| item.query);
+        let scope: Vec<_> = of_item
+            .filter_map(|(_, argument)| argument.source())
+            .chain(binding.from_provider.iter().map(|(name, _)| *name))
+            .chain(in_path)
+            .collect();
+        let mut arguments = known.clone();
+        for name in list
+            .query
+            .iter()
+            .filter_map(|(_, argument)| argument.source())
+        {
+            if !scope.contains(&name) {
+                put(&mut arguments, name, Value::Null);
+            }
+        }
+        arguments
+    }
+
     /// The list, then each path above `item` up to the first without parameters: parents may be gone too.
     fn probes(
         &self,
@@ -221,7 +251,7 @@ impl RestResource {
     ) -> Vec<Request> {
         let list = self
             .collection()
-            .and_then(|list| query(exchange, list, known).ok());
+            .and_then(|list| query(exchange, list, &self.without_filters(list, known)).ok());
         let mut probes = Vec::from_iter(list);
         let create = self.declaration.binding.create.iter();
         let create = create.filter(|create| create.server == operation.server);
