@@ -135,6 +135,42 @@ async fn a_shorter_secret_is_no_mask_of_the_old_one() {
 }
 
 #[tokio::test]
+async fn a_server_that_rejects_null_still_gets_the_rest_of_an_update() {
+    let properties =
+        json!({"name": text(), "colour": text(), "tier": {"type": "string", "enum": ["a", "b"]}});
+    let schema = json!({"type": "object", "properties": properties});
+    let mut document = document(&schema);
+    let mut write = document["paths"]["/v1/widgets"]["post"].clone();
+    write["requestBody"]["content"]["application/json"]["schema"] = schema;
+    document["paths"]["/v1/widgets"]["post"] = write.clone();
+    document["paths"]["/v1/widgets/{name}"]["patch"] = write;
+    let mut stored = serde_json::Map::new();
+    let api = Scripted::start(move |_, body| {
+        let sent = body.as_object().cloned().unwrap_or_default();
+        if sent.values().any(Json::is_null) {
+            return (422, json!({"message": "null is not allowed"}));
+        }
+        stored.extend(sent);
+        (200, Json::Object(stored.clone()))
+    })
+    .await;
+    let mut core = attach(&document, "", &api.url).await;
+    let mut warnings = Vec::new();
+    for config in [
+        json!({"name": "a", "colour": "red", "tier": "b"}),
+        json!({"name": "a", "colour": "blue"}),
+    ] {
+        let plan = core.plan(WIDGET, config.clone()).await.unwrap();
+        warnings = core.apply_plan(&plan, config).await.unwrap();
+    }
+    assert_eq!(core.state(WIDGET).unwrap().get("/colour"), "blue");
+    assert!(
+        warnings.iter().any(|one| one.detail.contains("`tier`")),
+        "{warnings:?}"
+    );
+}
+
+#[tokio::test]
 async fn the_check_after_a_404_sends_no_list_filters() {
     let mut document = document(&plain());
     let list = json!({"type": "array", "items": plain()});

@@ -99,7 +99,31 @@ impl Removal<'_> {
             self.second(plan, self.prior),
         ];
         plans.dedup();
+        let last = self.each(plan, self.prior, |attribute, beside, is_top| {
+            self.likeliest(attribute, beside, is_top)
+                .or_else(|| self.instead_of_null(attribute, beside, is_top))
+        });
+        if !plans.contains(&last) {
+            plans.push(last);
+        }
         plans.split_off(1)
+    }
+
+    /// The empty value or else the prior one, where a partial body would have a null that the document does not
+    /// allow. The rest of the update then succeeds, and the read after it warns of the value that stayed.
+    fn instead_of_null(
+        self,
+        attribute: &Attribute,
+        beside: &Beside<'_>,
+        is_top: bool,
+    ) -> Option<Value> {
+        if !(is_top && self.is_partial() && attribute.clear == Clear::ByBody && attribute.returned)
+        {
+            return None;
+        }
+        let is_number = matches!(attribute.kind, Kind::Integer | Kind::Number);
+        let empty = zero(attribute, beside.prior).filter(|_| !is_number);
+        Some(empty.unwrap_or_else(|| beside.prior.clone()))
     }
 
     fn other(self, attribute: &Attribute, beside: &Beside<'_>, is_top: bool) -> Option<Value> {
