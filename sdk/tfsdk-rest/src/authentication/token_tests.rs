@@ -303,8 +303,9 @@ async fn refusals_are_told_without_secrets() {
     let (text, _) = failure(|_| answer(200, r#"{"token":"secret-token"}"#)).await;
     assert_eq!(
         text,
-        "The response to the token request POST http://mock/token has no token at \
-         `/access_token`. Check the provider's token URL or endpoint. POST /things was not sent."
+        "POST /things was not sent. The response to the token request POST http://mock/token has \
+         no token at `/access_token`.\n\nCheck the token URL or `endpoint` in the provider \
+         configuration."
     );
     let (text, _) = failure(|_| answer(200, "secret-token")).await;
     assert!(

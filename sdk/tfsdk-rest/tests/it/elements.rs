@@ -216,7 +216,7 @@ async fn a_race_with_somebody_else_is_run_once_more() {
     let failure = core.apply("kiosk_rule.mate", rule("mate", 1)).await;
     let message = failure.unwrap_err().to_string();
     assert!(message.contains("412"), "{message}");
-    assert!(message.contains("Apply again"), "{message}");
+    assert!(message.contains("then apply again"), "{message}");
     assert!(core.state("kiosk_rule.mate").is_none());
     core.apply("kiosk_rule.mate", rule("mate", 1))
         .await

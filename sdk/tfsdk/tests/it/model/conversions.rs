@@ -138,7 +138,8 @@ fn errors_become_messages_about_the_attribute() {
     assert_eq!(message.path.as_ref().unwrap().to_string(), "name");
     assert_eq!(
         message.detail,
-        "The provider cannot use this value: a string is required, not null."
+        "The provider cannot use this value: a string is required, not null. Correct it in the \
+         configuration, or report this to the provider's developers."
     );
     let id = diagnostics.accept(attribute::<Maybe<String>>(&full().into_value(), "id"));
     assert_eq!(id, Some(Maybe::Known("drink-1".to_owned())));
