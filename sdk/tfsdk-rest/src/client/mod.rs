@@ -102,6 +102,10 @@ pub struct Client {
 
 const MOST_REDIRECTS: usize = 5;
 
+/// Advice after a request that may have been applied and is not safe to repeat.
+const CHECK_FIRST: &str = "Check in the API whether the request took effect, and import any object that it created. \
+     Then run Terraform again.";
+
 /// What is added where the last attempt of a change alone would say that nothing has happened.
 pub(crate) const EARLIER: &str =
     "The API may have applied an earlier attempt. Check the object before you retry.";
@@ -282,7 +286,7 @@ impl Client {
                     if request.method == Method::Get { "" } else {
                         " The API may still have applied the request."
                     }
-                )).or_advise(resume(context))))
+                )).or_advise(if request.repeatable { resume(context) } else { CHECK_FIRST })))
             }
         };
         log.done(&result, started.elapsed());

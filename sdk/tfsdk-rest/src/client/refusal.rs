@@ -36,7 +36,8 @@ fn advice(request: &Request, answer: &Answer) -> String {
     let endpoint = request.address();
     match (answer.status, request.method) {
         _ if answer.is_rate_limited() => {
-            "Run Terraform again later, or send fewer requests at a time with `-parallelism`."
+            "The API's rate limit is exceeded. Run Terraform again later, or send fewer requests \
+             at a time with `-parallelism`."
                 .into()
         }
         (401, _) => "Check the credentials in the provider configuration.".into(),

@@ -99,6 +99,7 @@ pub(super) fn explain(
     }
     let failure = match kind(error) {
         _ if error.is_connect() => Failure::new(text),
+        _ if !request.repeatable => Failure::new(text).or_advise(super::CHECK_FIRST),
         Kind::NotHttp => Failure::new(text).or_advise(&format!(
             "Check the scheme and port of the provider's `{}`.",
             request.address()

@@ -416,7 +416,7 @@ fn pending<T>(exchange: &Exchange<'_>, state: String) -> Asked<T> {
 /// A server that fails now may answer later: what it was asked to do goes on.
 fn pending_or<T>(exchange: &Exchange<'_>, failure: Failure) -> Asked<T> {
     match failure.is_passing() {
-        true => pending(exchange, failure.to_string()),
+        true => pending(exchange, failure.cause()),
         false => Ok(Poll::Done(Err(Trouble::Fault(failure)))),
     }
 }
