@@ -692,7 +692,7 @@ resources:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `order`
       hot:
         wire: hot
         kind: boolean
@@ -708,7 +708,7 @@ resources:
         - rule: presence.server_default
           because: the document specifies a default, which the server fills in
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `default`
       id:
         wire: id
         kind: integer
@@ -816,7 +816,7 @@ resources:
         - rule: presence.nullable
           because: it is optional in requests, and null means unset
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `default`
       notify:
         wire: notify
         kind: string
@@ -829,7 +829,7 @@ resources:
         description: Recipients to notify of the new drink.
         reasons:
         - rule: parameter.mapping
-          because: the mapping selects this parameter
+          because: the mapping lists it under `parameters`
       pin:
         wire: pin
         kind: string
@@ -849,7 +849,7 @@ resources:
         - rule: sensitive.write_only
           because: the document marks it as write-only
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `version`, `write_only`
       pin_version:
         wire: pin_version
         kind: integer
@@ -881,7 +881,7 @@ resources:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `default`
       recipe:
         wire: recipe
         kind:
@@ -945,7 +945,7 @@ resources:
               - rule: presence.required
                 because: the create request requires it
               - rule: mapping.attribute
-                because: the mapping says so
+                because: the mapping sets `order`
         presence: required
         plan: as_configured
         sent: always
@@ -1128,7 +1128,7 @@ resources:
     - rule: update.version_field
       because: the mapping sets it
     - rule: mapping.lock
-      because: the mapping sets it
+      because: the mapping sets `lock`
     - rule: create.wrap
       because: the request is an envelope around `drink`
     - rule: create.unwrap
@@ -1146,7 +1146,7 @@ resources:
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
     - rule: pagination.mapping
-      because: the mapping specifies the pagination
+      because: the mapping sets `pagination`
     - rule: list.resource
       because: the elements of `GET /stands/{standCode}/drinks` contain the ids of their objects
   kiosk_fridge:
@@ -1290,7 +1290,7 @@ resources:
         - rule: collection.matched
           because: its elements have a key, which matches them when a response reorders them
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `block`
       defrost_every:
         wire: defrostEvery
         kind: string
@@ -1406,7 +1406,7 @@ resources:
         - rule: presence.nullable
           because: it is optional in requests, and null means unset
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `own`
       local:
         wire: local
         kind: string
@@ -1909,7 +1909,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{kegId}`'
     - rule: wait.mapping
-      because: the mapping specifies what to wait for
+      because: the mapping sets `wait`
   kiosk_kettle:
     at: /kettles
     attributes:
@@ -1926,7 +1926,7 @@ resources:
         description: Prevents Terraform from destroying or replacing the resource. It is not sent to the API.
         reasons:
         - rule: mapping.protect
-          because: the mapping sets it
+          because: the mapping sets `protect`
       id:
         wire: id
         kind: string
@@ -1957,7 +1957,7 @@ resources:
         - rule: presence.nullable
           because: it is optional in requests, and null means unset
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `replace`
       maker_id:
         wire: /maker/id
         sent_at: /makerId
@@ -1976,7 +1976,7 @@ resources:
         - rule: mapping.to
           because: the mapping names `makerId`
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `from`, `to`
       name:
         wire: name
         kind: string
@@ -2011,7 +2011,7 @@ resources:
         - rule: presence.nullable
           because: it is optional in requests, and null means unset
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `replace`
       scrapped_at:
         wire: scrappedAt
         kind: string
@@ -2041,7 +2041,7 @@ resources:
         - rule: presence.nullable
           because: it is optional in requests, and null means unset
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `replace`
     operations:
       create:
         method: POST
@@ -2345,9 +2345,9 @@ resources:
     - rule: name.noun
       because: '`mill` is the last noun of its path'
     - rule: call.if_match
-      because: the mapping requires it
+      because: 'the mapping sets `etag: required`'
     - rule: call.if_match
-      because: the mapping requires it
+      because: 'the mapping sets `etag: required`'
     - rule: delete.mapping
       because: the mapping names `POST /mills/{millId}:discard`
     - rule: unwrap.none
@@ -2636,7 +2636,7 @@ resources:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `const`, `hide`
       label:
         wire: label
         kind: string
@@ -2651,7 +2651,7 @@ resources:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `clear`
       model:
         wire: model
         kind: string
@@ -2678,7 +2678,7 @@ resources:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `clear`
       serial:
         wire: serial
         kind: string
@@ -2705,7 +2705,7 @@ resources:
         - rule: presence.request_only
           because: it is optional in requests and never returned
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `clear`
     operations:
       create:
         method: POST
@@ -3404,7 +3404,7 @@ resources:
         - rule: presence.required
           because: the create request requires it
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `equal`
       code:
         wire: code
         kind: string
@@ -3510,7 +3510,7 @@ resources:
         - rule: kind.json
           because: the schema allows any value
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `type`
       guests_today:
         wire: guestsToday
         kind: integer
@@ -3569,7 +3569,7 @@ resources:
         - rule: collection.set
           because: the document forbids duplicates
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `default`
       opened:
         wire: opened
         kind: string
@@ -3731,7 +3731,7 @@ resources:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `variants`
       price_groups:
         wire: priceGroups
         kind:
@@ -3759,7 +3759,7 @@ resources:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `equal`
       seats:
         wire: seats
         kind: integer
@@ -3790,7 +3790,7 @@ resources:
         - rule: kind.json
           because: the schema allows any value
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `equal`
       shade:
         wire: shade
         kind:
@@ -4014,7 +4014,7 @@ resources:
         - rule: kind.json
           because: the schema allows any value
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `type`
     operations:
       create:
         method: POST
@@ -5051,7 +5051,7 @@ data_sources:
         - rule: plan.never_updated
           because: the object is never updated
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `order`
       hot:
         wire: hot
         kind: boolean
@@ -5067,7 +5067,7 @@ data_sources:
         - rule: plan.never_updated
           because: the object is never updated
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `default`
       id:
         wire: id
         kind: integer
@@ -5166,7 +5166,7 @@ data_sources:
         - rule: plan.never_updated
           because: the object is never updated
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `default`
       price:
         wire: price
         kind: number
@@ -5182,7 +5182,7 @@ data_sources:
         - rule: plan.never_updated
           because: the object is never updated
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `default`
       recipe:
         wire: recipe
         kind:
@@ -5249,7 +5249,7 @@ data_sources:
               - rule: plan.never_updated
                 because: the object is never updated
               - rule: mapping.attribute
-                because: the mapping says so
+                because: the mapping sets `order`
         presence: computed
         plan: keeps_prior_value
         sent: always
@@ -5352,7 +5352,7 @@ data_sources:
     - rule: data_source.list
       because: the collection can be listed
     - rule: pagination.mapping
-      because: the mapping specifies the pagination
+      because: the mapping sets `pagination`
   kiosk_fridge:
     description: A networked fridge. It has a property of every format.
     lookup: one
@@ -5512,7 +5512,7 @@ data_sources:
         - rule: plan.never_updated
           because: the object is never updated
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `block`
       defrost_every:
         wire: defrostEvery
         kind: string
@@ -5612,7 +5612,7 @@ data_sources:
         - rule: plan.never_updated
           because: the object is never updated
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `own`
       local:
         wire: local
         kind: string
@@ -6493,7 +6493,7 @@ data_sources:
         - rule: plan.never_updated
           because: the object is never updated
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `equal`
       code:
         wire: code
         kind: string
@@ -6601,7 +6601,7 @@ data_sources:
         - rule: kind.json
           because: the schema allows any value
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `type`
       guests_today:
         wire: guestsToday
         kind: integer
@@ -6663,7 +6663,7 @@ data_sources:
         - rule: collection.set
           because: the document forbids duplicates
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `default`
       opened:
         wire: opened
         kind: string
@@ -6823,7 +6823,7 @@ data_sources:
         - rule: plan.never_updated
           because: the object is never updated
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `variants`
       price_groups:
         wire: priceGroups
         kind:
@@ -6855,7 +6855,7 @@ data_sources:
         - rule: plan.never_updated
           because: the object is never updated
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `equal`
       seats:
         wire: seats
         kind: integer
@@ -6887,7 +6887,7 @@ data_sources:
         - rule: kind.json
           because: the schema allows any value
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `equal`
       shade:
         wire: shade
         kind:
@@ -7073,7 +7073,7 @@ data_sources:
         - rule: kind.json
           because: the schema allows any value
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `type`
     read:
       method: GET
       path: /stands
@@ -7307,7 +7307,7 @@ actions:
     limit: 300
     reasons:
     - rule: action.mapping
-      because: the mapping lists it
+      because: the mapping lists it under `actions`
   kiosk_stand_clean:
     description: Cleans a stand, from top to bottom.
     deprecated: The API's document marks it as deprecated.
@@ -7385,7 +7385,7 @@ actions:
     - dust
     reasons:
     - rule: action.mapping
-      because: the mapping lists it
+      because: the mapping lists it under `actions`
 ephemeral:
   kiosk_badge:
     deprecated: The API's document marks it as deprecated.
@@ -7640,7 +7640,7 @@ objects:
         because: the create request requires it
 skipped:
 - subject: POST /drinks/search
-  reason: '`search` is an action: it creates no object below its path'
+  reason: '`search` creates no object, so it can only be an entry of `actions` in the mapping'
 - subject: POST /sessions
   reason: it is used for authentication
   deliberate: true

@@ -229,7 +229,10 @@ fn obstacle(core: &Core, type_name: &str, resource: &Resource) -> Option<&'stati
     } else if resource.operations.read.is_none() {
         Some("it has no read operation")
     } else if route::request(resource).is_none() {
-        Some("it has no list operation; `list` in the mapping names one")
+        Some(
+            "it has no list operation; if the API has one, name it under the resource's `list` \
+             in the mapping",
+        )
     } else if !resource.import.is_empty() && !core.schemas().identities.contains_key(type_name) {
         Some("its ID is a secret or not a scalar")
     } else {

@@ -163,7 +163,7 @@ fn wanted<'m>(model: &'m Provider, types: &[String]) -> Result<BTreeSet<&'m str>
 
 fn suggestion(name: Option<&str>) -> String {
     match name {
-        Some(name) => format!("the closest is `{name}`"),
+        Some(name) => format!("did you mean `{name}`?"),
         None => {
             "check the name against `gen coverage --verbose`, or leave the option out".to_owned()
         }
@@ -189,7 +189,10 @@ async fn connect(model: &Provider, adoption: &mut Adoption) -> Result<Core, Prob
             let names: Vec<_> = model.settings().iter().map(|one| one.environment).collect();
             Err(Problem {
                 sentence: reason(&failure),
-                help: format!("settings come from the environment: {}", names.join(", ")),
+                help: format!(
+                    "set or correct the provider's environment variables: {}",
+                    names.join(", ")
+                ),
             })
         }
     }

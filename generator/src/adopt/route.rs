@@ -108,7 +108,9 @@ impl<'m> Routes<'m> {
         for (name, value) in parents {
             if !known.contains(name.as_str()) {
                 return Err(Problem {
-                    sentence: format!("no list has a parent `{name}`"),
+                    sentence: format!(
+                        "`--set` names `{name}`, but no list operation has such a path parameter"
+                    ),
                     help: super::suggestion(crate::diagnostic::nearest(known, name)),
                 });
             }

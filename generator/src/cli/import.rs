@@ -90,13 +90,27 @@ fn summary(arguments: &Arguments, adoption: &Adoption) -> String {
     for (type_name, addresses) in &adoption.resources {
         text += &format!("{:>5} {type_name}\n", addresses.len());
     }
-    for note in &adoption.notes {
-        let label = match note.severity {
-            Severity::Skipped => "skipped",
-            Severity::Review => "review",
-            Severity::Failed => "failed",
+    for notes in adoption.notes.chunk_by(|a, b| a.severity == b.severity) {
+        let (label, help) = match notes[0].severity {
+            Severity::Skipped => (
+                "skipped",
+                "these objects are not imported; if you need them, remove the cause and import \
+                 again, or write their `import` blocks by hand",
+            ),
+            Severity::Review => (
+                "review",
+                "check this in the written configuration before you apply it",
+            ),
+            Severity::Failed => (
+                "failed",
+                "these objects are not imported; correct the cause (credentials, permissions or \
+                 the mapping), then import them into another `--out` folder",
+            ),
         };
-        text += &format!("{label}: {}: {}\n", note.subject, note.reason);
+        for note in notes {
+            text += &format!("{label}: {}: {}\n", note.subject, note.reason);
+        }
+        text += &format!("  help: {help}\n");
     }
     for name in &adoption.variables {
         text += &format!("needs a value: TF_VAR_{name}\n");

@@ -70,7 +70,9 @@ fn init(arguments: &Arguments) -> Result<u8, Problem> {
     if !arguments.print && !arguments.force && path.symlink_metadata().is_ok() {
         return Err(Problem {
             sentence: format!("`{}` exists already", path.display()),
-            help: "`--print` shows a new draft, `--force` replaces the file".to_owned(),
+            help: "pass `--force` to replace the file, or `--print` to see a new draft without \
+                writing it"
+                .to_owned(),
         });
     }
     let config;
@@ -244,7 +246,11 @@ fn conclude(arguments: &Arguments, draft: &Draft, analysis: &Analysis, path: &Pa
         return report::out(&draft.text());
     }
     for note in &draft.not_carried {
-        report::err(&format!("note: not carried over: {}\n", one_line(note)));
+        report::err(&format!(
+            "note: not carried over: {}\n  help: if the provider needs it, add it to the new \
+             mapping by hand; otherwise nothing needs doing\n",
+            one_line(note)
+        ));
     }
     report::out(&format!(
         "{}: {}, {} to check, {} more commented out\nnext: gen provider {} --no-lock\n\

@@ -82,8 +82,8 @@ fn underscore_note(name: &str) -> Option<Diagnostic> {
     let (local, _) = name.split_once('_')?;
     let message = format!("Terraform does not allow underscores in a provider's name: `{name}`");
     Some(Diagnostic::note(Code::Unnamed, message).help(format!(
-        "use `{}`; a released provider keeps its type names if configurations call it `{local}` and \
-         `provider.registry` has no underscore",
+        "rename it to `{}`; a released provider can keep its name if `required_providers` calls \
+         it `{local}` and `provider.registry` in the mapping has no underscore",
         name.replace('_', "-")
     )))
 }

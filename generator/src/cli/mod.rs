@@ -16,6 +16,7 @@ mod provider;
 mod regenerate;
 mod report;
 mod sdk;
+mod stubs;
 mod test;
 mod watch;
 

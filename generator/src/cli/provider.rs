@@ -4,6 +4,7 @@ use super::arguments::{Format, ProviderArguments};
 use super::input::{self, Understood};
 use super::progress::Progress;
 use super::regenerate::{self, Changelog};
+use super::stubs::{self, Stubs};
 use super::{DIFFERS, DONE, WRONG, report, sdk, watch};
 use crate::diagnostic::Sink;
 use crate::evolve::{Change, Lock, changelog};
@@ -148,12 +149,13 @@ fn deliver(
     }
     let is_first_run = !folder.join("Cargo.toml").exists();
     let mut writing = Writing::new(folder)?.or_recorded(paths_of_model)?;
-    render_all(arguments, folder, model, document, sdk, &mut writing)?;
+    let stubs = render_all(arguments, folder, model, document, sdk, &mut writing)?;
     if is_noted {
         writing.amend(changelog::FILE, noted)?;
     }
     let written = writing.finish()?;
     drop(progress);
+
     match format {
         Format::Text | Format::Markdown | Format::Html => {
             report::out(&summary);
@@ -168,7 +170,7 @@ fn deliver(
                 written.unchanged
             ));
             if is_first_run {
-                report::out(&next_steps(model, folder));
+                report::out(&next_steps(model, folder, &stubs));
             }
         }
         Format::Json => {
@@ -191,7 +193,7 @@ fn deliver(
     Ok(DONE)
 }
 
-fn next_steps(model: &Provider, folder: &Path) -> String {
+fn next_steps(model: &Provider, folder: &Path, stubs: &[String]) -> String {
     let mut folder = folder.display().to_string();
     if !folder
         .chars()
@@ -201,6 +203,7 @@ fn next_steps(model: &Provider, folder: &Path) -> String {
     }
     let steps = [
         (folder != ".", &*format!("cd {folder}")),
+        (!stubs.is_empty(), &*format!("$EDITOR {}  # add your code to each stub", stubs.join(" "))),
         (model.tests, "cargo test                         # test each resource against a mock of the API"),
         (true, "bash scripts/release.sh install    # build the provider for `terraform init` on this machine"),
         (model.docs, "cat examples/provider/provider.tf  # the start of a configuration"),
@@ -212,6 +215,7 @@ fn next_steps(model: &Provider, folder: &Path) -> String {
     )
 }
 
+/// Returns the paths of the stubs that still need code.
 fn render_all(
     arguments: &ProviderArguments,
     folder: &Path,
@@ -219,20 +223,26 @@ fn render_all(
     document: Option<String>,
     sdk: &Sdk,
     destination: &mut impl Destination,
-) -> Result<(), Problem> {
+) -> Result<Vec<String>, Problem> {
     if let Some(text) = document {
         destination.put(tfsdk_acceptance::DOCUMENT.to_owned(), text)?;
     }
     let (handwritten, mut sink) = (files::Handwritten::read(folder)?, Sink::default());
+    let mut stubs = Stubs::new(destination, &handwritten);
     let warnings = render(
         model,
         sdk,
         &handwritten,
-        &mut PageSizes::new(destination, &mut sink),
+        &mut PageSizes::new(&mut stubs, &mut sink),
     )?;
+    let stubs = stubs.unedited();
     report::diagnostics(&sink, &Sources::default(), &arguments.input);
     if *sdk == Sdk::vendored() {
         crate::vendor::write(model, destination)?;
+    }
+    if let Some(note) = stubs::note(folder, &stubs).filter(|_| !arguments.print && !arguments.check)
+    {
+        report::message("note", &note, arguments.input.format);
     }
     for warning in &warnings {
         report::message("warning", warning, arguments.input.format);
@@ -240,16 +250,20 @@ fn render_all(
     if arguments.input.strict && !warnings.is_empty() {
         return Err(Problem {
             sentence: "with `--strict`, warnings about hand-written files are errors".to_owned(),
-            help: "correct those files; nothing was written".to_owned(),
+            help: "correct the files that the warnings name, or run without `--strict`; nothing \
+                was written"
+                .to_owned(),
         });
     }
     if arguments.input.strict && !sink.diagnostics().is_empty() {
         return Err(Problem {
             sentence: "with `--strict`, a page that is too large is an error".to_owned(),
-            help: "shorten it; nothing was written".to_owned(),
+            help: "shorten the page that warning G500 names, or run without `--strict`; nothing \
+                was written"
+                .to_owned(),
         });
     }
-    Ok(())
+    Ok(stubs)
 }
 
 fn print(files: &FileSet, format: Format) {

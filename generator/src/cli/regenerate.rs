@@ -119,12 +119,15 @@ pub fn changes(lock: Lock, model: &Provider, input: &InputArguments) -> Option<V
                 "release a major version",
             ),
         };
-        let mut help = format!("For users: {}", change.advice);
+        let mut help = format!(
+            "undo the change in the mapping, or {accept} and tell users: \"{}\"",
+            change.advice
+        );
         if !change.hint.is_empty() {
             help += &format!(" {}", change.hint);
         }
         if sink.diagnostics().is_empty() {
-            help += &format!(" For you: undo it in the mapping, or {accept}; {AFRESH}.");
+            help += &format!(" ({AFRESH})");
         }
         sink.push(message.help(help));
     }

@@ -125,6 +125,9 @@ pub fn summary(model: &Provider, how_many: usize) -> String {
         let more = lost.len() - how_many;
         text += &format!("  and {more} more: `--verbose` lists all, `model.yaml` keeps them\n");
     }
+    if how_many > 0 && !lost.is_empty() {
+        text += "  help: name in the mapping what you need, and list the rest under `ignore`\n";
+    }
     text
 }
 
@@ -138,7 +141,9 @@ pub fn strictly(input: &InputArguments, complete: bool, code: u8) -> u8 {
     if input.strict && !complete {
         let refusal = Problem {
             sentence: "with `--strict`, warnings and anything left out are errors".to_owned(),
-            help: "resolve each in the mapping, or list it under `ignore`".to_owned(),
+            help: "resolve each reported item (list unwanted operations under `ignore` in the \
+                mapping), or run without `--strict`"
+                .to_owned(),
         };
         return problem(&refusal, input.format);
     }

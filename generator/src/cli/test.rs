@@ -16,7 +16,9 @@ use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
-use tfsdk_acceptance::{Cases, Check, Checks, KNOWN_FAILURES, OVERRIDES, Report, Step, Verdict};
+use tfsdk_acceptance::{
+    Cases, Cause, Check, Checks, KNOWN_FAILURES, OVERRIDES, Report, Step, Verdict,
+};
 
 const EXAMPLES: &str = "\
 Examples:
@@ -204,7 +206,9 @@ fn overridden<T>(
     text.and_then(|text| merge(&generated, &text))
         .map_err(|error| Problem {
             sentence: format!("`{}`: {error}", path.display()),
-            help: "the file has the shape of `tests/cases.yaml` in a generated crate".to_owned(),
+            help: "correct this overrides file; it has the same structure as `tests/cases.yaml` \
+                in a generated crate"
+                .to_owned(),
         })
 }
 
@@ -218,7 +222,7 @@ fn cases(arguments: &Arguments, analysis: &Analysis) -> Result<Cases, Problem> {
                 sentence: format!("the provider has no resource `{wanted}`"),
                 help: match nearest(known, analysis.short(wanted)) {
                     Some(name) => format!("did you mean `{name}`?"),
-                    None => "`gen coverage` lists the resources".to_owned(),
+                    None => "name one of the resources that `gen coverage` lists".to_owned(),
                 },
             });
         }
@@ -285,7 +289,11 @@ fn details(reports: &Reports, verbose: bool) -> String {
             *reasons.entry((step, reason)).or_default() += 1;
         }
     }
-    let mut text = String::from(if reasons.is_empty() { "" } else { "\n" });
+    let mut text = String::from(if reasons.is_empty() {
+        ""
+    } else {
+        "\nThese steps have nothing to test, which is not a failure and needs no action:\n"
+    });
     for ((step, reason), count) in reasons {
         text += &format!(
             "{step} does not apply to {}: {}\n",
@@ -305,7 +313,28 @@ fn details(reports: &Reports, verbose: bool) -> String {
             {
                 text += &format!("  {}\n", one_line(line));
             }
+            if let Some((_, failure)) = test.failure() {
+                text += &format!("  help: {}\n", advice(failure.cause));
+            }
         }
     }
     text
+}
+
+/// What to do about a failure against the mock API.
+fn advice(cause: Cause) -> &'static str {
+    match cause {
+        Cause::Setup => "the test could not start; correct the cause and run it again",
+        Cause::InvalidConfiguration => "give the test valid values in the `--overrides` file",
+        Cause::InvalidRequest => {
+            "the request violates the OpenAPI document; correct the mapping or the document, or \
+             give other values in the `--overrides` file"
+        }
+        Cause::ProtocolViolation => "this is a bug in gen; please report it with the document",
+        Cause::Timeout => "check the resource's `wait` in the mapping, or raise `--timeout`",
+        Cause::ProviderError | Cause::UnexpectedPlan | Cause::NotDestroyed => {
+            "correct the resource in the mapping, or give other values in the `--overrides` \
+             file; `--verbose` shows the requests"
+        }
+    }
 }

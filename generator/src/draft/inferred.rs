@@ -41,8 +41,14 @@ pub fn advise(root: &mut Node, analysis: &Analysis, coverage: &Coverage) {
             entry.remark(&format!("Check: {}.", doubt.because));
             match doubt.alternatives.len() {
                 0 => {}
-                1 => entry.remark("This line resolves it."),
-                _ => entry.remark("One of these lines resolves it."),
+                1 => entry.remark(
+                    "If this line is right for the API, uncomment it to dismiss \
+                    the check.",
+                ),
+                _ => entry.remark(
+                    "If one of these lines is right for the API, uncomment it to \
+                    dismiss the check.",
+                ),
             }
             for line in &doubt.alternatives {
                 entry.suggest(line);

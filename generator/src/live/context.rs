@@ -238,7 +238,7 @@ fn stop_on_signal(server: Arc<Server>) -> std::io::Result<()> {
                 _ = interrupt.recv() => {}
                 _ = terminate.recv() => {}
             }
-            server.stop("it was interrupted");
+            server.stop("it was interrupted; run it again for a complete result");
         }
         std::process::exit(INTERRUPTED);
     });

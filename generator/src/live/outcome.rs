@@ -151,7 +151,8 @@ impl Failure {
     /// For a failure that the sample of the argument at `path` may have caused.
     pub fn as_note(&self, type_name: &str, path: &str) -> String {
         format!(
-            "`{path}` is not tested, because its sample was rejected; give one under `resources.{type_name}.update` in the overrides. {}",
+            "`{path}` is not tested, because its sample was rejected; give one under \
+             `resources.{type_name}.update` in the `--overrides` file. {}",
             self.message
         )
     }

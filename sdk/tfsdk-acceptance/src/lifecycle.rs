@@ -148,7 +148,7 @@ impl<'a, D: Driver> Lifecycle<'a, D> {
             Step::Create => self.apply().await?,
             Step::Plan => self.expect(Action::NoOp, "after the create").await?,
             Step::Update if self.case.update.is_empty() => {
-                return not_applicable("the case has no value to change in place");
+                return not_applicable("the test has no value to change in place");
             }
             Step::Update => self.update().await?,
             Step::Import => self.import().await?,

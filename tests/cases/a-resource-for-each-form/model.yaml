@@ -60,7 +60,7 @@ resources:
         - rule: presence.required
           because: the create request requires it
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `rename`
     operations:
       create:
         method: POST
@@ -135,7 +135,7 @@ resources:
         - rule: presence.required
           because: the create request requires it
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `replace`
       id:
         wire: id
         kind: string
@@ -176,7 +176,7 @@ resources:
         - rule: presence.required
           because: the create request requires it
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `rename`
     operations:
       create:
         method: POST
@@ -393,7 +393,7 @@ data_sources:
         - rule: plan.never_updated
           because: the object is never updated
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `rename`
       tree:
         wire: tree
         kind:

@@ -4,7 +4,7 @@
 # 7 |     wait: {operation: {url: "/jobs/{job.id}", field: state, done: [DONE]}}
 #   |                             ^^^^^^^^^^^^^^^^ polled for the operation's status
 #   |
-#   = help: ignore this if the API returns it anyway; otherwise use the path of a GET operation
+#   = help: use the path of a GET operation; nothing needs doing if the API has it and only the document omits it
 name: kiosk
 registry: acme/kiosk
 version: 0.1.0
@@ -161,7 +161,7 @@ actions:
     - status
     reasons:
     - rule: action.mapping
-      because: the mapping lists it
+      because: the mapping lists it under `actions`
     - rule: attribute.dropped
       because: '`seen` is left out: it is forbidden in requests and absent from responses'
 ephemeral:

@@ -18,7 +18,7 @@ actions:
         equality: exact
         reasons:
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `rename`
       loudness:
         wire: loudness
         kind: integer
@@ -33,7 +33,7 @@ actions:
         - rule: presence.request_only
           because: it is optional in requests and never returned
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `default`
       words:
         wire: text
         kind: string
@@ -46,7 +46,7 @@ actions:
         - rule: presence.request_only
           because: it is optional in requests and never returned
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `rename`, `required`
     call:
       method: POST
       path: /gates/{gateId}/greetings
@@ -55,7 +55,7 @@ actions:
       body: by_method
     reasons:
     - rule: action.mapping
-      because: the mapping lists it
+      because: the mapping lists it under `actions`
 skipped:
 - subject: /gates/{gateId}/passes/{passId}
   reason: 'neither resource nor data source: no operation reads it'

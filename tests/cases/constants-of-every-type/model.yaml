@@ -77,7 +77,7 @@ resources:
         - rule: presence.required_default
           because: requests require it, and the document specifies a default
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `type`
       name:
         wire: name
         kind: string

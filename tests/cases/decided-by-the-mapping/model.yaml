@@ -21,7 +21,7 @@ resources:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `computed`, `volatile`
       id:
         wire: id
         kind: string
@@ -60,7 +60,7 @@ resources:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `optional`, `rename`
       pin:
         wire: pin
         kind: string
@@ -75,7 +75,7 @@ resources:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `optional`, `sensitive`, `write_only`
       place:
         wire: place
         kind: string
@@ -89,7 +89,7 @@ resources:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `replace`
       rows:
         wire: rows
         kind:
@@ -127,7 +127,7 @@ resources:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `order`
       tags:
         wire: tags
         kind:
@@ -141,7 +141,7 @@ resources:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `order`
     operations:
       create:
         method: POST
@@ -259,7 +259,7 @@ data_sources:
         - rule: plan.never_updated
           because: the object is never updated
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `computed`, `volatile`
       id:
         wire: id
         kind: string
@@ -300,7 +300,7 @@ data_sources:
         - rule: plan.never_updated
           because: the object is never updated
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `optional`, `rename`
       pin:
         wire: pin
         kind: string
@@ -316,7 +316,7 @@ data_sources:
         - rule: plan.never_updated
           because: the object is never updated
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `optional`, `sensitive`, `write_only`
       place:
         wire: place
         kind: string
@@ -331,7 +331,7 @@ data_sources:
         - rule: plan.never_updated
           because: the object is never updated
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `replace`
       rows:
         wire: rows
         kind:
@@ -374,7 +374,7 @@ data_sources:
         - rule: plan.never_updated
           because: the object is never updated
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `order`
       tags:
         wire: tags
         kind:
@@ -390,7 +390,7 @@ data_sources:
         - rule: plan.never_updated
           because: the object is never updated
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `order`
     read:
       method: GET
       path: /beds

@@ -22,7 +22,7 @@ resources:
         - rule: presence.required_default
           because: requests require it, and the document specifies a default
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `sensitive`
       id:
         wire: id
         kind: string
@@ -98,7 +98,7 @@ resources:
         - rule: presence.required_default
           because: requests require it, and the document specifies a default
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `default`, `sensitive`
     operations:
       create:
         method: POST

@@ -122,7 +122,7 @@ resources:
         - rule: request.needs
           because: the update's body requires it
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `required`
       size:
         wire: size
         kind: integer
@@ -456,7 +456,7 @@ data_sources:
         - rule: plan.never_updated
           because: the object is never updated
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `required`
       size:
         wire: size
         kind: integer

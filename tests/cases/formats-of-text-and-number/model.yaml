@@ -1,11 +1,11 @@
-# note[G308]: `kind` has the format `uuid` and the enum `"a"`
+# note[G308]: the enum `"a"` of `kind` does not match its format `uuid`
 #   --> openapi.yaml:29:60
 #    |
 # 29 |         kind: {type: [string, "null"], format: uuid, enum: [a, b]}
 #    |                                                            ^ does not match the format
 #    |
 #    = help: correct one of them; until then any value of its type is accepted
-# note[G308]: `until` has the format `date` and the example `"next spring"`
+# note[G308]: the example `"next spring"` of `until` does not match its format `date`
 #   --> openapi.yaml:24:64
 #    |
 # 24 |         until: {type: [string, "null"], format: date, example: next spring}

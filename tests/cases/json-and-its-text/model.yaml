@@ -25,7 +25,7 @@ resources:
         - rule: equality.json_text
           because: requests accept any value, and responses return it as a string
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `type`
       exact:
         wire: exact
         kind: json
@@ -42,7 +42,7 @@ resources:
         - rule: equality.json_text
           because: requests accept any value, and responses return it as a string
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `equal`
       id:
         wire: id
         kind: string
@@ -72,7 +72,7 @@ resources:
         - rule: kind.json
           because: the schema allows any value
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `equal`
       shape:
         wire: shape
         kind: json
@@ -85,7 +85,7 @@ resources:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `equal`, `type`
       source:
         wire: source
         kind: string
@@ -98,7 +98,7 @@ resources:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `equal`
       title:
         wire: title
         kind: string
@@ -115,7 +115,7 @@ resources:
         - rule: equality.json_text
           because: requests accept any value, and responses return it as a string
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `type`
       value:
         wire: value
         kind: json

@@ -51,7 +51,7 @@ resources:
         - rule: collection.matched
           because: its elements have a key, which matches them when a response reorders them
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `order`
       ports:
         wire: ports
         kind:

@@ -24,7 +24,7 @@
 # 24 |         routing_key: {type: [string, "null"]}
 #    |         ----------- `routing_key`
 #    |
-#    = help: write `cookie: {sensitive: true}` in the mapping under `resources: lamp: attributes:` to hide it, or `{sensitive: false}` if it is not a secret; the others are `tokens`
+#    = help: write `cookie: {sensitive: true}` in the mapping under `resources: lamp: attributes:` to hide it, or `{sensitive: false}` if it is not a secret; also affected: `tokens`
 name: desk
 registry: acme/desk
 version: 0.1.0
@@ -175,7 +175,7 @@ resources:
         - rule: presence.nullable
           because: it is optional in requests, and null means unset
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `sensitive`
       routing_key:
         wire: routing_key
         kind: string

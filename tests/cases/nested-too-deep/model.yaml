@@ -4,7 +4,7 @@
 # 24 | ...ject, properties: {level9: {type: object, properties: {level10: {type: object, properties: {level11: {type: object, properties: {...
 #    |                                                           ^^^^^^^ this schema
 #    |
-#    = help: set it with `jsonencode`; no data is lost
+#    = help: nothing needs doing: configurations set it with `jsonencode`, and no data is lost
 name: garden
 registry: acme/garden
 version: 0.1.0

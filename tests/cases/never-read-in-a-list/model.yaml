@@ -26,7 +26,7 @@ resources:
                 - rule: presence.optional_in_answer
                   because: it is optional in requests, and responses return the server's value if it is omitted
                 - rule: mapping.attribute
-                  because: the mapping says so
+                  because: the mapping sets `read`
               label:
                 wire: label
                 kind: string
@@ -194,7 +194,7 @@ data_sources:
                 - rule: plan.never_updated
                   because: the object is never updated
                 - rule: mapping.attribute
-                  because: the mapping says so
+                  because: the mapping sets `read`
               label:
                 wire: label
                 kind: string

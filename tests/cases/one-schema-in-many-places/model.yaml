@@ -4,14 +4,14 @@
 # 31 |     Gate: {type: object, properties: {path: {$ref: "#/components/schemas/Path"}}}
 #    |     ^^^^ this schema
 #    |
-#    = help: set it with `jsonencode`; no data is lost
+#    = help: nothing needs doing: configurations set it with `jsonencode`, and no data is lost
 # note[G304]: `path.gate.path` is recursive, so it becomes a JSON string where it repeats
 #   --> openapi.yaml:32:5
 #    |
 # 32 |     Path: {type: object, properties: {gate: {$ref: "#/components/schemas/Gate"}}}
 #    |     ^^^^ this schema
 #    |
-#    = help: set it with `jsonencode`; no data is lost
+#    = help: nothing needs doing: configurations set it with `jsonencode`, and no data is lost
 # note[G307]: 4 attributes of `bed` may be secrets, but are not marked sensitive
 #   --> openapi.yaml:30:65
 #    |

@@ -22,7 +22,7 @@ resources:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `own`
       devices:
         wire: devices
         kind:
@@ -62,7 +62,7 @@ resources:
         - rule: collection.matched
           because: its elements have a key, which matches them when a response reorders them
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `own`
       id:
         wire: id
         kind: string
@@ -91,7 +91,7 @@ resources:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `own`, `rename`
       title:
         wire: title
         kind: string

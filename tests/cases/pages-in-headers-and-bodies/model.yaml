@@ -95,7 +95,7 @@ resources:
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
     - rule: pagination.mapping
-      because: the mapping specifies the pagination
+      because: the mapping sets `pagination`
     - rule: list.resource
       because: the elements of `POST /deers/search` contain the ids of their objects
 data_sources:
@@ -342,7 +342,7 @@ data_sources:
     - rule: data_source.list
       because: the collection can be listed
     - rule: pagination.mapping
-      because: the mapping specifies the pagination
+      because: the mapping sets `pagination`
 skipped:
 - subject: /ants
   reason: 'only a plural data source: no operation creates it'

@@ -134,7 +134,7 @@ data_sources:
     - rule: data_source.list
       because: the collection can be listed
     - rule: pagination.mapping
-      because: the mapping specifies the pagination
+      because: the mapping sets `pagination`
   garden_bee:
     lookup: one
     arguments:
@@ -271,7 +271,7 @@ data_sources:
     - rule: data_source.list
       because: the collection can be listed
     - rule: pagination.mapping
-      because: the mapping specifies the pagination
+      because: the mapping sets `pagination`
   garden_crow:
     lookup: one
     arguments:
@@ -408,7 +408,7 @@ data_sources:
     - rule: data_source.list
       because: the collection can be listed
     - rule: pagination.mapping
-      because: the mapping specifies the pagination
+      because: the mapping sets `pagination`
   garden_deer:
     lookup: one
     arguments:
@@ -535,7 +535,7 @@ data_sources:
     - rule: data_source.list
       because: the collection can be listed
     - rule: pagination.mapping
-      because: the mapping specifies the pagination
+      because: the mapping sets `pagination`
   garden_eel:
     lookup: one
     arguments:
@@ -679,7 +679,7 @@ data_sources:
     - rule: data_source.list
       because: the collection can be listed
     - rule: pagination.mapping
-      because: the mapping specifies the pagination
+      because: the mapping sets `pagination`
   garden_flies:
     lookup:
       many: flies
@@ -755,7 +755,7 @@ data_sources:
     - rule: data_source.list
       because: the collection can be listed
     - rule: pagination.mapping
-      because: the mapping specifies the pagination
+      because: the mapping sets `pagination`
   garden_fly:
     lookup: one
     arguments:
@@ -953,7 +953,7 @@ data_sources:
     - rule: data_source.list
       because: the collection can be listed
     - rule: pagination.mapping
-      because: the mapping specifies the pagination
+      because: the mapping sets `pagination`
   garden_hare:
     lookup: one
     arguments:

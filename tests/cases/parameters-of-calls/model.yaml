@@ -25,7 +25,7 @@ resources:
         equality: exact
         reasons:
         - rule: parameter.mapping
-          because: the mapping selects this parameter
+          because: the mapping lists it under `parameters`
       id:
         wire: id
         kind: string
@@ -63,7 +63,7 @@ resources:
         equality: exact
         reasons:
         - rule: parameter.mapping
-          because: the mapping selects this parameter
+          because: the mapping lists it under `parameters`
       plan:
         wire: plan
         kind:

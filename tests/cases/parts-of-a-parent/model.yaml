@@ -36,7 +36,7 @@ resources:
         description: Prevents Terraform from destroying or replacing the resource. It is not sent to the API.
         reasons:
         - rule: mapping.protect
-          because: the mapping sets it
+          because: the mapping sets `protect`
       helper:
         wire: helper
         kind: string
@@ -137,7 +137,7 @@ resources:
     - rule: identity.path_parameter
       because: '`helper` fills `{helper}`'
     - rule: wait.mapping
-      because: the mapping specifies what to wait for
+      because: the mapping sets `wait`
   garden_label:
     attributes:
       bed:
@@ -255,7 +255,7 @@ resources:
         description: Prevents Terraform from destroying or replacing the resource. It is not sent to the API.
         reasons:
         - rule: mapping.protect
-          because: the mapping sets it
+          because: the mapping sets `protect`
       litres:
         wire: litres
         kind: integer
@@ -354,7 +354,7 @@ resources:
     - rule: parent.path_parameter
       because: '`bed` fills `{bed}`'
     - rule: wait.mapping
-      because: the mapping specifies what to wait for
+      because: the mapping sets `wait`
 data_sources:
   garden_helper:
     lookup: one

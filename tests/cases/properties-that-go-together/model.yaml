@@ -93,7 +93,7 @@ resources:
         - rule: presence.nullable
           because: it is optional in requests, and null means unset
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `required`
       plain:
         wire: plain
         kind: string
@@ -119,7 +119,7 @@ resources:
         - rule: presence.nullable
           because: it is optional in requests, and null means unset
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `rename`
       zone:
         wire: zone
         kind: string

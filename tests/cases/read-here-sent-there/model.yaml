@@ -38,7 +38,7 @@ resources:
         - rule: mapping.from
           because: the mapping names `size.length`
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `from`
       owner:
         wire: /owner/id
         sent_at: /owner
@@ -54,7 +54,7 @@ resources:
         - rule: mapping.from
           because: the mapping names `owner.id`
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `from`
       owner_name:
         wire: /owner/name
         kind: string
@@ -71,7 +71,7 @@ resources:
         - rule: mapping.from
           because: the mapping names `owner.name`
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `from`
       stock:
         wire: stock
         kind:
@@ -93,7 +93,7 @@ resources:
               - rule: mapping.to
                 because: the mapping names `units`
               - rule: mapping.attribute
-                because: the mapping says so
+                because: the mapping sets `from`, `to`
             sort:
               wire: sort
               kind: string
@@ -127,7 +127,7 @@ resources:
         - rule: mapping.from
           because: the mapping names `size.width`
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `from`
       word:
         wire: /login/password
         kind: string
@@ -143,7 +143,7 @@ resources:
         - rule: mapping.to
           because: the mapping names `login.password`
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `to`
     operations:
       create:
         method: POST
@@ -258,7 +258,7 @@ data_sources:
         - rule: mapping.from
           because: the mapping names `size.length`
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `from`
       owner:
         wire: /owner/id
         kind: string
@@ -275,7 +275,7 @@ data_sources:
         - rule: mapping.from
           because: the mapping names `owner.id`
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `from`
       owner_name:
         wire: /owner/name
         kind: string
@@ -292,7 +292,7 @@ data_sources:
         - rule: mapping.from
           because: the mapping names `owner.name`
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `from`
       stock:
         wire: stock
         kind:
@@ -313,7 +313,7 @@ data_sources:
               - rule: mapping.from
                 because: the mapping names `availableUnits`
               - rule: mapping.attribute
-                because: the mapping says so
+                because: the mapping sets `from`, `to`
             sort:
               wire: sort
               kind: string
@@ -353,7 +353,7 @@ data_sources:
         - rule: mapping.from
           because: the mapping names `size.width`
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `from`
     read:
       method: GET
       path: /beds

@@ -64,9 +64,9 @@ resources:
         equality: exact
         reasons:
         - rule: parameter.mapping
-          because: the mapping selects this parameter
+          because: the mapping lists it under `parameters`
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `replace`, `required`
       type:
         wire: type
         kind: string
@@ -176,7 +176,7 @@ resources:
     - rule: identity.path_parameter
       because: '`name` fills `{name}`'
     - rule: wait.mapping
-      because: the mapping specifies what to wait for
+      because: the mapping sets `wait`
 skipped:
 - subject: garden_shed
   reason: the mapping's `generate` excludes this data source

@@ -173,6 +173,6 @@ data_sources:
       because: the collection can be listed
 skipped:
 - subject: POST /beds/{bedId}/water
-  reason: '`water` is an action: it creates no object below its path'
+  reason: '`water` creates no object, so it can only be an entry of `actions` in the mapping'
 - subject: POST /metrics
-  reason: '`metrics` is an action: it creates no object below its path'
+  reason: '`metrics` creates no object, so it can only be an entry of `actions` in the mapping'

@@ -23,7 +23,7 @@ resources:
         - rule: kind.json
           because: the schema allows any value
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `type`
       id:
         wire: id
         kind: string

@@ -117,4 +117,4 @@ data_sources:
       because: it uses the read operation of the resource
 skipped:
 - subject: POST /gardens/{gardenId}/limits:reset
-  reason: '`limits:reset` is an action: it creates no object below its path'
+  reason: '`limits:reset` creates no object, so it can only be an entry of `actions` in the mapping'

@@ -4,14 +4,14 @@
 # 26 |         parts: {type: array, items: {$ref: "#/components/schemas/Bed"}}
 #    |         ^^^^^ this schema
 #    |
-#    = help: set it with `jsonencode`; no data is lost
+#    = help: nothing needs doing: configurations set it with `jsonencode`, and no data is lost
 # note[G304]: `soil.below.soil` is recursive, so it becomes a JSON string where it repeats
 #   --> openapi.yaml:28:5
 #    |
 # 28 |     Soil:
 #    |     ^^^^ this schema
 #    |
-#    = help: set it with `jsonencode`; no data is lost
+#    = help: nothing needs doing: configurations set it with `jsonencode`, and no data is lost
 name: garden
 registry: acme/garden
 version: 0.1.0

@@ -4,14 +4,14 @@
 # 20 |     Bed:
 #    |     ^^^ this schema
 #    |
-#    = help: set it with `jsonencode`; no data is lost
+#    = help: nothing needs doing: configurations set it with `jsonencode`, and no data is lost
 # note[G304]: `corners.next` is recursive, so it becomes a JSON string where it repeats
 #   --> openapi.yaml:37:9
 #    |
 # 37 |         next: {type: object, additionalProperties: {$ref: "#/components/schemas/Corner"}}
 #    |         ^^^^ this schema
 #    |
-#    = help: set it with `jsonencode`; no data is lost
+#    = help: nothing needs doing: configurations set it with `jsonencode`, and no data is lost
 name: garden
 registry: acme/garden
 version: 0.1.0

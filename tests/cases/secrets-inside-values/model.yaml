@@ -4,7 +4,7 @@
 # 32 |     Gate:
 #    |     ^^^^ this schema
 #    |
-#    = help: set it with `jsonencode`; no data is lost
+#    = help: nothing needs doing: configurations set it with `jsonencode`, and no data is lost
 name: garden
 registry: acme/garden
 version: 0.1.0

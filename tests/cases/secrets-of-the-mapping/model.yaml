@@ -22,7 +22,7 @@ resources:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `sensitive`
       id:
         wire: id
         kind: string
@@ -55,7 +55,7 @@ resources:
               - rule: presence.optional_in_answer
                 because: it is optional in requests, and responses return the server's value if it is omitted
               - rule: mapping.attribute
-                because: the mapping says so
+                because: the mapping sets `sensitive`
             shift:
               wire: shift
               kind: string
@@ -76,7 +76,7 @@ resources:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `rename`
       label:
         wire: label
         kind: string
@@ -103,7 +103,7 @@ resources:
         - rule: parent.path_parameter
           because: it fills the path parameter `{siteId}`
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `rename`
     operations:
       create:
         method: POST
@@ -238,7 +238,7 @@ data_sources:
         - rule: plan.never_updated
           because: the object is never updated
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `sensitive`
       id:
         wire: id
         kind: string
@@ -271,7 +271,7 @@ data_sources:
               - rule: plan.never_updated
                 because: the object is never updated
               - rule: mapping.attribute
-                because: the mapping says so
+                because: the mapping sets `sensitive`
             shift:
               wire: shift
               kind: string
@@ -296,7 +296,7 @@ data_sources:
         - rule: plan.never_updated
           because: the object is never updated
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `rename`
       label:
         wire: label
         kind: string

@@ -36,7 +36,7 @@ resources:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `order`
       id:
         wire: id
         kind: string
@@ -102,7 +102,7 @@ resources:
         - rule: collection.matched
           because: its elements have a key, which matches them when a response reorders them
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `order`
       stones:
         wire: stones
         kind:
@@ -278,7 +278,7 @@ data_sources:
         - rule: plan.never_updated
           because: the object is never updated
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `order`
       id:
         wire: id
         kind: string
@@ -347,7 +347,7 @@ data_sources:
         - rule: plan.never_updated
           because: the object is never updated
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `order`
       stones:
         wire: stones
         kind:

@@ -96,8 +96,8 @@ ephemeral:
       because: a POST returns a secret that expires or can be revoked
 skipped:
 - subject: POST /credentials
-  reason: '`credentials` is an action: it creates no object below its path'
+  reason: '`credentials` creates no object, so it can only be an entry of `actions` in the mapping'
 - subject: POST /lamps/{lampId}/rotate-token
-  reason: '`rotate-token` is an action: it creates no object below its path'
+  reason: '`rotate-token` creates no object, so it can only be an entry of `actions` in the mapping'
 - subject: POST /tickets
-  reason: '`tickets` is an action: it creates no object below its path'
+  reason: '`tickets` creates no object, so it can only be an entry of `actions` in the mapping'

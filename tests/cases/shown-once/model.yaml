@@ -23,7 +23,7 @@ resources:
         - rule: presence.shown_once
           because: only the create response has it, so Terraform keeps that value
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `description`, `sensitive`
       id:
         wire: id
         kind: string

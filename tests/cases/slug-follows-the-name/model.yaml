@@ -36,7 +36,7 @@ resources:
         - rule: identity.path_parameter
           because: it fills the path parameter `{slug}`
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `volatile`
     operations:
       create:
         method: POST
@@ -169,7 +169,7 @@ data_sources:
         - rule: plan.never_updated
           because: the object is never updated
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `volatile`
     read:
       method: GET
       path: /beds

@@ -26,7 +26,7 @@ resources:
               - rule: presence.optional_in_answer
                 because: it is optional in requests, and responses return the server's value if it is omitted
               - rule: mapping.attribute
-                because: the mapping says so
+                because: the mapping sets `own`
             note:
               wire: note
               kind: string
@@ -60,7 +60,7 @@ resources:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `replace`
       id:
         wire: id
         kind: string
@@ -106,7 +106,7 @@ resources:
                 - rule: presence.optional_in_answer
                   because: it is optional in requests, and responses return the server's value if it is omitted
                 - rule: mapping.attribute
-                  because: the mapping says so
+                  because: the mapping sets `replace`
               name:
                 wire: name
                 kind: string
@@ -143,7 +143,7 @@ resources:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `replace`
       soil:
         wire: soil
         kind: string
@@ -167,7 +167,7 @@ resources:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `replace`
     operations:
       create:
         method: POST
@@ -299,7 +299,7 @@ data_sources:
               - rule: plan.never_updated
                 because: the object is never updated
               - rule: mapping.attribute
-                because: the mapping says so
+                because: the mapping sets `own`
             note:
               wire: note
               kind: string
@@ -337,7 +337,7 @@ data_sources:
         - rule: plan.never_updated
           because: the object is never updated
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `replace`
       id:
         wire: id
         kind: string
@@ -383,7 +383,7 @@ data_sources:
                 - rule: plan.never_updated
                   because: the object is never updated
                 - rule: mapping.attribute
-                  because: the mapping says so
+                  because: the mapping sets `replace`
               name:
                 wire: name
                 kind: string
@@ -421,7 +421,7 @@ data_sources:
         - rule: plan.never_updated
           because: the object is never updated
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `replace`
       soil:
         wire: soil
         kind: string
@@ -436,7 +436,7 @@ data_sources:
         - rule: plan.never_updated
           because: the object is never updated
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `replace`
     read:
       method: GET
       path: /beds

@@ -47,7 +47,7 @@ resources:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `from`
       watered_at_epoch:
         wire: watered_at
         kind: integer
@@ -60,7 +60,7 @@ resources:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `from`
     operations:
       create:
         method: POST
@@ -204,7 +204,7 @@ data_sources:
         - rule: plan.never_updated
           because: the object is never updated
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `from`
       watered_at_epoch:
         wire: watered_at
         kind: integer
@@ -219,7 +219,7 @@ data_sources:
         - rule: plan.never_updated
           because: the object is never updated
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `from`
     read:
       method: GET
       path: /beds

@@ -4,21 +4,21 @@
 # 18 |     Bed:
 #    |     ^^^ this schema
 #    |
-#    = help: set it with `jsonencode`; no data is lost
+#    = help: nothing needs doing: configurations set it with `jsonencode`, and no data is lost
 # note[G304]: `parts.parts.parts.parts` is recursive, so it becomes a JSON string where it repeats
 #   --> openapi.yaml:27:62
 #    |
 # 27 |     Part: {type: object, properties: {label: {type: string}, parts: {type: array, items: {$ref: "#/components/schemas/Part"}}}}
 #    |                                                              ^^^^^ this schema
 #    |
-#    = help: set it with `jsonencode`; no data is lost
+#    = help: nothing needs doing: configurations set it with `jsonencode`, and no data is lost
 # note[G304]: `soil.below.soil.below.soil` is recursive, so it becomes a JSON string where it repeats
 #   --> openapi.yaml:28:5
 #    |
 # 28 |     Soil: {type: object, properties: {kind: {type: string}, below: {$ref: "#/components/schemas/Layer"}}}
 #    |     ^^^^ this schema
 #    |
-#    = help: set it with `jsonencode`; no data is lost
+#    = help: nothing needs doing: configurations set it with `jsonencode`, and no data is lost
 name: garden
 registry: acme/garden
 version: 0.1.0
@@ -143,7 +143,7 @@ resources:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `max_depth`
       soil:
         wire: soil
         kind:
@@ -250,7 +250,7 @@ resources:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `max_depth`
     operations:
       create:
         method: POST

@@ -23,7 +23,7 @@ resources:
         - rule: kind.json
           because: the schema allows any value
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `type`
       id:
         wire: id
         kind: string
@@ -53,7 +53,7 @@ resources:
         - rule: kind.json
           because: the object has no named properties
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `type`
       name:
         wire: name
         kind: string
@@ -96,7 +96,7 @@ resources:
               - rule: kind.json
                 because: the schema allows any value
               - rule: mapping.attribute
-                because: the mapping says so
+                because: the mapping sets `type`
         presence: optional_computed
         plan: keeps_prior_value
         sent: always

@@ -52,7 +52,7 @@ resources:
               - rule: sensitive.write_only
                 because: the document marks it as write-only
               - rule: mapping.attribute
-                because: the mapping says so
+                because: the mapping sets `rename`, `version`, `write_only`
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -62,7 +62,7 @@ resources:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `rename`
       id:
         wire: id
         kind: string
@@ -105,7 +105,7 @@ resources:
         - rule: sensitive.write_only
           because: the document marks it as write-only
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `version`, `write_only`
       pin_version:
         wire: pin_version
         kind: integer
@@ -136,7 +136,7 @@ resources:
         - rule: sensitive.write_only
           because: the document marks it as write-only
         - rule: mapping.attribute
-          because: the mapping says so
+          because: the mapping sets `version`, `write_only`
       seed_version:
         wire: seed_version
         kind: integer

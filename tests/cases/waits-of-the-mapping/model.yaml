@@ -4,14 +4,14 @@
 # 9 |       - operation: {url: "/jobs/{job.id}", field: job.status, done: [success], fail: [error], error: job.error}
 #   |                          ^^^^^^^^^^^^^^^^ used in this URL
 #   |
-#   = help: ignore this if the API returns it anyway; check the name: if a response lacks it, the provider does not poll
+#   = help: check the name, because the provider does not poll if a response lacks it; nothing needs doing if the API has it and only the document omits it
 # warning[G202]: the document has no GET at `/jobs/{job.id}`
 #  --> mapping.yaml:9:26
 #   |
 # 9 |       - operation: {url: "/jobs/{job.id}", field: job.status, done: [success], fail: [error], error: job.error}
 #   |                          ^^^^^^^^^^^^^^^^ polled for the operation's status
 #   |
-#   = help: ignore this if the API returns it anyway; otherwise use the path of a GET operation
+#   = help: use the path of a GET operation; nothing needs doing if the API has it and only the document omits it
 name: garden
 registry: acme/garden
 version: 0.1.0
@@ -169,7 +169,7 @@ resources:
     - rule: identity.path_parameter
       because: '`id` fills `{wellId}`'
     - rule: wait.mapping
-      because: the mapping specifies what to wait for
+      because: the mapping sets `wait`
 data_sources:
   garden_well:
     lookup: one

@@ -108,3 +108,19 @@ fn a_hook_that_is_listed_later_is_printed_ready_to_paste() {
     type_check(&repository, 0);
     assert!(!repository.shell(GENERATE, 0).contains("lacks a hook"));
 }
+
+#[test]
+fn a_stub_is_reported_until_it_has_code() {
+    const STUB: &str = "src/hooks/before_request.rs";
+    let repository = Repository::new("provider: {hooks: [before_request]}");
+    let stub = repository.read(STUB);
+    repository.write(STUB, &format!("// To do.\n{stub}"));
+    let note = "before_request.rs` is a stub without your code, so the `before_request` hook \
+        signs no request";
+    assert_has(&repository.shell(GENERATE, 0), &[note]);
+    repository.shell(&format!("rm Cargo.toml {STUB}"), 0);
+    let first = repository.shell(GENERATE, 0);
+    assert_has(&first, &[note, &format!("Next steps:\n  $EDITOR {STUB}")]);
+    repository.write(STUB, &stub.replace("let _ = attempt;", "sign(attempt)?;"));
+    assert!(!repository.shell(GENERATE, 0).contains("stub"));
+}

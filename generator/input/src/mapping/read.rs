@@ -245,7 +245,7 @@ impl Reader<'_> {
             written: tree.members().to_vec(),
             reasons: vec![Reason {
                 rule: "mapping.attribute".to_owned(),
-                because: "the mapping says so".to_owned(),
+                because: keys_set(tree),
             }],
             ..Default::default()
         };
@@ -414,5 +414,15 @@ impl Reader<'_> {
     /// `wanted` completes "KEY must be …". Advice after a `; ` in it becomes the help.
     pub(super) fn wrong(&mut self, at: &Position, found: &Tree, wanted: &str) {
         self.sink.push(invalid::value(at, found, wanted));
+    }
+}
+
+/// The reason for what an attribute's entry decides.
+fn keys_set(entry: &Tree) -> String {
+    let mut keys = Vec::from_iter(entry.members().iter().map(|(key, _)| &**key));
+    keys.sort_unstable();
+    match keys.is_empty() {
+        true => "the mapping has an entry for it".to_owned(),
+        false => format!("the mapping sets `{}`", keys.join("`, `")),
     }
 }

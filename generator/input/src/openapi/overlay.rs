@@ -108,7 +108,10 @@ fn act(
         ));
     }
     let path = JsonPath::parse(target).map_err(|error| {
-        let message = format!("`target` is not a JSONPath: {}", error.message());
+        let message = format!(
+            "`target` is not a JSONPath: {}",
+            error.message().replace("parser error", "invalid syntax")
+        );
         problem(
             &place,
             message,

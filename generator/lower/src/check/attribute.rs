@@ -23,7 +23,12 @@ pub(super) fn check(place: &str, attributes: &AttributeMap, owner: Owner, findin
     for (name, attribute) in attributes {
         let place = format!("{place}.{name}");
         if !naming::is_legal(name) {
-            findings.add(&place, "rename", "this is not a valid Terraform name");
+            findings.add(
+                &place,
+                "rename",
+                "this is not a valid Terraform name, which has only \
+                lower-case letters, digits and underscores",
+            );
         }
         single(&place, attribute, owner, findings);
         if let Some(nested) = attribute.kind.object() {
@@ -178,7 +183,9 @@ fn single(place: &str, attribute: &Attribute, owner: Owner, findings: &mut Findi
             findings.add(
                 place,
                 key,
-                &format!("this comparison applies only to {wanted}, but the attribute is {found}"),
+                &format!(
+                    "this `{key}` setting applies only to {wanted}, but the attribute is {found}"
+                ),
             );
         }
     }

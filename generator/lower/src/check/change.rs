@@ -10,7 +10,11 @@ pub(super) fn check(place: &str, attribute: &Attribute, findings: &mut Findings)
         .iter()
         .filter_map(|change| impossible(change, attribute))
     {
-        findings.add(place, "when", &why);
+        findings.add(
+            place,
+            "when",
+            &format!("its `replace` condition cannot apply: {why}"),
+        );
     }
     let is_followed = match &attribute.kind {
         Kind::List(element) | Kind::Map(element) => matches!(**element, Kind::Object(_)),
@@ -34,11 +38,11 @@ fn impossible(change: &Change, attribute: &Attribute) -> Option<String> {
     let always = attribute.presence == Presence::Required || attribute.default.is_some();
     let why = match change {
         _ if is_fixed || attribute.write_only => {
-            "a change to its configuration never appears in a plan"
+            "it is read-only, constant or write-only, so plans never show a configured change"
         }
         Change::Set if always => "it always has a value, so it is never `set`",
         Change::Unset if attribute.presence != Presence::Optional => {
-            "it keeps a value, so it is never `unset`"
+            "it is required or has a default or computed value, so it is never `unset`"
         }
         Change::Set | Change::Unset => return None,
         Change::Shrinks | Change::Grows => match kind {
@@ -48,7 +52,7 @@ fn impossible(change: &Change, attribute: &Attribute) -> Option<String> {
             Kind::Integer | Kind::Number | Kind::List(_) | Kind::Set(_) | Kind::Map(_) => {
                 return None;
             }
-            _ => "only numbers and collections shrink and grow",
+            _ => "`shrinks` and `grows` need a number or a collection",
         },
         Change::Between { .. } if !is_single(kind) => "`from` and `to` apply only to scalars",
         Change::Between { from, to } => {
@@ -77,5 +81,5 @@ fn refused(value: &str, attribute: &Attribute) -> Option<String> {
             .find_map(|check| check.refuses(&literal))?,
         None => format!("it must be {}", type_words(&attribute.kind)),
     };
-    Some(format!("it is never `{value}`: {why}"))
+    Some(format!("`{value}` is not a valid value, because {why}"))
 }

@@ -80,6 +80,13 @@ impl<'a> Findings<'a> {
             None => (subject, None),
         };
         let own = type_name.strip_prefix(&self.prefix).unwrap_or(type_name);
+        // Other findings may quote values, which can contain anything.
+        let (what, fix) = match what.rsplit_once("; ") {
+            Some((what, fix)) if ["block", "derived", "identity"].contains(&key) => {
+                (what, Some(fix))
+            }
+            _ => (what, None),
+        };
         let message = match address {
             Some(address) => format!("`{address}` of `{own}`: {what}"),
             None => format!("`{own}`: {what}"),
@@ -90,26 +97,29 @@ impl<'a> Findings<'a> {
                 file: self.origins.document,
                 pointer: super::located::locate(tree, self.section, subject, key),
             };
-            return self
-                .sink
-                .push(diagnostic.at(&position, "").help("correct the model here"));
+            return self.sink.push(diagnostic.at(&position, "").help(
+                fix.unwrap_or("correct the marked field, or write the file again with `gen model`"),
+            ));
         }
         let resource = self.origins.mapping.resources.get(own);
         let entry = resource
             .zip(address)
             .and_then(|(resource, address)| entry(resource, address));
-        let diagnostic = match (entry, resource, &self.home) {
+        let mut diagnostic = match (entry, resource, &self.home) {
             (Some((name, entry)), _, _) => diagnostic
-                .at(&entry.position.child(key), "decided here")
+                .at(&entry.position.child(key), "configured here")
                 .help(typed(name, key)),
             (None, Some(resource), _) => diagnostic
-                .at(&resource.position.child(key), "decided here")
+                .at(&resource.position.child(key), "configured here")
                 .help(advice(own, address, key)),
             (None, None, Some(home)) => diagnostic
                 .at(home, "generated from this operation")
                 .help(advice(own, address, key)),
             (None, None, None) => diagnostic.help(advice(own, address, key)),
         };
+        if let Some(fix) = fix {
+            diagnostic = diagnostic.help(fix);
+        }
         self.sink.push(diagnostic);
     }
 }

@@ -130,7 +130,7 @@ fn there<'a>(
         findings.add(
             &format!("{owner}.{name}"),
             "ignore",
-            &format!("`{call}` needs this attribute, but it does not exist"),
+            &format!("`{call}` needs this attribute, but it is ignored or missing"),
         );
     }
     found.map(|attribute| &attribute.kind)

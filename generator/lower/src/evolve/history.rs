@@ -218,11 +218,11 @@ fn upgrade(
 fn misfit(step: &Placed<Migration>, schema: &str, why: &str) -> Diagnostic {
     Diagnostic::error(
         Code::UpgradeMisfit,
-        format!("this step does not match the {schema} schema"),
+        format!("this state upgrade step does not match the resource's {schema} schema"),
     )
     .at(&step.position, why)
     .help(format!(
-        "steps run in the order in which they are written; {AFRESH}"
+        "correct the step or move it, since steps run in the order written; {AFRESH}"
     ))
 }
 

@@ -13,7 +13,7 @@ use std::thread::JoinHandle;
 
 /// The way out that messages about the lock offer, unless a newer `gen` wrote it.
 pub const AFRESH: &str =
-    "if the provider is not released yet, `--no-lock` ignores the previous model";
+    "if the provider is not released yet, pass `--no-lock` to ignore its previous `model.yaml`";
 
 /// Where the previous model is. The default has none. Clones share the model once it is read.
 #[derive(Clone, Debug, Default)]
@@ -175,7 +175,10 @@ fn parse(path: &Path, sources: &Sources, sink: &mut Sink) -> Result<Provider, St
         }
     };
     for fault in faults.diagnostics() {
-        let help = format!("this file is the lock: restore it from version control; {AFRESH}");
+        let help = format!(
+            "this file records the previously generated provider: restore it from version \
+             control; {AFRESH}"
+        );
         sink.push(fault.clone().help(help));
     }
     model

@@ -162,8 +162,10 @@ fn nothing(mapping: &Mapping) -> Diagnostic {
             .help("remove entries from `ignore`"),
         (None, true) => diagnostic
             .help("list something under `resources`, or leave `generate` out of the mapping"),
-        (None, false) => diagnostic
-            .help("a resource needs an operation that creates an object and a GET that reads it"),
+        (None, false) => diagnostic.help(
+            "pass a document with an operation that creates an object and a GET that reads \
+                it, or name such operations under `resources` in a mapping",
+        ),
     }
 }
 

@@ -190,7 +190,7 @@ impl Pinned {
             proposal.form = infer::Form::Singleton;
             proposal.reasons = vec![infer::reason(
                 "data_source.locked",
-                "the previous model reads it as one object",
+                "the previous `model.yaml` reads it as one object",
             )];
         }
     }

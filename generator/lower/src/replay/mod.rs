@@ -27,8 +27,9 @@ pub fn read(sources: &Sources, number: usize, sink: &mut Sink) -> Result<Provide
         sink.push(message);
     }
     let mut model: Provider = source::typed(&file).map_err(|(message, bytes)| {
-        let help = "`gen model` prints a valid model; pass an OpenAPI document with `--spec`";
-        let message = error(format!("this is not a model: {message}"));
+        let help = "write the file again with `gen model`; if it is an OpenAPI document, pass it \
+            with `--spec`";
+        let message = error(format!("this is not a valid `model.yaml`: {message}"));
         sink.push(message.at_bytes(number, bytes, "").help(help));
         Stopped
     })?;
@@ -58,7 +59,10 @@ pub(crate) fn check_format(sources: &Sources, file: usize, sink: &mut Sink) -> R
     };
     Faults { file, sink }.add(
         &Pointer::root().child(FORMAT_KEY),
-        format!("this model has format version {version}, but this gen reads only up to {FORMAT_VERSION}"),
+        format!(
+            "this `model.yaml` has format version {version}, but this gen reads only up to \
+            {FORMAT_VERSION}"
+        ),
         "upgrade gen to the release that wrote the file, or a later one",
     );
     Err(Stopped)

@@ -148,7 +148,7 @@ fn entity<'a>(
         .iter()
         .find_map(|entity| named(entity, subject))
         .ok_or_else(|| Unknown {
-            message: format!("the provider has no `{subject}`"),
+            message: format!("the provider has no resource or other type that matches `{subject}`"),
             help: match nearest(
                 entities.iter().map(|entity| analysis.short(entity.name)),
                 name,

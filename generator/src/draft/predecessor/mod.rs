@@ -79,7 +79,8 @@ impl Draft {
         if !breaking.is_empty() {
             let count = breaking.len();
             self.not_carried.push(format!(
-                "`gen diff` with the same schema lists all {count} breaking changes"
+                "{count} details of the old schema, each a breaking change; `gen diff` with the \
+                 same schema lists them"
             ));
         }
     }

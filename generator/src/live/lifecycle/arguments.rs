@@ -45,7 +45,7 @@ impl Lifecycle<'_> {
         for (step, reason) in [
             (
                 Step::Update,
-                "no argument could be changed; give one under `update` in the overrides",
+                "no argument could be changed; give one under `update` in the `--overrides` file",
             ),
             (Step::Drift, "no returned argument has a second value"),
             (Step::Remove, "no optional argument could be set"),

@@ -122,7 +122,8 @@ impl Lifecycle<'_> {
             () if is_unreturned => drop(self.outcome.unreturned.insert(name.to_owned())),
             () if is_respelled => {
                 let note = format!(
-                    "the server respells `{name}`, so an import needs its spelling in the configuration"
+                    "the server normalizes `{name}`; after an import, write the value as the \
+                     server returns it"
                 );
                 self.outcome.notes.retain(|known| *known != note);
                 self.outcome.notes.push(note);

@@ -55,7 +55,8 @@ impl Lifecycle<'_> {
         match result {
             Err(_) if is_rejected && is_given_at_create && !probe.is_text() => {
                 let note = format!(
-                    "the server rejects the removal of `{path}`; if it is needed, the mapping can say `required: true`"
+                    "the server rejects the removal of `{path}`; if the API always needs it, set \
+                     `required: true` for it in the mapping"
                 );
                 self.outcome.notes.push(note);
                 self.subject.config = config;

@@ -23,7 +23,7 @@ pub struct Recipe {
     pub name: Option<String>,
     /// By attribute path.
     pub references: BTreeMap<String, Reference>,
-    /// The resource's entry in the overrides file.
+    /// The resource's entry in the `--overrides` file file.
     pub overrides: Json,
     /// Arguments that the provider's environment variables supply.
     pub provided: BTreeSet<String>,
@@ -88,7 +88,8 @@ impl Planner<'_> {
         }
         if path.iter().any(|one| one == type_name) {
             return Err(
-                "its references form a cycle; give one of them a value in the overrides".to_owned(),
+                "its references form a cycle; give one of them a value in the `--overrides` file"
+                    .to_owned(),
             );
         }
         let mut recipe = self
@@ -158,15 +159,29 @@ impl Recipe {
 
     fn obstacle(&self) -> Option<String> {
         let resource = &self.resource;
-        let by_name = |what: &str| Some(format!("{what}, so it runs only when it is named"));
+        let by_name = |what: &str| {
+            Some(format!(
+                "{what}, so it is tested only when you name it on the command line"
+            ))
+        };
         match self.overrides["skip"].as_str() {
             Some(reason) => Some(reason.to_owned()),
-            None if !resource.hooks.is_empty() => Some("its hooks need the compiled crate".to_owned()),
+            None if !resource.hooks.is_empty() => Some(
+                "its hooks need the compiled crate: run \
+                `cargo test` there"
+                    .to_owned(),
+            ),
             None if self.is_singleton() && !self.is_named => by_name("it is a singleton"),
             None if !self.can_delete() && !self.is_named => by_name("it cannot be deleted"),
-            None if resource.deletes_others() && !self.is_named => by_name("its delete may remove other objects"),
+            None if resource.deletes_others() && !self.is_named => {
+                by_name("its delete may remove other objects")
+            }
             None => self.missing_parent().map(|name| {
-                format!("no resource supplies `{name}`; give it under `resources.{}.create` in the overrides", self.type_name)
+                format!(
+                    "no resource supplies `{name}`; give it under `resources.{}.create` in \
+                    the `--overrides` file",
+                    self.type_name
+                )
             }),
         }
     }

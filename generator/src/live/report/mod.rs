@@ -176,7 +176,7 @@ impl Report {
             // An unfinished test has not passed.
             if resource.problems().next().is_none() && resource.steps.len() < Step::ALL.len() {
                 let reason = if report.stopped.is_some() {
-                    "the run stopped before its test had finished"
+                    "the run stopped before its test had finished; run it again"
                 } else {
                     "a second test object could not be created"
                 };

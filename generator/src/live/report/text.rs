@@ -104,7 +104,11 @@ fn details(resource: &ResourceReport, verbose: bool) -> Vec<String> {
             .iter()
             .map(|name| format!("`{name}`"))
             .collect();
-        lines.push(format!("note: no response shows {}", names.join(", ")));
+        lines.push(format!(
+            "note: no response shows {}, so neither this test nor a plan can \
+            verify what the server stored; check it by hand",
+            names.join(", ")
+        ));
     }
     for (step, verdict) in resource.steps.iter().filter(|_| verbose) {
         if let Verdict::NotApplicable(why) = verdict {
@@ -122,11 +126,20 @@ impl Problem {
     /// The evidence, and what to do.
     pub(super) fn lines(&self) -> Vec<String> {
         let fault = match self.fault {
-            Fault::Document => "the server differs from its document",
-            Fault::Values => "the test needs other values",
-            Fault::Server => "the server denied the request, failed or was too slow",
-            Fault::Parent => "the test of that resource shows the cause",
-            Fault::Gen => "a limit of `gen`: it knows no mapping for this",
+            Fault::Document => {
+                "the server differs from its document; correct the mapping, or the document with \
+                 an overlay"
+            }
+            Fault::Values => "the test needs other values; give them in the `--overrides` file",
+            Fault::Server => {
+                "the server denied the request, failed or was too slow; check the credentials \
+                 and the server, then run again"
+            }
+            Fault::Parent => "a resource that this one needs failed; correct that one first",
+            Fault::Gen => {
+                "a limit of `gen`: it knows no mapping for this; write a hook, or list the \
+                 resource under `ignore`"
+            }
         };
         let suggested = self
             .suggestion

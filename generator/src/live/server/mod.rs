@@ -277,7 +277,8 @@ impl State {
         let is_certain = !self.has_written && (exchange.status == 401 || names_credentials());
         (is_denied && (is_certain || self.denials >= MOST_DENIALS)).then(|| {
             format!(
-                "the server rejects the credentials: {} returned {}",
+                "the server rejects the credentials: {} returned {}; correct the provider's \
+                 environment variables and run again",
                 exchange.line(),
                 exchange.status
             )

@@ -9,7 +9,7 @@ use tfsdk_testing::Action;
 impl<D: Driver> Lifecycle<'_, D> {
     pub(super) async fn remove(&mut self, arguments: &Values) -> Result<Verdict, Failure> {
         if arguments.is_empty() || self.case.not_applicable.contains_key(&Step::Update) {
-            return not_applicable("the case has no optional argument to remove in place");
+            return not_applicable("the test has no optional argument to remove in place");
         }
         let mut with = self.config.as_object().cloned().unwrap_or_default();
         with.extend(arguments.clone());

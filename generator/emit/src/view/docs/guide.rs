@@ -36,7 +36,17 @@ pub fn authentication_guide(provider: &Provider) -> GuideView {
 
 fn introduction(provider: &Provider) -> String {
     if provider.authentication.is_empty() && provider.extensions.arguments.is_empty() {
-        return "This provider has no authentication methods to configure.".to_owned();
+        let consequence = match provider.extensions.before_request {
+            true => {
+                "Any authentication, such as request signing, is done by the provider's \
+                 `before_request` hook, whose code determines where credentials come from."
+            }
+            false => {
+                "If the API requires authentication, such as request signing, the provider's \
+                 maintainer must add it."
+            }
+        };
+        return format!("The `provider` block has no arguments for credentials. {consequence}");
     }
     let mut text =
         "Set credentials in the `provider` block or in environment variables. The block takes \

@@ -137,7 +137,8 @@ impl Reader<'_> {
                 self.wrong(
                     &position,
                     tree,
-                    "a rule with `match` and at least one setting",
+                    "an object with `match` and at least one setting; write a rule such as \
+                     `{match: \"*:password\", sensitive: true}`",
                 );
             }
             return None;

@@ -40,7 +40,11 @@ impl Reader<'_> {
                 .zip(number(high))
                 .is_some_and(|(low, high)| low > high)
             {
-                self.contradiction((low, high), "the minimum is greater than the maximum", at);
+                self.contradiction(
+                    (low, high),
+                    "the minimum is greater than the maximum; correct one of them",
+                    at,
+                );
             }
         }
         let members = self.members(tree, at, &keys::VALIDATE).into_iter();
@@ -139,7 +143,8 @@ impl Reader<'_> {
             self.wrong(
                 at,
                 tree,
-                "a relation between two or more different attributes of one object",
+                "a list of two or more different attributes of the same object; list only \
+                 attributes that have the same parent, each once",
             );
             return None;
         }

@@ -107,7 +107,8 @@ impl Reader<'_> {
         if let (Some(turned), Some((size, _))) = (turned, &paging.size)
             && turned == size
         {
-            let because = "one parameter cannot both select the page and set its size";
+            let because = "one parameter cannot both select the page and set its size; name two \
+                different parameters";
             let word = keys.iter().find(|key| {
                 let value = tree.get(key).and_then(Tree::as_str);
                 **key != "size" && value == Some(size)

@@ -120,7 +120,8 @@ impl Reader<'_> {
             self.wrong(
                 at,
                 tree,
-                "an object that has `done`; `done` is missing: list the states in which the object is ready",
+                "an object that has `done`; add `done: [STATE]` with the states in which the \
+                 object is ready",
             );
             return None;
         }
@@ -183,7 +184,7 @@ impl Reader<'_> {
     /// A state cannot be the end and a failure.
     fn one_meaning_each(&mut self, wait: &Wait, at: &Position) {
         for state in wait.done.iter().filter(|state| wait.fail.contains(state)) {
-            let because = format!("both list `{state}`");
+            let because = format!("both list `{state}`; remove that state from one of the lists");
             self.contradiction(("done", "fail"), &because, at);
         }
     }
@@ -210,7 +211,11 @@ impl Reader<'_> {
         for (index, element) in tree.elements().iter().enumerate() {
             match element.as_str().and_then(step) {
                 Some(step) if step != LifeStep::Read => steps.push(step),
-                _ => self.wrong(&at.child(&index.to_string()), element, wanted),
+                _ => self.wrong(
+                    &at.child(&index.to_string()),
+                    element,
+                    "`create`, `update` or `delete`",
+                ),
             }
         }
         steps.sort();

@@ -235,12 +235,15 @@ impl Reader<'_> {
         }
     }
 
+    /// Advice after a `; ` in `because` becomes the help.
     pub(crate) fn contradiction(
         &mut self,
         (one, other): (&str, &str),
         because: &str,
         at: &Position,
     ) {
+        let remove = format!("remove `{one}` or `{other}`");
+        let (because, help) = because.split_once("; ").unwrap_or((because, &remove));
         self.tell(
             Diagnostic::error(
                 Code::MappingContradiction,
@@ -248,7 +251,7 @@ impl Reader<'_> {
             )
             .at(&at.child(one), "set here")
             .at(&at.child(other), "conflicts with this")
-            .help(format!("remove `{one}` or `{other}`")),
+            .help(help),
         );
     }
 

@@ -151,7 +151,8 @@ impl Files<'_> {
             self.refuse(
                 pattern,
                 why,
-                "write a path relative to this file that stays inside the main mapping's folder",
+                "correct the path: it is relative to this file, and must stay inside the main \
+                 mapping's folder",
             );
             Vec::new()
         })

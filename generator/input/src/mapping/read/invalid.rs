@@ -10,9 +10,18 @@ pub(super) fn value(at: &Position, found: &Tree, wanted: &str) -> Diagnostic {
         None => (wanted, None),
     };
     let message = format!("{} must be {wanted}", subject(at));
-    let mut error = Diagnostic::error(Code::MappingValue, message).at_value(at, label(found));
-    error.help = advice.or_else(|| fix(found, wanted));
-    error
+    let error = Diagnostic::error(Code::MappingValue, message);
+    let is_key =
+        found.as_str().is_some() && found.as_str() == at.pointer.segments().last().as_deref();
+    let (error, otherwise) = match is_key {
+        true => (error.at(at, ""), "correct this key, or remove its entry"),
+        false => (
+            error.at_value(at, label(found, wanted)),
+            "replace the marked value, or remove its entry",
+        ),
+    };
+    let help = advice.or_else(|| fix(found, wanted));
+    error.help(help.unwrap_or_else(|| otherwise.to_owned()))
 }
 
 /// Names the value at a position by its key.
@@ -25,13 +34,16 @@ pub(super) fn subject(at: &Position) -> String {
     }
 }
 
-fn label(found: &Tree) -> String {
+fn label(found: &Tree, wanted: &str) -> String {
     match found {
         Tree::String(text) if old_boolean(text).is_some() => {
             format!("`{text}` is a string in YAML 1.2, not a boolean")
         }
         Tree::String(text) => format!("found the string `{text}`"),
         _ if is_placeholder(found) => "YAML reads this as an object".to_owned(),
+        Tree::Number(digits) => format!("found the number {digits}"),
+        // The type is right, and the message says what is wrong with the content.
+        other if wanted.starts_with(other.kind()) => String::new(),
         other => format!("found {}", other.kind()),
     }
 }
@@ -47,6 +59,14 @@ fn fix(found: &Tree, wanted: &str) -> Option<String> {
         }
         Tree::Number(_) | Tree::Boolean(_) if wanted.starts_with("a string") => {
             Some("put the value in quotes".to_owned())
+        }
+        Tree::Number(digits) if wanted.starts_with("a duration") => {
+            Some(format!("add a unit, as in `{digits}s`"))
+        }
+        Tree::Array(_) | Tree::String(_)
+            if wanted.starts_with("a map") || wanted.starts_with("an object with an entry") =>
+        {
+            Some("write each entry as `NAME: VALUE`".to_owned())
         }
         Tree::String(text) => {
             let text: &str = text;

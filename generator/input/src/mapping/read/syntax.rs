@@ -1,6 +1,7 @@
 //! Values that have to be spelled in a certain way: headers, addresses, environment variables.
 
 use super::Reader;
+use crate::diagnostic::{Code, Diagnostic};
 use crate::source::{Position, Tree};
 use std::collections::BTreeMap;
 
@@ -28,8 +29,10 @@ impl Reader<'_> {
             if !is_token(name) {
                 self.wrong(&place, &Tree::String(name.as_str().into()), HEADER);
             } else if CONNECTION.contains(&name.to_ascii_lowercase().as_str()) {
-                let wanted = "left to the HTTP client; remove this header";
-                self.wrong(&place, &Tree::String(name.as_str().into()), wanted);
+                let message =
+                    format!("header `{name}` is set by the HTTP client and cannot be configured");
+                let error = Diagnostic::error(Code::MappingValue, message).at(&place, "");
+                self.tell(error.help("remove this header"));
             }
             if value.chars().any(char::is_control) {
                 let wanted = "a single-line string without control characters";

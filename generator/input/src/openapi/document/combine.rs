@@ -72,7 +72,10 @@ fn note_identical_paths(api: &Api, sink: &mut Sink) {
                 Diagnostic::note(Code::Conflict, message)
                     .at(&first.position, "here")
                     .at(&operation.position, "and here")
-                    .help("only one of them is inferred; remove the other, with an overlay if the document is not yours"),
+                    .help(
+                        "remove one of them, with an overlay if the document is not yours; \
+                        until then only one is used",
+                    ),
             );
         }
     }

@@ -172,7 +172,7 @@ fn scheme(node: &Tree) -> SecurityScheme {
         }
         ("", _) => SecurityScheme::Other("it has no `type`".to_owned()),
         ("http", "") => SecurityScheme::Other("it has no `scheme`".to_owned()),
-        ("http", other) => SecurityScheme::Other(format!("`{other}` is not supported")),
+        ("http", other) => SecurityScheme::Other(format!("it uses HTTP `{other}` authentication")),
         (other, _) => SecurityScheme::Other(format!("its type `{other}` is unknown")),
     }
 }

@@ -47,13 +47,16 @@ pub fn tell(sources: &Sources, files: &[usize], families: &Families, sink: &mut 
         number => format!(" and {number} more"),
     };
     let message = format!(
-        "these vendor extensions have no effect, although the mapping enables their family: {}{more}",
+        "these vendor extensions are not supported and have no effect: {}{more}",
         names.join(", ")
     );
     sink.push(
         Diagnostic::note(Code::Unread, message)
             .at(first, "first used here")
-            .help("set the equivalent mapping key on the resource or attribute"),
+            .help(
+                "if the provider needs what they describe, configure it in the mapping; \
+                otherwise nothing needs doing",
+            ),
     );
 }
 
@@ -70,7 +73,10 @@ fn collect(families: &Families, node: &Tree, position: &Position, found: &mut Fo
                 found.wrong.push(
                     Diagnostic::warning(Code::Malformed, message)
                         .at_value(&place(), "has no effect")
-                        .help("correct the value, or set the equivalent mapping key"),
+                        .help(
+                            "correct or remove it in the document, with an overlay if the \
+                            document is not yours",
+                        ),
                 );
             }
         } else if matches!(value, Tree::Object(_) | Tree::Array(_)) && !is_data(name) {

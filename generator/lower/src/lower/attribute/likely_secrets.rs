@@ -56,7 +56,7 @@ pub fn report_under(
             .map(|(address, _)| format!("`{address}`"))
             .collect();
         note = note.help(format!(
-            "{}; the others are {}",
+            "{}; also affected: {}",
             typed(first, section, resource),
             others.join(", ")
         ));

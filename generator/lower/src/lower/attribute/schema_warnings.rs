@@ -66,7 +66,11 @@ fn json_fallback(seen: &Seen, address: &str) -> Option<Diagnostic> {
         _ => return None,
     };
     let note = Diagnostic::note(code, message).at(&seen.schema.position, "this schema");
-    Some(note.help("set it with `jsonencode`; no data is lost"))
+    Some(
+        note.help(
+            "nothing needs doing: configurations set it with `jsonencode`, and no data is lost",
+        ),
+    )
 }
 
 /// Requests that disagree with each other, and `readOnly` beside `writeOnly`.
@@ -187,13 +191,18 @@ fn unusable_keywords(seen: &Seen, address: &str, notes: &mut Vec<Diagnostic>) {
         notes.push(
             Diagnostic::note(
                 Code::FormatContradicted,
-                format!("`{address}` has the format `{format}` and the {keyword} `{value}`"),
+                format!(
+                    "the {keyword} `{value}` of `{address}` does not match its format `{format}`"
+                ),
             )
             .at_value(
                 &seen.inner.position.child(keyword),
                 "does not match the format",
             )
-            .help("correct one of them; until then any value of its type is accepted"),
+            .help(format!(
+                "correct the {keyword} or the format in the document; until then the \
+                format is not validated"
+            )),
         );
     }
     if let Some(fault) = seen.default_fault {

@@ -37,7 +37,8 @@ impl Undeleted {
                  state"
             ),
             count => format!(
-                "no operation deletes {count} resources, so `terraform destroy` only removes them \
+                "{count} resources have no delete operation, so `terraform destroy` only removes \
+                 them \
                  from the state"
             ),
         };
@@ -55,7 +56,7 @@ impl Undeleted {
         );
         if let Some(others) = all.get(MOST..).filter(|others| !others.is_empty()) {
             let others: Vec<String> = others.iter().map(|(name, _)| format!("`{name}`")).collect();
-            help.push_str(&format!("; the others are {}", others.join(", ")));
+            help.push_str(&format!("; also affected: {}", others.join(", ")));
         }
         sink.push(warning.help(help));
     }

@@ -6,7 +6,7 @@ use crate::lower::attribute::address;
 use crate::lower::operation::crud::Reading;
 use crate::lower::reference::lookup::unmatched;
 use crate::mapping::OperationMapping;
-use crate::model::{Attribute, AttributeMap, Presence, Reason};
+use crate::model::{AttributeMap, Presence, Reason};
 use crate::openapi::{Operation, Schema};
 use std::collections::BTreeMap;
 
@@ -92,10 +92,9 @@ pub fn said(
                 same.insert(property.clone(), name.clone());
             }
         } else {
-            let single = |(name, _): (&String, &Attribute)| name.clone();
-            let known = attributes.iter().map(single);
+            let known = address::scalars(attributes);
             let message = format!("the resource has no scalar attribute `{name}`");
-            unmatched(sink, &place, message, name, known.collect());
+            unmatched(sink, &place, message, name, known);
         }
     }
     same

@@ -49,7 +49,10 @@ pub fn add(
                     Code::ResourceIncomplete,
                     format!("`{name}` cannot be an action: {because}"),
                 )
-                .at(&own.position, "requested here"),
+                .at(&own.position, "requested here")
+                .help(
+                    "name another operation, correct this one with an overlay, or remove the entry",
+                ),
             ),
         }
     }
@@ -94,7 +97,7 @@ fn lower(
     )?;
     configured(&mut invocation.attributes);
     let rule = match own {
-        Some(_) => ("action.mapping", "the mapping lists it"),
+        Some(_) => ("action.mapping", "the mapping lists it under `actions`"),
         None => (
             "action.post",
             "it is a POST below an object that creates no new object",

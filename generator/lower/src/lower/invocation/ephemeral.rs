@@ -55,7 +55,10 @@ pub fn add(context: Context<'_>, provider: &mut Provider, used: &mut [bool], sin
                     Code::ResourceIncomplete,
                     format!("`{name}` cannot be an ephemeral resource: {because}"),
                 )
-                .at(&own.position, "requested here"),
+                .at(&own.position, "requested here")
+                .help(
+                    "name another operation, correct this one with an overlay, or remove the entry",
+                ),
             ),
         }
     }

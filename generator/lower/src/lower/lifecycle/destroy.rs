@@ -72,7 +72,11 @@ pub fn protect(
         description: "Prevents Terraform from destroying or replacing the resource. It is not \
                       sent to the API."
             .to_owned(),
-        reasons: vec![infer::reason("mapping.protect", "the mapping sets it")].into(),
+        reasons: vec![infer::reason(
+            "mapping.protect",
+            "the mapping sets `protect`",
+        )]
+        .into(),
         wire: PROTECTION.to_owned(),
         kind: Kind::Boolean,
         ..construct::plain()

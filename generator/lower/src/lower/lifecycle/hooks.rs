@@ -66,7 +66,16 @@ pub fn decide(subject: Subject<'_>, resource: &Resource, sink: &mut Sink) -> Vec
                     .into_iter()
                     .flat_map(|address| NESTED_HOOKS.map(|of| format!("{of}.{address}"))),
             );
-        unmatched(sink, &place.position, message, value, all.collect());
+        // The hooks of all attributes are too many to list.
+        let near = crate::diagnostic::nearest(all, value);
+        let known = points(subject.proposal, resource).map(str::to_owned);
+        unmatched(
+            sink,
+            &place.position,
+            message,
+            value,
+            known.chain(near).collect(),
+        );
     }
     places.into_iter().collect()
 }

@@ -25,6 +25,6 @@ pub fn decide(
             unmatched(sink, &said.position, text, attribute, known.clone());
         }
     }
-    reasons.push(infer::reason("mapping.lock", "the mapping sets it"));
+    reasons.push(infer::reason("mapping.lock", "the mapping sets `lock`"));
     said.value.clone()
 }

@@ -47,7 +47,8 @@ impl Begun<'_> {
                     );
                 } else if !self.answers(text) {
                     let message = format!("no documented response has `{text}`");
-                    let help = "check the name: if a response lacks it, the provider does not poll";
+                    let help =
+                        "check the name, because the provider does not poll if a response lacks it";
                     sink.push(
                         response_property::doubt(message, help)
                             .at_value(&url, "expected to hold the URL to poll"),
@@ -62,8 +63,8 @@ impl Begun<'_> {
                             "`{{{name}}}` is neither an attribute nor a property of a documented \
                              response"
                         );
-                        let help =
-                            "check the name: if a response lacks it, the provider does not poll";
+                        let help = "check the name, because the provider does not poll if a \
+                            response lacks it";
                         sink.push(
                             response_property::doubt(message, help)
                                 .at_value(&url, "used in this URL"),
@@ -100,7 +101,7 @@ impl Begun<'_> {
             let known: Vec<String> = all.by_ref().map(|one| one.path.clone()).collect();
             let help = match nearest(known, path) {
                 Some(nearest) => format!("did you mean `{nearest}`?"),
-                None => "otherwise use the path of a GET operation".to_owned(),
+                None => "use the path of a GET operation".to_owned(),
             };
             let message = format!("the document has no GET at `{path}`");
             let place = place.child("url");
@@ -130,7 +131,7 @@ impl Begun<'_> {
             if response_property::find(self.api, answer, &pointer) == Found::Missing {
                 let message = format!("the response of `{}` has no property `{text}`", call.call());
                 let known = json_pointer::suggestions(self.api, answer, &pointer);
-                let help = format!("the document lists `{}`", known.join("`, `"));
+                let help = format!("use one that the document lists: `{}`", known.join("`, `"));
                 sink.push(
                     response_property::doubt(message, &help)
                         .at(&place, "read from the polled response"),
@@ -162,7 +163,8 @@ impl Begun<'_> {
             for (index, state) in states.iter().enumerate() {
                 if !values.contains(state) {
                     let text = format!(
-                        "`{field}` in the response of `{}` is never `{state}`",
+                        "the document does not allow the value `{state}` for `{field}` in the \
+                         response of `{}`",
                         call.call()
                     );
                     let place = place.child(key).child(&index.to_string());

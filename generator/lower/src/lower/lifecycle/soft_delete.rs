@@ -101,7 +101,8 @@ fn mapped(
                 let strange = strange.filter(|(_, value)| !known.contains(value));
                 for (index, value) in strange.filter(|_| !known.is_empty()) {
                     let name = &stated.value.field;
-                    let message = format!("`{name}` is never `{value}`");
+                    let message =
+                        format!("the document does not allow the value `{value}` for `{name}`");
                     let place = stated.position.child("values").child(&index.to_string());
                     unmatched(sink, &place, message, value, known.clone());
                 }

@@ -129,7 +129,11 @@ fn timeouts(
     }
     for (step, limit) in own.map(|own| own.timeouts.iter()).into_iter().flatten() {
         if !has(*step) {
-            let message = format!("`{}` has no such lifecycle operation", facts.name);
+            let message = format!(
+                "`{}` has no `{}` operation to set a timeout for",
+                facts.name,
+                word(*step)
+            );
             let known = all
                 .into_iter()
                 .filter(|step| has(*step))
@@ -193,7 +197,10 @@ fn check(facts: Facts<'_>, wait: &Placed<Wait>, sink: &mut Sink) {
             .filter(|(_, one)| !states.contains(one))
         {
             let place = wait.position.child(key).child(&index.to_string());
-            let text = format!("`{field}` of `{}` is never `{state}`", facts.name);
+            let text = format!(
+                "the document does not allow the value `{state}` for `{field}` of `{}`",
+                facts.name
+            );
             unmatched(sink, &place, text, state, states.clone());
         }
     }

@@ -39,7 +39,8 @@ fn unused_operations(api: &Api, provider: &Provider, severity: Severity, sink: &
             let finding = Diagnostic::error(Code::Lint, format!("`{call}` is not used: {reason}"))
                 .at(&operation.position, "")
                 .help(format!(
-                    "use it in the mapping, or add `\"{call}\"` to `ignore`"
+                    "name it in the mapping under `resources`, `data_sources` or `actions`, or \
+                     add `\"{call}\"` to `ignore`"
                 ));
             sink.push(Diagnostic {
                 severity,

@@ -29,10 +29,7 @@ pub fn record(
         reasons.push(reason(rule, format!("`{name}` fills `{{{parameter}}}`")));
     }
     if own.is_some_and(|own| own.waiting.waits.is_some()) {
-        reasons.push(reason(
-            "wait.mapping",
-            "the mapping specifies what to wait for",
-        ));
+        reasons.push(reason("wait.mapping", "the mapping sets `wait`"));
     } else if !reasons.iter().any(|one| one.rule.starts_with("wait.")) {
         reasons.push(reason(
             "wait.none",

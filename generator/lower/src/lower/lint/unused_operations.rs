@@ -103,7 +103,9 @@ fn unused(api: &Api, operation: &openapi::Operation) -> String {
             "its response is neither a JSON object nor a list of objects or scalars".to_owned()
         }
         (openapi::Method::Post, _) if !at_item => {
-            format!("`{last}` is an action: it creates no object below its path")
+            format!(
+                "`{last}` creates no object, so it can only be an entry of `actions` in the mapping"
+            )
         }
         (method, _) => format!(
             "no resource uses this {}; the mapping can assign it to one",

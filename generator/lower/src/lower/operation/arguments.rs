@@ -66,7 +66,7 @@ impl<'a> Parameters<'a> {
             };
             let (rule, because) = match parameter.required {
                 true => (REQUIRED, format!("`{}` requires it", operation.call())),
-                false => (WANTED, "the mapping selects this parameter".to_owned()),
+                false => (WANTED, "the mapping lists it under `parameters`".to_owned()),
             };
             let reason = infer::reason(rule, because);
             let presence = match parameter.required {

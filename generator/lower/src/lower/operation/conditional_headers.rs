@@ -107,7 +107,7 @@ pub fn settle(
         }
         if matches!(call.if_match, Some(IfMatch::Known | IfMatch::Needed)) {
             let because = match said.map(|said| &said.value) {
-                Some(Etag::Required) => "the mapping requires it".to_owned(),
+                Some(Etag::Required) => "the mapping sets `etag: required`".to_owned(),
                 _ => format!("`{} {}` takes `If-Match`", call.method.as_str(), call.path),
             };
             reasons.push(infer::reason("call.if_match", because));

@@ -35,7 +35,7 @@ pub fn decide(
         call.paging = Some(paging);
         return Some(reason);
     };
-    let mut reason = infer::reason("pagination.mapping", "the mapping specifies the pagination");
+    let mut reason = infer::reason("pagination.mapping", "the mapping sets `pagination`");
     let mut paging = match (&own.pages, inferred) {
         (Some(pages), inferred) => {
             let same = |paging: &Paging| kind(&paging.pages) == kind(pages);
@@ -226,14 +226,18 @@ fn length(
     let schema = api.schema(schema);
     let bound = |digits: &Option<String>| digits.as_ref()?.parse::<u64>().ok();
     let message = match (bound(&schema.minimum), bound(&schema.maximum)) {
-        (Some(least), _) if length < least => format!("`{name}` must be at least {least}"),
-        (_, Some(most)) if length > most => format!("`{name}` must be at most {most}"),
+        (Some(least), _) if length < least => {
+            format!("the page size `{name}` must be at least {least}")
+        }
+        (_, Some(most)) if length > most => {
+            format!("the page size `{name}` must be at most {most}")
+        }
         _ => return,
     };
     sink.push(
         Diagnostic::error(Code::MappingUnmatched, message)
             .at_value(&position.child("size").child(name), "")
-            .help("write a number that the document allows"),
+            .help("choose a size within this limit, which the OpenAPI document sets"),
     );
 }
 

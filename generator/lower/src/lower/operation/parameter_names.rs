@@ -205,7 +205,10 @@ fn tell_of_path(
     sink.push(
         Diagnostic::note(Code::NameCollision, message)
             .at(&parameter.position, format!("filled in from `{name}`"))
-            .help("if they can differ, rename them in the document"),
+            .help(
+                "nothing needs doing if they always have the same value; otherwise rename them \
+                in the document",
+            ),
     );
 }
 
@@ -220,7 +223,10 @@ fn tell_of_body(parameter: &Parameter, (name, own): (&str, &str), sink: &mut Sin
     sink.push(
         Diagnostic::warning(Code::NameCollision, message)
             .at(&parameter.position, format!("becomes `{own}`"))
-            .help("keep the generated name, or rename one of the two in the document"),
+            .help(
+                "nothing needs doing if the generated name suits you; otherwise rename one of \
+                the two in the document",
+            ),
     );
 }
 
@@ -236,7 +242,9 @@ fn tell(
              resource's `attributes`"
         ),
         Owner::DataSource => {
-            "keep the generated name, or rename one of the two in the document".to_owned()
+            "nothing needs doing if the generated name suits you; otherwise rename one of the \
+             two in the document"
+                .to_owned()
         }
     };
     let message = match kept.name == other.name {

@@ -32,15 +32,15 @@ pub fn apply(attributes: &mut AttributeMap, resource: &str, entries: &Entries, s
                     Code::ModelInvariant,
                     format!("`{address}` of `{resource}` cannot have that type: {why}"),
                 )
-                .at(&entry.position.child("type"), "decided here")
-                .help("write `type: json`, or remove it"),
+                .at(&entry.position.child("type"), "configured here")
+                .help("write `type: json`, or remove `type`"),
             ),
             Err(Refusal::Misfit(key, why)) => sink.push(
                 Diagnostic::error(
                     Code::ModelInvariant,
                     format!("`{key}` does not apply to `{address}` of `{resource}`: {why}"),
                 )
-                .at(&entry.position.child(key), "decided here")
+                .at(&entry.position.child(key), "configured here")
                 .help(format!("change or remove `{key}`")),
             ),
             Err(Refusal::Unknown(known)) => {
@@ -55,7 +55,7 @@ pub fn apply(attributes: &mut AttributeMap, resource: &str, entries: &Entries, s
                         "`{address}` of `{resource}` cannot have `{word}`: no request accepts it"
                     ),
                 )
-                .at(&entry.position.child(word), "decided here")
+                .at(&entry.position.child(word), "configured here")
                 .help(format!("remove `{word}`")),
             ),
             Err(Refusal::Taken(name)) => sink.push(

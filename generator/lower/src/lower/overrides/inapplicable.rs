@@ -27,7 +27,7 @@ pub fn of_element(own: &ResourceMapping, sink: &mut Sink) {
             sources.iter().any(|one| matches!(one, Lookups::By(_))),
         ),
     ];
-    let of = "an element, which has no operations of its own";
+    let of = "a resource with `element`, which has no operations of its own";
     refuse(own, &said, of, "remove it, or remove `element`", sink);
 }
 
@@ -51,7 +51,7 @@ pub fn of_association(own: &ResourceMapping, is_read: bool, sink: &mut Sink) {
         ("variants", own.variants.is_some()),
         ("etag", matches!(etag, Some(Etag::Field(_)))),
     ];
-    let of = "an association, which has only parameters";
+    let of = "a resource that only links two objects (an association)";
     refuse(own, &said, of, "remove it", sink);
     let said = [(
         "wait",
@@ -106,7 +106,7 @@ pub fn of_invocation(own: &ResourceMapping, name: &str, sink: &mut Sink) {
             sink.push(
                 Diagnostic::error(Code::MappingKey, message)
                     .at(&entry.position.child(key), "")
-                    .help("remove it"),
+                    .help(format!("remove `{key}`")),
             );
         }
     }

@@ -49,7 +49,11 @@ pub fn retype(attribute: &mut Attribute, of: Typed, around: Around) -> Result<()
         }
         Typed::Text => match texts(&mut attribute.kind) {
             true => return Ok(()),
-            false => return Err("its schema is not a union of string and other scalars"),
+            false => {
+                return Err(
+                    "`type: string` needs a schema that allows only strings and other scalars",
+                );
+            }
         },
     }
     attribute.validators.clear();

@@ -23,7 +23,10 @@ pub fn lower(
     for (key, said) in &mapping.parameters {
         let Ok(name) = naming::attribute(key) else {
             let message = format!("no Terraform name can be derived from `{key}`");
-            sink.push(Diagnostic::error(Code::MappingValue, message).at(&said.position, ""));
+            let error = Diagnostic::error(Code::MappingValue, message).at(&said.position, "");
+            sink.push(
+                error.help("name a path parameter that has letters or digits, or remove the entry"),
+            );
             continue;
         };
         let mut operations = api.operations.iter();

@@ -94,10 +94,19 @@ pub fn unmatched(
     );
 }
 
-fn suggestion(value: &str, known: Vec<String>) -> String {
-    match nearest(known, value) {
+fn suggestion(value: &str, mut known: Vec<String>) -> String {
+    /// More names than this are not listed.
+    const MOST: usize = 10;
+    known.retain(|name| name != value);
+    known.sort();
+    known.dedup();
+    match nearest(&known, value) {
         Some(nearest) => format!("did you mean `{nearest}`?"),
-        None => "check the spelling against the OpenAPI document, or remove the entry".to_owned(),
+        None if (1..=MOST).contains(&known.len()) => format!(
+            "correct or remove the entry; available: `{}`",
+            known.join("`, `")
+        ),
+        None => "correct the name in the mapping, or remove the entry".to_owned(),
     }
 }
 

@@ -23,7 +23,10 @@ pub fn report(verb: &str, operation: &Operation, position: &Position, sink: &mut
                     operation.call()
                 ),
             )
-            .help("name an operation with a suitable HTTP method")
+            .help(
+                "name an operation that does this step, usually a POST to create, a GET to \
+                read or list, or a PUT or PATCH to update",
+            )
         }
         ("create" | "update" | "delete", Get) => Diagnostic::warning(
             Code::MappingContradiction,

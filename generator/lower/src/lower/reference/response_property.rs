@@ -158,12 +158,16 @@ pub fn header(call: &Operation, name: &str, position: &Position, sink: &mut Sink
         "the document declares no response header `{name}` for `{}`",
         call.call()
     );
-    let help = format!("the document lists `{}`", headers.join("`, `"));
+    let help = format!(
+        "use one that the document lists: `{}`",
+        headers.join("`, `")
+    );
     sink.push(doubt(message, &help).at_value(position, ""));
 }
 
 /// A warning of what the document does not have, and the API may have all the same.
 pub fn doubt(message: String, help: &str) -> Diagnostic {
-    Diagnostic::warning(Code::MappingUnmatched, message)
-        .help(format!("ignore this if the API returns it anyway; {help}"))
+    Diagnostic::warning(Code::MappingUnmatched, message).help(format!(
+        "{help}; nothing needs doing if the API has it and only the document omits it"
+    ))
 }

@@ -18,7 +18,11 @@ fn inner(api: &Api, value: &Tree, schema: &Schema, depth: usize) -> Option<Strin
         return None;
     }
     if !is_typed(api, value, schema) {
-        return Some(format!("it is {}", words(value)));
+        return Some(format!(
+            "it is {}, not {}",
+            words(value),
+            expected(&schema.shape)
+        ));
     }
     let scalar = !matches!(value, Tree::Array(_) | Tree::Object(_));
     let open = schema.extensions.contains_key("x-extensible-enum");
@@ -171,6 +175,18 @@ fn is_text_alone(api: &Api, schema: &Schema) -> bool {
     node.and_then(|node| node.get("type"))
         .and_then(Tree::as_str)
         == Some("string")
+}
+
+fn expected(shape: &Shape) -> &'static str {
+    match shape {
+        Shape::Boolean => "a boolean",
+        Shape::Integer => "an integer",
+        Shape::Number => "a number",
+        Shape::String => "a string",
+        Shape::Array(_) => "a list",
+        Shape::Object(_) => "an object",
+        Shape::Any | Shape::Scalar(_) | Shape::Union(_) => "one of the allowed types",
+    }
 }
 
 fn words(value: &Tree) -> &'static str {

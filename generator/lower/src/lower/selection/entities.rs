@@ -143,7 +143,10 @@ fn unused(place: &Position, because: &str, sink: &mut Sink) {
             format!("`{OPERATION}` has no effect: {because}"),
         )
         .at_value(place, "")
-        .help("ignore this, or name the operation to use in the mapping"),
+        .help(
+            "nothing needs doing unless the resource needs this operation; then name it in the \
+            mapping",
+        ),
     );
 }
 

@@ -262,7 +262,7 @@ fn refuse_deleting_then(
 /// Takes away an operation that the mapping does not want.
 fn skip(slot: &mut Option<usize>, decided: &mut [Option<&'static str>]) {
     if let Some(index) = slot.take() {
-        decided[index] = Some("the mapping skips it");
+        decided[index] = Some("the mapping lists it under `skip`");
     }
 }
 

@@ -135,6 +135,7 @@ impl SyntaxError {
             () => (None, "correct the YAML syntax at the marked position"),
         };
         let what = what.unwrap_or_else(|| without_place(&words));
+        let what = what.replace("did not find expected node content", "expected a value");
         Self {
             message: format!("this is not YAML: {what}"),
             labels: match opened {

@@ -96,11 +96,17 @@ fn check_size(path: &Path, length: u64) -> Result<(), Box<Diagnostic>> {
 
 fn failed(path: &Path, error: &io::Error) -> Box<Diagnostic> {
     let (cause, help) = match error.kind() {
-        io::ErrorKind::NotFound => ("there is no such file", "check the path"),
+        io::ErrorKind::NotFound => (
+            "there is no such file",
+            "correct the path, or create the file",
+        ),
         io::ErrorKind::PermissionDenied => {
             ("permission denied", "check the permissions of the file")
         }
-        _ => (&*error.to_string(), "check the path"),
+        _ => (
+            &*error.to_string(),
+            "check that the path names a readable file",
+        ),
     };
     unreadable(format!("cannot read `{}`: {cause}", path.display()), help)
 }

@@ -192,12 +192,16 @@ impl<'a> Rules<'a> {
                 Reach::Attribute => (
                     "where",
                     "no attribute with these keywords",
-                    "spell keywords and values as the document does".to_owned(),
+                    "spell the keywords and values in `where` as the OpenAPI document does, or \
+                     remove the rule"
+                        .to_owned(),
                 ),
                 Reach::Conditions => (
                     "match",
                     "only attributes that its settings do not apply to",
-                    "write the settings under `attributes` of one resource to see why".to_owned(),
+                    "change or remove the rule; to see why a setting does not apply, write it \
+                     under `attributes` of one resource"
+                        .to_owned(),
                 ),
             };
             let message = format!("the rule `{}` matches {what}", rule.selector);

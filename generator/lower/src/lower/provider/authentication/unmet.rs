@@ -55,20 +55,25 @@ fn unsupported(
         ),
         (Some(Mechanism::SigV4), _) => (
             "is not supported: it is AWS Signature Version 4, not an API key".to_owned(),
-            format!("sign requests in a hook, {HOOK}; docs/authentication.md has the code"),
+            format!(
+                "add {HOOK} to the mapping and sign requests in the Rust file that this creates; \
+                 docs/authentication.md has the code"
+            ),
         ),
         (Some(Mechanism::Signature(place)), _) => (
             format!("may not be an API key: `{place}` suggests a signature of each request"),
             format!(
-                "compute it in a hook, {HOOK}; if it is a constant, confirm that with {}",
+                "add {HOOK} to the mapping and compute it in the Rust file that this creates; if \
+                 it is a constant, confirm that with {}",
                 entry("NAME", "")
             ),
         ),
         (_, SecurityScheme::Other(why)) if !why.is_empty() => (
             format!("is not supported: {why}"),
             format!(
-                "implement it in a hook, {HOOK}; if the API also accepts a token, {} sends a \
-                 bearer token, and `prefix` replaces `Bearer`",
+                "add {HOOK} to the mapping and implement the scheme in the Rust file that this \
+                 creates; or, if the API also accepts a token, add {} (its `prefix` replaces \
+                 `Bearer`)",
                 entry("token", "")
             ),
         ),
