@@ -4,14 +4,14 @@
 # 29 |         kind: {type: [string, "null"], format: uuid, enum: [a, b]}
 #    |                                                            ^ does not match the format
 #    |
-#    = help: correct one of them; until then any value of its type is accepted
+#    = help: correct the enum or the format in the document; until then the format is not validated
 # note[G308]: the example `"next spring"` of `until` does not match its format `date`
 #   --> openapi.yaml:24:64
 #    |
 # 24 |         until: {type: [string, "null"], format: date, example: next spring}
 #    |                                                                ^^^^^^^^^^^ does not match the format
 #    |
-#    = help: correct one of them; until then any value of its type is accepted
+#    = help: correct the example or the format in the document; until then the format is not validated
 name: desk
 registry: acme/desk
 version: 0.1.0
