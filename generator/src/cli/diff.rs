@@ -115,11 +115,17 @@ fn read<T>(
 
 fn text(changes: &[Change]) -> String {
     let lines = changes.iter().map(|change| match change.breaking {
-        true => format!(
-            "breaking    {}\n            {}\n",
-            change.sentence(),
-            format!("{} {}", change.advice, change.hint).trim_end()
-        ),
+        true => {
+            let hint = match change.hint.is_empty() {
+                true => String::new(),
+                false => format!("            Or avoid it in the mapping: {}\n", change.hint),
+            };
+            format!(
+                "breaking    {}\n            For users: {}\n{hint}",
+                change.sentence(),
+                change.advice
+            )
+        }
         false => format!("compatible  {}\n", change.sentence()),
     });
     lines.collect::<String>() + &regenerate::tally(changes) + "\n"

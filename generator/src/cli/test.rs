@@ -273,7 +273,9 @@ fn table(reports: &Reports) -> String {
 fn unverified(never_read: &NeverRead) -> String {
     let mut text = String::new();
     if !never_read.is_empty() {
-        text += "\nThese arguments are never read back, so neither the test nor a plan shows whether the server has them:\n";
+        text += "\nThese arguments are never read back, so neither the test nor a plan shows \
+            whether the server has them. Check them by hand, or set `from` in the mapping if \
+            responses use another name:\n";
     }
     for (name, paths) in never_read {
         text += &format!("  {name}: {}\n", paths.join(", "));
