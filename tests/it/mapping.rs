@@ -205,7 +205,7 @@ fn the_schema_and_the_reference_are_fresh() {
             "docs/mapping.schema.json",
             format!("{:#}\n", mapping::schema().as_value()),
         ),
-        ("docs/mapping-reference.md", mapping::reference()),
+        ("docs/reference/mapping.md", mapping::reference()),
     ] {
         if std::env::var_os("UPDATE").is_some() {
             std::fs::write(root().join(path), &text).expect("written");

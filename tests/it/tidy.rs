@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 
 mod layers;
 mod licences;
+mod links;
 mod skips;
 mod traces;
 

@@ -2,7 +2,7 @@
 //!
 //! It shares no code with the generator, so it can catch the generator's mistakes. A request is matched
 //! to a `route`, decoded by [`codec`], checked by `validate`, applied to the `store` by `read` or
-//! `write`, and shaped by `respond`. `docs/mock.md` describes the behaviour.
+//! `write`, and shaped by `respond`. `docs/reference/mock.md` describes the behaviour.
 
 pub mod codec;
 mod complete;

@@ -19,7 +19,7 @@ struct Notes;
 /// Keeps notes in a folder.
 #[derive(Model)]
 struct Config {
-    /// The folder; made when there is none.
+    /// The folder, which is created if it is missing.
     #[tfsdk(required)]
     folder: String,
 }
@@ -60,7 +60,7 @@ struct Note {
     /// The name of the note's file.
     #[tfsdk(computed(keeps_prior))]
     id: String,
-    /// What the note is about.
+    /// The note's title.
     #[tfsdk(required, replace)]
     title: String,
     /// The text.
@@ -92,7 +92,7 @@ impl NoteResource {
         folder.ok_or_else(|| Diagnostics::from_error("No folder", "Configure the provider first."))
     }
 
-    /// Writes what is planned, and gives back what there is then.
+    /// Writes the planned note and returns its new state.
     fn write(&self, plan: NotePlan) -> Result<Note, Diagnostics> {
         let id = format!("{}.txt", plan.title);
         self.folder()?.write(&id, &plan.text)?;
@@ -116,10 +116,10 @@ impl NoteResource {
 #[async_trait]
 impl Resource for NoteResource {
     async fn create(&self, request: CreateRequest<'_>, response: &mut CreateResponse) {
-        let made = NotePlan::from_value(request.plan)
+        let created = NotePlan::from_value(request.plan)
             .map_err(Diagnostics::from)
             .and_then(|plan| self.write(plan));
-        if let Some(note) = response.diagnostics.accept(made) {
+        if let Some(note) = response.diagnostics.accept(created) {
             response.created(note.into_value());
         }
     }
@@ -191,7 +191,7 @@ mod tests {
     use tfsdk_testing::{Core, Cycle};
 
     #[tokio::test]
-    async fn a_note_lives() -> Result<(), Box<dyn std::error::Error>> {
+    async fn a_note_passes_its_lifecycle() -> Result<(), Box<dyn std::error::Error>> {
         let mut core = Core::attach(tfsdk::serve::service(Notes)).await?;
         let folder = std::env::temp_dir().join("notes-in-tests");
         core.configure(json!({ "folder": folder })).await?;
@@ -204,7 +204,7 @@ mod tests {
     }
 
     #[test]
-    fn schemas_are_good() {
+    fn schemas_are_valid() {
         let faults = tfsdk::schema::check::check_all(&Notes);
         assert!(faults.is_empty(), "{faults:?}");
     }

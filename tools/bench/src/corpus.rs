@@ -13,7 +13,7 @@ use std::path::{Path, PathBuf};
 /// Slower runs are named.
 const LONGEST: f64 = 2.0;
 
-/// Prints the tables that `docs/corpus.md` describes. The crates stay in the target folder: what has not changed since
+/// Prints the results by API. The crates stay in the target folder: what has not changed since
 /// the last run, also one that was broken off, is not compiled again.
 pub fn measure(root: &Path) -> Result<()> {
     let Some(listed) = documents(root) else {

@@ -9,7 +9,7 @@ use std::path::Path;
 const LARGE: u64 = 1_000_000;
 const RUNS: usize = 3;
 
-/// Prints the table of `docs/performance.md`.
+/// Prints the table of `docs/measurements.md`.
 pub fn measure(root: &Path) -> Result<()> {
     let Some(documents) = crate::corpus::documents(root) else {
         println!("generation: skipped, ../shared/specs is not there");

@@ -62,11 +62,11 @@ fn of_value(value: &Value) -> serde_json::Value {
     }
 }
 
-/// The same as Markdown: `docs/mapping-reference.md`.
+/// The same as Markdown: `docs/reference/mapping.md`.
 pub fn reference() -> String {
     let mut page = String::from(
-        "# Mapping reference\n\nEvery key of `mapping.yaml`; [the guide](mapping.md) is the place to start. \
-         This page and\n[the JSON Schema](mapping.schema.json) are generated from \
+        "# Mapping reference\n\nEvery key of `mapping.yaml`; [the guide](../mapping.md) is the place to start. \
+         This page and\n[the JSON Schema](../mapping.schema.json) are generated from \
          `generator/input/src/mapping/keys/`.\nA duration is written like `500ms`, `30s` or `1h30m`.\n",
     );
     for block in BLOCKS {
