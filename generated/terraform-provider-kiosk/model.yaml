@@ -7640,7 +7640,7 @@ objects:
         because: the create request requires it
 skipped:
 - subject: POST /drinks/search
-  reason: '`search` creates no object, so it can only be an entry of `actions` in the mapping'
+  reason: '`search` creates no object, so it can be an action but not a resource'
 - subject: POST /sessions
   reason: it is used for authentication
   deliberate: true

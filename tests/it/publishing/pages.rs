@@ -228,3 +228,35 @@ fn a_page_says_what_is_waited_for_and_gives_each_timeout_once() {
     assert!(!page("resources/team").contains("waits"));
     assert_has(page("index"), &["](guides/authentication.md)"]);
 }
+
+#[test]
+fn a_page_says_whether_removing_an_argument_resets_it() {
+    let document = "
+openapi: 3.0.3
+info: {title: Club, version: '1'}
+paths:
+  /halls:
+    post: {requestBody: &body {content: {application/json: {schema: {$ref: '#/components/schemas/Hall'}}}}, responses: {201: *body}}
+  /halls/{id}:
+    get: {responses: {200: *body}}
+    put: {requestBody: *body, responses: {200: *body}}
+    delete: {responses: {204: {}}}
+components:
+  schemas:
+    Hall: {properties: {id: {type: string, readOnly: true}, heated: {type: boolean}, seats: {type: integer}}}
+";
+    let page = |mapping: &str| {
+        let model = crate::golden::model_of(document.to_owned(), Some(mapping.to_owned()), "club");
+        let files = generate(&model, &sdk()).expect("files");
+        let page = files.get("docs/resources/hall.md").expect("a page");
+        page.to_owned()
+    };
+    assert_has(
+        &page("version: 2"),
+        &[
+            "`heated` (Boolean) If omitted, it has the API's default, and is reset",
+            "`seats` (Number) If omitted, the API chooses the value. Removing it resets it.",
+        ],
+    );
+    assert_eq!(page("version: 1").matches("left unchanged").count(), 2);
+}

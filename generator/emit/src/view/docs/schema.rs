@@ -175,7 +175,7 @@ fn item(
         }
         let kept = shown == Shown::Configured && attribute.default.is_none();
         if kept && attribute.presence == Presence::OptionalComputed {
-            sentence("If omitted, it is computed on create and left unchanged afterwards.");
+            sentence(when_omitted(attribute));
         }
         for change in &attribute.replaces_when {
             sentence(&format!(
@@ -193,6 +193,20 @@ fn item(
         text.push_str("))");
     }
     text.push('\n');
+}
+
+/// What an optional and computed argument is while the configuration lacks it.
+fn when_omitted(attribute: &Attribute) -> &'static str {
+    match attribute.effective_reset() {
+        None => "If omitted, it is computed on create and left unchanged afterwards.",
+        Some(_) if attribute.replaces => {
+            "If omitted, it has the API's default. Removing it can force a new resource."
+        }
+        Some(_) if attribute.is_enforced() => {
+            "If omitted, it has the API's default, and is reset to that if it differs."
+        }
+        Some(_) => "If omitted, the API chooses the value. Removing it resets it.",
+    }
 }
 
 /// Name, type and description, without the rules for configuring the attribute.
