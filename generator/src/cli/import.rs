@@ -99,12 +99,14 @@ fn summary(arguments: &Arguments, adoption: &Adoption) -> String {
             ),
             Severity::Review => (
                 "review",
-                "check this in the written configuration before you apply it",
+                "correct the written configuration before you apply it; if the provider \
+                 rejects a value that the API has, correct the document or the mapping",
             ),
             Severity::Failed => (
                 "failed",
-                "these objects are not imported; correct the cause (credentials, permissions or \
-                 the mapping), then import them into another `--out` folder",
+                "these objects are not imported; correct the cause, then import them into \
+                 another `--out` folder. If a response does not match the schema, correct the \
+                 document or the mapping",
             ),
         };
         for note in notes {

@@ -247,8 +247,9 @@ fn conclude(arguments: &Arguments, draft: &Draft, analysis: &Analysis, path: &Pa
     }
     for note in &draft.not_carried {
         report::err(&format!(
-            "note: not carried over: {}\n  help: if the provider needs it, add it to the new \
-             mapping by hand; otherwise nothing needs doing\n",
+            "note: not carried over: {}\n  help: the new mapping lacks this or has it commented \
+             out; if your users rely on it, add it there or in a hook, or release the loss as a \
+             breaking change\n",
             one_line(note)
         ));
     }

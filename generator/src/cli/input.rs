@@ -82,8 +82,9 @@ fn underscore_note(name: &str) -> Option<Diagnostic> {
     let (local, _) = name.split_once('_')?;
     let message = format!("Terraform does not allow underscores in a provider's name: `{name}`");
     Some(Diagnostic::note(Code::Unnamed, message).help(format!(
-        "rename it to `{}`; a released provider can keep its name if `required_providers` calls \
-         it `{local}` and `provider.registry` in the mapping has no underscore",
+        "rename it to `{}`. If it is released already, keep the name: set \
+                 `provider.registry` to an address without underscores, and have users call \
+                 it `{local}` in `required_providers`",
         name.replace('_', "-")
     )))
 }

@@ -126,7 +126,9 @@ pub fn summary(model: &Provider, how_many: usize) -> String {
         text += &format!("  and {more} more: `--verbose` lists all, `model.yaml` keeps them\n");
     }
     if how_many > 0 && !lost.is_empty() {
-        text += "  help: name in the mapping what you need, and list the rest under `ignore`\n";
+        text += "  help: the provider works without these. If you need one, name the operation or \
+            property in the mapping, or correct the document with an overlay; `ignore` in the \
+            mapping hides the rest\n";
     }
     text
 }

@@ -79,7 +79,8 @@ fn locate(option: &str, folder: &Path) -> Result<Sdk, Problem> {
             .map(|sdk| Sdk::Path(relative(folder, &sdk)))
             .ok_or_else(|| Problem {
                 sentence: format!("there is no SDK in `{path}`"),
-                help: "give the folder of `tfsdk-rest`, or one that holds it".to_owned(),
+                help: "pass `--sdk` the folder `sdk` of a checkout of gen, which has the libraries that \
+                    providers link, or `--sdk vendored` to copy them into the crate".to_owned(),
             }),
     }
 }

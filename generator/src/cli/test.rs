@@ -298,7 +298,7 @@ fn details(reports: &Reports, verbose: bool) -> String {
     });
     for ((step, reason), count) in reasons {
         text += &format!(
-            "{step} does not apply to {}: {}\n",
+            "`{step}` does not apply to {}: {}\n",
             report::count(count, "test"),
             one_line(reason)
         );

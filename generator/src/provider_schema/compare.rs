@@ -102,7 +102,7 @@ fn state(old: &TypeSchema, new: &TypeSchema, resource: Option<&model::Resource>,
         None => "framework",
         Some(_) => return,
     };
-    let what = "is not prepared for the states of the old provider";
+    let what = "may reject the states that the old provider wrote";
     log.breaking(
         "",
         Rule::State,
@@ -217,9 +217,9 @@ impl<'a> Pair<'a> {
         if from != to && !is_respelled {
             let what = format!("changed its type from `{from}` to `{to}`");
             let hint = if old.ty.object().is_some() {
-                "Set `block` or `type`."
+                "Give the attribute the old shape with `block` or `type`."
             } else {
-                "Set `type`."
+                "Give the attribute its old `type`."
             };
             log.breaking(
                 at,
@@ -287,7 +287,7 @@ impl<'a> Pair<'a> {
             () if was_block && !is_block => (
                 "is an attribute instead of a block",
                 "Write it with `=`, and update references.",
-                "Set `block`.",
+                "Give the attribute `block: list`, `set` or `single`, as it was.",
             ),
             () if was_attribute && !is_attribute => (
                 "can only be written as a block",

@@ -190,7 +190,8 @@ impl<'a, D: Driver> Lifecycle<'a, D> {
         for (name, value) in &self.case.update {
             self.config[name] = value.clone();
         }
-        self.expect(Action::Update, "for a change in place").await?;
+        self.expect(Action::Update, "an update in place was expected")
+            .await?;
         self.apply().await?;
         self.expect(Action::NoOp, "after the update").await
     }

@@ -103,7 +103,8 @@ impl Cases {
             }
             if case.is_null() || case["skip"] == "" || case["skip"] == true {
                 return Err(format!(
-                    "to leave `{name}` out, write `skip:` and the reason"
+                    "the entry `{name}` is empty or gives no reason; to leave it out, write \
+                 `skip: REASON`"
                 ));
             }
         }

@@ -9,6 +9,7 @@ use crate::failure::Failure;
 use crate::pointer;
 use crate::request::{Content, Phase, Request};
 use crate::response::{Next, Walk, reports_error, sign_of_more, unwrap};
+use std::fmt::Display;
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
@@ -178,7 +179,7 @@ impl<'a> Elements<'a> {
         let located = |failure: Failure| match page {
             1 => failure,
             _ => failure.and(&format!(
-                "The error occurred on page {page} of the list, after {read} objects."
+                "The error occurred on page {page} of the list (objects read: {read})."
             )),
         };
         let mut response = self.exchange.response(request).await.map_err(located)?;
@@ -195,16 +196,7 @@ impl<'a> Elements<'a> {
         };
         let (json, mut elements) = self.parse(&accepted).map_err(located)?;
         let next = self.walk.after(&accepted.answer, &json, &mut elements);
-        let next =
-            next.map_err(|stuck| {
-                Failure::new(format!(
-                "Page {page} of {} {}, so the provider could not read the whole list. Run \
-                 Terraform again. If the error persists, report it to the provider's maintainer.",
-accepted.call, stuck.0
-)).for_maintainer(
-                "correct `pagination` in the mapping, or set `pagination: none` if one response \
-                 has all objects.")
-            })?;
+        let next = next.map_err(|stuck| incomplete(page, &accepted.call, &stuck.0))?;
         self.next = self.goes_on(request, next)?;
         if self.next.is_none() && self.operation.pages.is_none() {
             let read = usize::try_from(self.walk.read()).unwrap_or(usize::MAX);
@@ -266,6 +258,17 @@ fn with(request: &Request, parameters: impl IntoIterator<Item = (&'static str, J
         request.turn(name, &value);
     }
     request
+}
+
+fn incomplete(page: impl Display, call: &str, problem: &str) -> Failure {
+    Failure::new(format!(
+        "Page {page} of {call} {problem}, so the provider could not read the whole list. Run \
+         Terraform again. If the error persists, report it to the provider's maintainer."
+    ))
+    .for_maintainer(
+        "correct `pagination` in the mapping, or set `pagination: none` if one response has all \
+         objects.",
+    )
 }
 
 /// Whether the status is one that servers use for a page that does not exist.

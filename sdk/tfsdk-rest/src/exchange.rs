@@ -146,8 +146,11 @@ impl<'a> Exchange<'a> {
             "{} returned {}, but not {wanted}{said}",
             accepted.call,
             accepted.answer.status_text()
-)).or_advise("Check the provider's `endpoint` and credentials. If they are correct, contact the API's \
-     operator.")
+        ))
+        .or_advise(
+            "Check the provider's `endpoint` and credentials. If they are correct, contact the \
+             API's operator.",
+        )
     }
 
     /// What the server itself says in an answer.
@@ -239,7 +242,9 @@ impl<'a> Exchange<'a> {
         let request = request.map_err(|_| {
             Failure::new(format!(
                 "The API started an asynchronous operation at {}. The provider cannot poll it \
-                 without sending credentials to another host. Check the provider's `{}`.",
+                 without sending credentials to another host, and neither can later runs. \
+                 Check the provider's `{}`; if it is correct, report this to the provider's \
+                 maintainer.",
                 self.shown_text(address),
                 Request::look(call).address()
             ))

@@ -10,6 +10,9 @@ pub(crate) const REPORT: &str = "Report this to the provider's maintainer.";
 pub(crate) const RETRY: &str =
     "Run Terraform again later. If the error persists, contact the API's operator.";
 
+/// Advice after an interrupt.
+pub(crate) const RUN_AGAIN: &str = "Run `terraform plan` to see what remains, then apply again.";
+
 /// Starts the last paragraph of a message, which a user passes on instead of acting on it.
 pub(crate) const FOR_MAINTAINER: &str = "For the provider's maintainer:";
 

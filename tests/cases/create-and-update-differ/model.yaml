@@ -328,7 +328,7 @@ resources:
     - rule: attribute.dropped
       because: '`$$` is left out: no Terraform name can be derived from it'
     - rule: attribute.dropped
-      because: '`sign_text` is left out: `signText` has the same Terraform name `sign_text`'
+      because: '`sign_text` is left out: `signText` already has its attribute name, `sign_text`'
     - rule: unwrap.none
       because: requests and responses have no envelope
     - rule: identity.path_parameter
@@ -361,4 +361,4 @@ skipped:
 - subject: garden_bed
   reason: '`$$` is left out: no Terraform name can be derived from it'
 - subject: garden_bed
-  reason: '`sign_text` is left out: `signText` has the same Terraform name `sign_text`'
+  reason: '`sign_text` is left out: `signText` already has its attribute name, `sign_text`'

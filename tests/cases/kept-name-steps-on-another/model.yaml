@@ -105,7 +105,7 @@ resources:
     - rule: name.noun
       because: '`bed` is the last noun of its path'
     - rule: attribute.dropped
-      because: '`count` is left out: `bed_count` has the same Terraform name `bed_count`'
+      because: '`count` is left out: `bed_count` already has its attribute name, `bed_count`'
     - rule: unwrap.none
       because: requests and responses have no envelope
     - rule: identity.path_parameter
@@ -224,4 +224,4 @@ data_sources:
       because: the collection can be listed
 skipped:
 - subject: garden_bed
-  reason: '`count` is left out: `bed_count` has the same Terraform name `bed_count`'
+  reason: '`count` is left out: `bed_count` already has its attribute name, `bed_count`'

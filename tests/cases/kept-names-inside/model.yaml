@@ -316,7 +316,7 @@ resources:
     - rule: name.noun
       because: '`bed` is the last noun of its path'
     - rule: attribute.dropped
-      because: '`Self` is left out: `self` has the same Terraform name `self`'
+      because: '`Self` is left out: `self` already has its attribute name, `self`'
     - rule: unwrap.none
       because: requests and responses have no envelope
     - rule: identity.path_parameter
@@ -685,6 +685,6 @@ data_sources:
       because: the collection can be listed
 skipped:
 - subject: garden_bed
-  reason: '`Self` is left out: `self` has the same Terraform name `self`'
+  reason: '`Self` is left out: `self` already has its attribute name, `self`'
 - subject: garden_beds
-  reason: '`Self` is left out: `self` has the same Terraform name `self`'
+  reason: '`Self` is left out: `self` already has its attribute name, `self`'

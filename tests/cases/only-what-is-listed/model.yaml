@@ -105,7 +105,7 @@ skipped:
   reason: the mapping's `generate` excludes the type that would use it
   deliberate: true
 - subject: POST /lamps/{lampId}/blink
-  reason: '`blink` creates no object, so it can only be an entry of `actions` in the mapping'
+  reason: '`blink` creates no object, so it can be an action but not a resource'
   deliberate: true
 - subject: POST /shelves
   reason: the mapping's `generate` excludes the type that would use it

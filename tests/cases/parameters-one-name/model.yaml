@@ -21,7 +21,7 @@
 # 7 |         - {name: hall, in: path, required: true, schema: {type: string}}
 #   |           - keeps the name `hall`
 #   |
-#   = help: nothing needs doing if the generated name suits you; otherwise rename one of the two in the document
+#   = help: nothing needs doing: configurations set this parameter as `hall_in_query`
 # warning[G301]: the parameters `of_kind` and `of-kind` would both be the attribute `of_kind`
 #   --> openapi.yaml:9:11
 #    |
@@ -33,7 +33,7 @@
 # 10 |         - {name: of_kind, in: query, schema: {type: integer}}
 #    |           - keeps the name `of_kind`
 #    |
-#    = help: nothing needs doing if the generated name suits you; otherwise rename one of the two in the document
+#    = help: nothing needs doing: configurations set this parameter as `of_kind_2`
 name: lampshop
 registry: acme/lampshop
 version: 0.1.0

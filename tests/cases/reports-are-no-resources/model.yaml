@@ -173,6 +173,6 @@ data_sources:
       because: the collection can be listed
 skipped:
 - subject: POST /beds/{bedId}/water
-  reason: '`water` creates no object, so it can only be an entry of `actions` in the mapping'
+  reason: '`water` creates no object, so it can be an action but not a resource'
 - subject: POST /metrics
-  reason: '`metrics` creates no object, so it can only be an entry of `actions` in the mapping'
+  reason: '`metrics` creates no object, so it can be an action but not a resource'

@@ -117,4 +117,4 @@ data_sources:
       because: it uses the read operation of the resource
 skipped:
 - subject: POST /gardens/{gardenId}/limits:reset
-  reason: '`limits:reset` creates no object, so it can only be an entry of `actions` in the mapping'
+  reason: '`limits:reset` creates no object, so it can be an action but not a resource'

@@ -96,8 +96,8 @@ ephemeral:
       because: a POST returns a secret that expires or can be revoked
 skipped:
 - subject: POST /credentials
-  reason: '`credentials` creates no object, so it can only be an entry of `actions` in the mapping'
+  reason: '`credentials` creates no object, so it can be an action but not a resource'
 - subject: POST /lamps/{lampId}/rotate-token
-  reason: '`rotate-token` creates no object, so it can only be an entry of `actions` in the mapping'
+  reason: '`rotate-token` creates no object, so it can be an action but not a resource'
 - subject: POST /tickets
-  reason: '`tickets` creates no object, so it can only be an entry of `actions` in the mapping'
+  reason: '`tickets` creates no object, so it can be an action but not a resource'

@@ -116,9 +116,9 @@ resources:
     - rule: name.noun
       because: '`bed` is the last noun of its path'
     - rule: attribute.dropped
-      because: '`frostFree` is left out: `frost_free` has the same Terraform name `frost_free`'
+      because: '`frostFree` is left out: `frost_free` already has its attribute name, `frost_free`'
     - rule: attribute.dropped
-      because: '`wateredAt` is left out: `watered_at` has the same Terraform name `watered_at`'
+      because: '`wateredAt` is left out: `watered_at` already has its attribute name, `watered_at`'
     - rule: unwrap.none
       because: requests and responses have no envelope
     - rule: identity.path_parameter
@@ -237,10 +237,10 @@ data_sources:
       because: the collection can be listed
 skipped:
 - subject: garden_bed
-  reason: '`frostFree` is left out: `frost_free` has the same Terraform name `frost_free`'
+  reason: '`frostFree` is left out: `frost_free` already has its attribute name, `frost_free`'
 - subject: garden_bed
-  reason: '`wateredAt` is left out: `watered_at` has the same Terraform name `watered_at`'
+  reason: '`wateredAt` is left out: `watered_at` already has its attribute name, `watered_at`'
 - subject: garden_beds
-  reason: '`frostFree` is left out: `frost_free` has the same Terraform name `frost_free`'
+  reason: '`frostFree` is left out: `frost_free` already has its attribute name, `frost_free`'
 - subject: garden_beds
-  reason: '`wateredAt` is left out: `watered_at` has the same Terraform name `watered_at`'
+  reason: '`wateredAt` is left out: `watered_at` already has its attribute name, `watered_at`'

@@ -83,7 +83,7 @@ fn owners_give_values_and_skip_tests() {
             .ends_with("SKIPPED: needs a licence\n\n0 passed, 0 failed, 1 skipped\n")
     );
     project.write("own.yaml", "resources: {farm_barn: {skip: true}}");
-    assert!(project.error(command).contains("the reason"));
+    assert!(project.error(command).contains("`skip: REASON`"));
     project.write("own.yaml", "resources: {farm_shed: {skip: gone}}");
     assert!(project.error(command).contains("no resource `farm_shed`"));
     assert!(project.error("test barns").contains("did you mean `barn`?"));

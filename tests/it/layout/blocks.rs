@@ -100,11 +100,11 @@ fn a_layout_that_terraform_would_reject_is_an_error() {
             "owner: {}",
             "make `owner` a block too",
         ),
-        ("{rack}/", "{shelf}/", "`shelf` is not an attribute"),
+        ("{rack}/", "{shelf}/", "there is no attribute `shelf`"),
         (
             "derived: {id",
             "derived: {name",
-            "an attribute has this name",
+            "already has an attribute of this name",
         ),
     ] {
         project.write("mapping.yaml", &MAPPING.replace(from, to));

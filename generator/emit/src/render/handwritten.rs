@@ -125,7 +125,13 @@ impl<'a> Inclusion<'a> {
                             "a guide of your own belongs in the crate's `docs/guides/`".to_owned()
                         }
                         Some(near) => format!("move or delete it; the closest match is `{near}`"),
-                        None => "move or delete it, or change the mapping".to_owned(),
+                        None if prefix == "src" => {
+                            "list its hooks under `hooks` in the mapping, or its type under \
+                             `custom`; or delete the file"
+                                .to_owned()
+                        }
+                        None => "delete it, or move it to the path of a generated page or example"
+                            .to_owned(),
                     },
                 });
             }

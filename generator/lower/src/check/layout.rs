@@ -123,8 +123,8 @@ fn is_reachable(
         .map(|(other, _)| other.as_str());
     match other.or(has_limits.then_some(TIMEOUTS)) {
         Some(other) => Err(format!(
-            "Terraform accepts an optional and computed block only in a resource without nested attributes; \
-             make `{other}` a block too"
+            "Terraform accepts an optional and computed block only in a resource without \
+                 nested attributes, and `{other}` is one; make `{other}` a block too"
         )),
         None => Ok(()),
     }
@@ -135,7 +135,11 @@ fn derivable(resource: &Resource, name: &str, template: &str) -> Result<(), Stri
         return Err("it is not a valid attribute name".to_owned());
     }
     if resource.attributes.contains_key(name) {
-        return Err("an attribute has this name; `rename` that one".to_owned());
+        return Err(
+            "the resource already has an attribute of this name; choose another name, or \
+                 `rename` that attribute under `attributes`"
+                .to_owned(),
+        );
     }
     for source in
         import_names(template).map_err(|why| format!("the template is invalid, because {why}"))?
@@ -145,7 +149,7 @@ fn derivable(resource: &Resource, name: &str, template: &str) -> Result<(), Stri
                 let near = nearest(resource.attributes.keys(), source);
                 let near = near.map(|near| format!("; did you mean `{near}`?"));
                 return Err(format!(
-                    "`{source}` is not an attribute outside a collection{}",
+                    "there is no attribute `{source}`, or it is inside a collection{}",
                     near.unwrap_or_default()
                 ));
             }

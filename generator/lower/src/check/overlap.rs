@@ -22,8 +22,8 @@ pub(super) fn check(place: &str, attributes: &AttributeMap, findings: &mut Findi
                 "to"
             };
             let what = format!(
-                "`{other}` is sent at the same property path and would overwrite it, unless all \
-                 arguments inside `{other}` are moved out too, or `{other}` is ignored"
+                "`{other}` is sent at the same property path and would overwrite it; give \
+                 each argument inside `{other}` an attribute of its own, or ignore `{other}`"
             );
             findings.add(&format!("{place}.{name}"), word, &what);
         }

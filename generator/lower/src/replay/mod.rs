@@ -27,8 +27,8 @@ pub fn read(sources: &Sources, number: usize, sink: &mut Sink) -> Result<Provide
         sink.push(message);
     }
     let mut model: Provider = source::typed(&file).map_err(|(message, bytes)| {
-        let help = "write the file again with `gen model`; if it is an OpenAPI document, pass it \
-            with `--spec`";
+        let help = "correct the marked value, or write the file again with `gen model`; an \
+                 OpenAPI document belongs after `--spec`";
         let message = error(format!("this is not a valid `model.yaml`: {message}"));
         sink.push(message.at_bytes(number, bytes, "").help(help));
         Stopped

@@ -94,7 +94,8 @@ pub fn is_type_name(name: &str) -> bool {
 }
 
 /// What [`is_provider_name`] accepts, for messages.
-pub const PROVIDER_NAME: &str = "a name of lower-case letters and digits that begins with a letter; single hyphens may join words";
+pub const PROVIDER_NAME: &str = "a name of lower-case letters, digits and single hyphens that begins \
+    with a letter; write one such as `lamp-shop`";
 
 /// Whether Terraform accepts `name` in a `provider` block and in a source address.
 pub fn is_provider_name(name: &str) -> bool {

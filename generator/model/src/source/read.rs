@@ -224,7 +224,7 @@ impl Sources {
             .into_iter()
             .map(|one| {
                 message(&one.key)
-                    .at_bytes(number, one.last, "this one is used")
+                    .at_bytes(number, one.last, "again here")
                     .at_bytes(number, one.first, "first here")
             })
             .collect()

@@ -74,8 +74,8 @@ pub fn excuse(reports: &mut Reports, statements: &Statements) {
             && let Some(key) = keys.find(|key| explains(key, &step, failure))
         {
             *report = Report::skipped(&format!(
-                "needs a live test (`--live`), because the mapping's `{key}` goes beyond the document; \
-                 against the mock, {step}: {}",
+                "needs a live test (`--live`), because the mock follows the document and ignores \
+                 the mapping's `{key}`; as expected, {step} fails there: {}",
                 failure.detail
             ));
         }

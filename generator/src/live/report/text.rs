@@ -137,8 +137,8 @@ impl Problem {
             }
             Fault::Parent => "a resource that this one needs failed; correct that one first",
             Fault::Gen => {
-                "a limit of `gen`: it knows no mapping for this; write a hook, or list the \
-                 resource under `ignore`"
+                "`gen` knows no mapping key for this response; if it names a cause, such as a \
+                 dependent object, remove that; otherwise write a hook"
             }
         };
         let suggested = self

@@ -136,7 +136,7 @@ impl RestAction {
         };
         self.wait(&exchange, &accepted, &arguments, request.progress)
             .await
-            .map_err(|failure| failure.advise(ACCEPTED))?;
+            .map_err(|failure| failure.and(ACCEPTED))?;
         let said = tell::answer(declaration.tells, &exchange, &accepted);
         request.progress.send(said).await;
         Ok(())
@@ -184,8 +184,8 @@ impl RestAction {
     }
 }
 
-const ACCEPTED: &str =
-    "The API accepted the request. Check its result before you invoke the action again.";
+const ACCEPTED: &str = "The API accepted the action, so it may have had an effect. Check that before \
+                 you invoke it again.";
 
 /// The arguments with their defaults, and without what only Terraform knows.
 fn with_nulls(arguments: &'static [Attribute], config: &Value) -> Value {

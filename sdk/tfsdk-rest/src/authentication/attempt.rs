@@ -181,5 +181,5 @@ pub(super) fn body(request: &reqwest::Request) -> &[u8] {
 }
 
 fn bug(what: &str) -> String {
-    format!("The `before_request` hook set {what}.")
+    format!("The provider's `before_request` hook set {what}, which is a bug.")
 }

@@ -70,9 +70,10 @@ impl Hook {
         function(&mut attempt).map_err(|text| {
             let mut secrets = secrets.clone();
             secrets.extend(&self.secrets);
-            Failure::new(secrets.shown(&text, 600).to_string()).or_advise(
-                "Check the credentials and other arguments of the provider. If they are correct, \
-                 report this to the provider's maintainer.",
+            let text = secrets.shown(&text, 600);
+            Failure::new(format!("The provider could not prepare it: {text}")).or_advise(
+                "If this is about an argument of the provider block, correct that. Otherwise \
+                 report it to the provider's maintainer.",
             )
         })
     }

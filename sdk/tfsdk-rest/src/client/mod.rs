@@ -23,7 +23,7 @@ use crate::authentication::{Choice, Credentials, SignIn};
 use crate::connection::Connections;
 use crate::declaration::Method;
 use crate::endpoint::Endpoint;
-use crate::failure::Failure;
+use crate::failure::{Failure, RUN_AGAIN};
 use crate::parameters::Parameters;
 use crate::request::{From, Request};
 use crate::secrets::Secrets;
@@ -103,8 +103,8 @@ pub struct Client {
 const MOST_REDIRECTS: usize = 5;
 
 /// Advice after a request that may have been applied and is not safe to repeat.
-const CHECK_FIRST: &str = "Check in the API whether the request took effect, and import any object that it created. \
-     Then run Terraform again.";
+const CHECK_FIRST: &str = "Check in the API whether the request took effect, and import any \
+    object that it created. Then run Terraform again.";
 
 /// What is added where the last attempt of a change alone would say that nothing has happened.
 pub(crate) const EARLIER: &str =
@@ -479,6 +479,6 @@ pub(crate) fn resume(context: &Context) -> &'static str {
     if context.is_overdue() {
         "Run Terraform again. If the operation needs more time, increase its value in `timeouts`."
     } else {
-        "Run Terraform again to continue."
+        RUN_AGAIN
     }
 }

@@ -44,8 +44,11 @@ pub(super) fn follow(
 ) -> Result<Url, SendError> {
     // These may lead to the result of a change as well as to a page to sign in at.
     let doubt = match request.method != Method::Get && matches!(status.as_u16(), 302 | 303) {
-        true => " The API may still have applied the request.",
-        false => "",
+        true => format!(
+            " The API may still have applied the request. {}",
+            super::CHECK_FIRST
+        ),
+        false => String::new(),
     };
     let refuse = |place: &str, why: &str| {
         SendError::lasting(Failure::new(format!(

@@ -126,10 +126,15 @@ pub(super) fn cut_off(
     secrets: &Secrets,
 ) -> SendError {
     let failure = Failure::new(format!(
-        "{} returned {status}, but the response was truncated ({}). Run Terraform again.",
+        "{} returned {status}, but the response was truncated ({}).",
         request.describe(secrets),
         cause(error, secrets)
-    ));
+    ))
+    .or_advise(if request.repeatable {
+        RETRY
+    } else {
+        super::CHECK_FIRST
+    });
     match error.is_timeout() {
         true => too_slow(failure),
         false => SendError::passing(failure),

@@ -171,7 +171,7 @@ async fn what_goes_wrong_on_a_later_page_names_the_page() {
         .await;
         let failure = all(&URL, &mock).await.unwrap_err();
         assert!(failure.contains(words), "{failure}");
-        let place = "The error occurred on page 2 of the list, after 2 objects.";
+        let place = "The error occurred on page 2 of the list (objects read: 2).";
         assert!(failure.contains(place), "{failure}");
     }
 }

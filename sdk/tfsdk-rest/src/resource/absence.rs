@@ -105,10 +105,11 @@ impl RestResource {
             return Ok(());
         }
         match self.occupant(exchange, known).await {
-            Ok(Some(_)) => Err(not_found.advise(&format!(
+            Ok(Some(_)) => Err(not_found.advise(
                 "The object can still be read, so it stays in the state. Check that the \
-                 credentials have permission to delete it. {FORGET}"
-            ))),
+                 credentials have permission to delete it. If reads lag behind deletions, apply \
+                 again later.",
+            )),
             Err(failure) if exchange.context.is_cancelled() => Err(failure),
             _ => Ok(()),
         }
@@ -196,7 +197,8 @@ impl RestResource {
         Err(Failure::new(format!(
             "{} returned 404 Not Found{tried}, and the provider cannot confirm that the response \
              came from the API. The object stays in the state. Check the provider's `{}`{} and \
-             any proxy in front of the API. {FORGET}",
+             any proxy in front of the API. If the object is really gone, remove it with \
+                 `terraform state rm`.",
             exchange.describe(request),
             request.address(),
             if moved {
@@ -278,8 +280,6 @@ impl RestResource {
         probes
     }
 }
-
-const FORGET: &str = "If the object is really gone, remove it with `terraform state rm`.";
 
 /// The request of a read or a list, which has a body if it is a search.
 fn query(

@@ -83,8 +83,8 @@ impl RestResource {
                 Reply::Refused(_, Refusal::Conflict | Refusal::Stale) if tries == 1 => continue,
                 Reply::Refused(failure, Refusal::Conflict | Refusal::Stale) => {
                     Err(failure.and(&format!(
-                        "The provider tried twice to update {}, and another client changed it \
-                         each time.",
+                        "The provider tried twice to update the parent object {}, and another client \
+                 changed it each time.",
                         accepted.call.trim_start_matches("GET ")
                     )))
                 }
@@ -117,7 +117,7 @@ impl RestResource {
         let is_new = matches!(intent, Intent::Put(content) if content.phase == Phase::Create);
         let gone = || {
             Failure::new(format!("{call} returned no element with {which}."))
-                .or_advise("Run `terraform plan` to refresh the state.")
+                .or_advise("Plan and apply again to recreate it.")
         };
         let intended = |current: Option<&Json>| match intent {
             _ if is_new && current.is_some() => Err(Failure::new(format!(

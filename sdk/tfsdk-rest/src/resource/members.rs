@@ -155,7 +155,7 @@ impl RestResource {
         let stored = self.find_made(exchange, known).await?.ok_or_else(|| {
             Failure::new(
                 "The API reports that the object does not exist, so its members were not \
-                 changed. Run `terraform plan` to refresh the state.",
+                 changed. Plan and apply again to recreate it.",
             )
         })?;
         fitting(exchange, &stored)?;

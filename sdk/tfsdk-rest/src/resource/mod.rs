@@ -144,7 +144,8 @@ impl RestResource {
     }
 }
 
-const TAINTED: &str = "The new object is saved as tainted, so the next apply replaces it.";
+const TAINTED: &str = "The resource is saved as tainted, so the next apply replaces it. If the \
+    object turns out to be healthy, run `terraform untaint` to keep it.";
 
 #[cfg(test)]
 mod tests;
@@ -186,7 +187,7 @@ impl Resource for RestResource {
             }
             Err(failure) => {
                 let is_saved = response.state().is_some_and(|state| !state.is_null());
-                // Waits explain in their own words how the resource was saved.
+                // Some failures explain under which ID the resource was saved.
                 let failure = match is_saved && !failure.cause().contains(" saved ") {
                     true => failure.and(TAINTED),
                     false => failure,

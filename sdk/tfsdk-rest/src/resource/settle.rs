@@ -231,10 +231,10 @@ impl RestResource {
      to `ignore_changes`."
             }
             (None, true) => {
-                "If the next plan shows a diff, put the value back in the configuration, or remove it \
-     outside Terraform."
+                "If the next plan shows a diff, configure the API's value, or clear it \
+                 outside Terraform."
             }
-            (None, false) => "Run `terraform plan` to refresh the state with the API's value.",
+            (None, false) => "Run `terraform apply -refresh-only` to record the API's value.",
         };
         let detail = format!(
             "`{}` {contrast}.{cause} {action}\n\n{}",

@@ -40,8 +40,7 @@ impl RestResource {
         response.created(state);
         Err(Failure::new(
             "Terraform was interrupted before the provider sent the requests that complete the \
-             new object. The resource is saved as tainted, so the next apply replaces it. Apply \
-             again to continue.",
+             new object.",
         ))
     }
 

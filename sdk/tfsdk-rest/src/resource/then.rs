@@ -140,8 +140,8 @@ impl RestResource {
             let undone = |failure: Failure| match names.as_slice() {
                 [] => failure,
                 names => failure.and(&format!(
-                    "Any earlier requests of this update succeeded, but {} not updated. Apply \
-                     again to retry.",
+                    "Any earlier requests of this update succeeded, but {} not updated until a \
+                 later apply succeeds.",
                     are(names)
                 )),
             };

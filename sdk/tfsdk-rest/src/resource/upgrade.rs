@@ -71,7 +71,8 @@ fn moved(resource: &Resource, request: &MoveStateRequest<'_>) -> Result<String, 
             format!(
                 "The state of {} has schema version {from}, but this provider reads versions up to \
                  {to}. The state is unchanged. Upgrade this provider, or replace the `moved` block \
-                 with a `removed` block and an `import` block.",
+                 with an `import` block, and a `removed` block that has `lifecycle {{ destroy \
+                 = false }}`.",
                 request.source_type_name
             ),
         ));

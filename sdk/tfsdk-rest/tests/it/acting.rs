@@ -67,10 +67,7 @@ async fn what_fails_later_is_an_error_with_the_reason() {
     let text = errors(failure);
     assert!(text.starts_with("Action kiosk_drink_stir failed"), "{text}");
     assert!(text.contains("`SPILLED`: too fast"), "{text}");
-    assert!(
-        text.contains("before you invoke the action again"),
-        "{text}"
-    );
+    assert!(text.contains("before you invoke it again"), "{text}");
 }
 
 #[tokio::test]

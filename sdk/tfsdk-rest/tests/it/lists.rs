@@ -247,7 +247,7 @@ async fn half_a_list_is_none() {
     let failure = read.unwrap_err().to_string();
     assert!(failure.contains("out of order"), "{failure}");
     assert!(
-        failure.contains("page 3 of the list, after 6 objects"),
+        failure.contains("page 3 of the list (objects read: 6)"),
         "{failure}"
     );
     store.lock().unwrap().broken = None;

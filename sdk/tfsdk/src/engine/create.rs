@@ -1,7 +1,7 @@
 //! Creates an object, and loses none that was created.
 
 use super::faults::BUG;
-use super::patience::Patience;
+use super::patience::{Patience, UNRECORDED};
 use super::{Target, check_result, guard, identity, spelling, stored, tree};
 use crate::deferral::Deferred;
 use crate::resource::{CreateRequest, CreateResponse};
@@ -71,7 +71,8 @@ pub(crate) async fn create(target: Target<'_>, order: CreateOrder) -> Applied {
                 diagnostics.error(
                     "The provider returned no object",
                     format!(
-                        "{}: create reported no error, but did not record an object with `CreateResponse::created`. {BUG}",
+                        "{}: create reported no error, but did not record an object with \
+                 `CreateResponse::created`. {UNRECORDED} {BUG}",
                         target.type_name
                     ),
                 );

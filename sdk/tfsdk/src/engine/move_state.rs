@@ -57,7 +57,11 @@ fn unsupported(type_name: &str, source: &str) -> Diagnostics {
     Diagnostics::from_error(
         "The state cannot be moved",
         format!(
-            "The provider cannot move a resource of type {source} to type {type_name}. Remove the moved block and import the object instead."
+            "The provider cannot move a resource of type {source} to type \
+                 {type_name}. Replace the `moved` block with an \
+                 `import` block, and a \
+                 `removed` block that has `lifecycle \
+                 {{ destroy = false }}`."
         ),
     )
 }

@@ -56,6 +56,9 @@ impl End {
 
 const TIMED_OUT: &str = "Timed out";
 
+pub(super) const UNRECORDED: &str = "The object may exist without being in the state: look for it \
+    before you apply again, and import or delete it.";
+
 impl Patience<'_> {
     /// Runs `work` to its end. When its time is up it is asked to end, through its context, and
     /// has [`GRACE`] to do so. After a stop it goes on until its object is recorded, and then has
@@ -71,7 +74,11 @@ impl Patience<'_> {
                 return End::Failed(Diagnostics::from_error(
                     "Stopped",
                     format!(
-                        "{}: the provider created the object, but Terraform was interrupted before the operation finished. Run terraform plan to see the remaining changes.",
+                        "{}: the provider created the object, but \
+                 Terraform was interrupted before the operation \
+                 finished. It is saved as \
+                 tainted, so the next apply \
+                 replaces it. To keep it, run `terraform untaint`.",
                         self.type_name
                     ),
                 ));
@@ -82,14 +89,14 @@ impl Patience<'_> {
             }
         };
         match outcome {
-            Ok(Ok(())) => End::Late(self.timed_out("and was cancelled."), self.late()),
+            Ok(Ok(())) => End::Late(self.cancelled(), self.late()),
             Ok(Err(mut panic)) => {
-                panic.extend(self.timed_out("and was cancelled."));
+                panic.extend(self.cancelled());
                 End::Failed(panic)
             }
             Err(_) => End::Failed(self.timed_out(&format!(
                 "and the provider stopped waiting. The operation may still be running.{}",
-                self.unknown_object()
+                self.whereabouts()
             ))),
         }
     }
@@ -105,13 +112,17 @@ impl Patience<'_> {
         }
     }
 
-    fn unknown_object(&self) -> &'static str {
-        match self.recorded {
-            Some(recorded) if !recorded.load(Ordering::Acquire) => {
-                " The object may exist without being in the state: look for it before you apply again, and import or delete it."
-            }
-            _ => "",
+    /// Where a create that did not finish leaves its object; empty for other operations.
+    fn whereabouts(&self) -> String {
+        match self.recorded.map(|one| one.load(Ordering::Acquire)) {
+            Some(true) => " The object is saved as tainted, so the next apply replaces it.".into(),
+            Some(false) => format!(" {UNRECORDED}"),
+            None => String::new(),
         }
+    }
+
+    fn cancelled(&self) -> Diagnostics {
+        self.timed_out(&format!("and was cancelled.{}", self.whereabouts()))
     }
 
     fn timed_out(&self, how: &str) -> Diagnostics {

@@ -144,7 +144,8 @@ pub(crate) async fn lock(
         response.diagnostics.extend(panic);
     }
     if response.lock_id.is_empty() && !response.diagnostics.has_errors() {
-        let what = "the state store acquired a lock without an ID, so the lock cannot be released";
+        let what = "the state store acquired a lock without an ID, so the lock must be \
+                    removed in the store itself";
         fault(type_name, what, &mut response.diagnostics);
     }
     response

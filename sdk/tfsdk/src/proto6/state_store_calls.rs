@@ -220,8 +220,12 @@ impl Service {
 
 fn broken(what: &str) -> Diagnostics {
     Diagnostics::from_error(
-        "The provider received an incomplete state",
-        format!("Nothing was written: {what}. The previous state is unchanged; try again."),
+        "The state was not saved",
+        format!(
+            "Nothing was written: {what}. The store still has the previous state. If \
+                 Terraform wrote `errored.tfstate`, save it with `terraform state push` \
+                 before you apply again."
+        ),
     )
 }
 

@@ -34,10 +34,10 @@ use crate::{AttributePath, Diagnostics, PathExpression, Step};
 
 /// `least` to `most` of something, in words.
 fn limits(least: Option<&str>, most: Option<&str>, what: &str) -> String {
-    let what = if what.is_empty() {
-        String::new()
-    } else {
-        format!(" {what}")
+    let what = match what {
+        "" => String::new(),
+        _ if most.or(least) == Some("1") => format!(" {}", what.trim_end_matches('s')),
+        _ => format!(" {what}"),
     };
     match (least, most) {
         (Some(least), Some(most)) if least == most => format!("exactly {least}{what}"),

@@ -46,7 +46,7 @@ impl Limit {
     /// What to say about something that took longer; `how` is how it ended.
     pub(crate) fn overrun(&self, type_name: &str, doing: &str, how: &str) -> String {
         let length = crate::custom::Duration::from(self.duration);
-        let retry = || " Run terraform plan to see what remains to be done.".to_owned();
+        let retry = || " Check the result in the API before you try again.".to_owned();
         let advice = self.attribute.as_ref().map_or_else(retry, |attribute| {
             format!(" If it needs more time, set {attribute} to more than {length}.")
         });

@@ -174,7 +174,10 @@ fn unsatisfiable(name: &Placed<String>, all: &[RelationMapping]) -> Option<Diagn
             Diagnostic::error(Code::MappingContradiction, message)
                 .at(
                     &name.position,
-                    format!("it requires both `{}` and `{}`", first.value, second.value),
+                    format!(
+                        "setting it means setting both `{}` and `{}`",
+                        first.value, second.value
+                    ),
                 )
                 .at_value(&second.position, "but they exclude each other")
                 .help("remove one of these relations"),

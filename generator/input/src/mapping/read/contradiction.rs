@@ -160,7 +160,8 @@ const OPERATION: &[Rule] = &[
     ),
     (
         &[("call", Anything), ("where", Anything)],
-        "`where` selects an element of `list`",
+        "`where` selects an element of a list; remove `where`, or name the operation under \
+         `list` in a `read` or `find`",
     ),
     (
         &[("body", One(&["none"])), ("wrap", Anything)],

@@ -118,8 +118,9 @@ impl Reader<'_> {
         if is_address(&text) {
             return Some(text);
         }
-        let wanted = "a URL such as `https://api.example/v2`; leave out any query, credentials \
-         and spaces, and write variables as `{name}`";
+        let wanted = "a URL such as `https://api.example/v2`; begin with `https://`, `http://` or \
+                 `unix://`, leave out any query, credentials and spaces, and write variables \
+                 as `{name}`";
         self.wrong(at, tree, wanted);
         None
     }

@@ -22,11 +22,16 @@ pub(super) fn compare(old: &[Validator], new: &[Validator], path: &str, log: &mu
     }
 }
 
-/// As the model has it: `at_most: "10"`.
+/// The name in the model, in words, and the limit: `at most 10`.
 fn spelled(check: &Validator) -> String {
     let json = serde_json::to_value(check).unwrap_or_default();
     match json.as_object().and_then(|members| members.iter().next()) {
-        Some((name, value)) => format!("{name}: {value}"),
+        Some((name, value)) => {
+            let value = value
+                .as_str()
+                .map_or_else(|| value.to_string(), str::to_owned);
+            format!("{} {value}", name.replace('_', " "))
+        }
         None => json.as_str().unwrap_or_default().to_owned(),
     }
 }

@@ -38,7 +38,7 @@ pub fn report(collisions: Vec<Collision>, resource: Option<&str>, sink: &mut Sin
                 scalar(&left.wire),
                 scalar(&left.wire),
             ),
-            None => "rename one of the two in the document".to_owned(),
+            None => "if you need the other property, remove the first with an overlay".to_owned(),
         };
         sink.push(
             Diagnostic::warning(

@@ -91,7 +91,7 @@ fn named(api: &Api, shapes: &Shapes, scope: &Scope) -> AttributeMap {
             continue;
         };
         for (left, attribute) in lowered {
-            let because = format!("`{}` has the same Terraform name `{name}`", kept.wire);
+            let because = format!("`{}` already has its attribute name, `{name}`", kept.wire);
             dropped.push((left.wire.clone(), because));
             let address = format!("{}{name}", scope.address);
             if !scope.wishes.given.contains_key(&address)

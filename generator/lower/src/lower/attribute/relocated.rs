@@ -106,7 +106,10 @@ fn without(api: &Api, body: &Schema, name: &str, own: &Path, other: &Path) -> Rc
 /// Puts them among the others. They have the first right to their names.
 pub fn add(moved: Vec<(String, Attribute)>, scope: &Scope, attributes: &mut AttributeMap) {
     for (name, attribute) in moved {
-        let because = format!("`{}` has the same Terraform name `{name}`", attribute.wire);
+        let because = format!(
+            "`{}` already has its attribute name, `{name}`",
+            attribute.wire
+        );
         if let Some(other) = attributes.insert(name, attribute) {
             scope.dropped.borrow_mut().push((other.wire, because));
         }

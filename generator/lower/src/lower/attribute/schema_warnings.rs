@@ -132,7 +132,7 @@ fn unchecked_patterns(seen: &Seen, address: &str, notes: &mut Vec<Diagnostic>) {
             ),
             Unfit::Endless => (
                 format!("the pattern of `{address}` can backtrack exponentially, so it is ignored"),
-                "remove ambiguous repetition, as in `(a+b)*` instead of `(a+)*`; until then any \
+                "remove ambiguous repetition, as in `a*` instead of `(a+)*`; until then any \
                  string is accepted",
             ),
             Unfit::Slow => (

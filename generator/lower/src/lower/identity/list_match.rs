@@ -93,7 +93,8 @@ pub fn said(
             }
         } else {
             let known = address::scalars(attributes);
-            let message = format!("the resource has no scalar attribute `{name}`");
+            let message =
+                format!("`{property}` is compared with `{name}`, which is not a scalar attribute");
             unmatched(sink, &place, message, name, known);
         }
     }

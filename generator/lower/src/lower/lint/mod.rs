@@ -39,8 +39,7 @@ fn unused_operations(api: &Api, provider: &Provider, severity: Severity, sink: &
             let finding = Diagnostic::error(Code::Lint, format!("`{call}` is not used: {reason}"))
                 .at(&operation.position, "")
                 .help(format!(
-                    "name it in the mapping under `resources`, `data_sources` or `actions`, or \
-                     add `\"{call}\"` to `ignore`"
+                    "use it in the mapping, or add `\"{call}\"` to `ignore`"
                 ));
             sink.push(Diagnostic {
                 severity,

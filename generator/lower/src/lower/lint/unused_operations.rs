@@ -103,9 +103,7 @@ fn unused(api: &Api, operation: &openapi::Operation) -> String {
             "its response is neither a JSON object nor a list of objects or scalars".to_owned()
         }
         (openapi::Method::Post, _) if !at_item => {
-            format!(
-                "`{last}` creates no object, so it can only be an entry of `actions` in the mapping"
-            )
+            format!("`{last}` creates no object, so it can be an action but not a resource")
         }
         (method, _) => format!(
             "no resource uses this {}; the mapping can assign it to one",

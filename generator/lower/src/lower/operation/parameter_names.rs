@@ -206,8 +206,8 @@ fn tell_of_path(
         Diagnostic::note(Code::NameCollision, message)
             .at(&parameter.position, format!("filled in from `{name}`"))
             .help(
-                "nothing needs doing if they always have the same value; otherwise rename them \
-                in the document",
+                "nothing needs doing if they always have the same value; otherwise rename the \
+                 path parameter in the document, which does not change the requests",
             ),
     );
 }
@@ -223,10 +223,10 @@ fn tell_of_body(parameter: &Parameter, (name, own): (&str, &str), sink: &mut Sin
     sink.push(
         Diagnostic::warning(Code::NameCollision, message)
             .at(&parameter.position, format!("becomes `{own}`"))
-            .help(
-                "nothing needs doing if the generated name suits you; otherwise rename one of \
-                the two in the document",
-            ),
+            .help(format!(
+                "nothing needs doing if the generated name suits you; otherwise write \
+                 `{own}: {{rename: NAME}}` under `attributes` in the mapping"
+            )),
     );
 }
 
@@ -242,9 +242,7 @@ fn tell(
              resource's `attributes`"
         ),
         Owner::DataSource => {
-            "nothing needs doing if the generated name suits you; otherwise rename one of the \
-             two in the document"
-                .to_owned()
+            format!("nothing needs doing: configurations set this parameter as `{own}`")
         }
     };
     let message = match kept.name == other.name {

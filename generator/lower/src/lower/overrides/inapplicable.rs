@@ -61,7 +61,7 @@ pub fn of_association(own: &ResourceMapping, is_read: bool, sink: &mut Sink) {
         own,
         &said,
         of,
-        "wait for an `operation` instead of a `field`",
+        "it has no `field` to poll: remove `wait`, or write `wait: {operation: …}`",
         sink,
     );
     if !is_read {

@@ -99,7 +99,10 @@ pub fn report(provider: &Provider, mapping: &ProviderMapping, sink: &mut Sink) {
                     ),
                 )
                 .at(&mapping.position, "")
-                .help("give each a variable of its own: `env: NAME`"),
+                .help(
+                    "give one of them another variable: `env` under `server` or `auth`, or \
+                       `default_env` under `parameters`",
+                ),
             );
         }
     }

@@ -63,7 +63,7 @@ pub fn lower(
 }
 
 fn twice(name: &str, position: &Position, sink: &mut Sink) {
-    let message = format!("`{name}` is listed twice with different spellings");
+    let message = format!("two entries of `parameters` would both be the attribute `{name}`");
     sink.push(
         Diagnostic::error(Code::MappingContradiction, message)
             .at(position, "")

@@ -171,7 +171,7 @@ fn unread(
             .at(position, "the association created here cannot be read")
             .help(format!(
                 "if a list returns it, name that operation: `resources: {name}: {{read: {{list: \
-                 GET /…, where: {{PROPERTY: ATTRIBUTE}}}}}}`"
+                 GET /…, where: {{PROPERTY: ATTRIBUTE}}}}}}`; otherwise nothing can be done"
             )),
     );
 }

@@ -71,7 +71,7 @@ fn report(subject: Subject<'_>, create: &Operation, sink: &mut Sink) {
             .at(position, "the object created here cannot be read")
             .help(format!(
                 "if a list returns it, name that operation: `resources: {name}: {{read: {{list: \
-                 GET /…, where: {{PROPERTY: ATTRIBUTE}}}}}}`"
+                 GET /…, where: {{PROPERTY: ATTRIBUTE}}}}}}`; otherwise nothing can be done"
             )),
     );
 }

@@ -128,7 +128,7 @@ fn entities(api: &Api, sink: &mut Sink) -> Entities {
                         format!("`{OPERATION}` must name an entity and a lifecycle operation"),
                     )
                     .at_value(&place, "has no effect")
-                    .help("write `Pet#create`, with `create`, `read`, `update` or `delete`"),
+                    .help("write `ENTITY#create`, or `#read`, `#update` or `#delete`"),
                 ),
             }
         }

@@ -73,7 +73,7 @@ pub(super) fn of_file(path: &Path) -> Bytes {
             false => "not a regular file",
         };
         let message = format!("`{}` is {what}", path.display());
-        return Err(unreadable(message, "give the path of the document itself"));
+        return Err(unreadable(message, "use the path of a YAML or JSON file"));
     }
     check_size(path, metadata.len())?;
     std::fs::read(path).map_err(|error| failed(path, &error))

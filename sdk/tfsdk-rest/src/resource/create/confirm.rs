@@ -243,7 +243,8 @@ impl RestResource {
     ) -> Failure {
         Failure::new(format!(
             "{} was accepted, but the API reports that the new object{} does not exist. If that \
-             ID is wrong, Terraform cannot destroy the object{}: {LOOK}.",
+             ID is wrong, Terraform cannot destroy the object{}: run `terraform state rm`, \
+                 then {LOOK}.",
             creation.accepted.call,
             self.told(creation.exchange, state),
             self.label(creation)

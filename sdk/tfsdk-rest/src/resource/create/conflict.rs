@@ -205,7 +205,7 @@ impl RestResource {
             .map_err(|failure| {
                 failure.and(&format!(
                     "The object{which} already exists, and the provider could not adopt it. It is \
-                 not in the state. Apply again to retry."
+                 not in the state, and the next apply tries again."
                 ))
             })?;
         response.private = updated.private;
@@ -218,7 +218,8 @@ impl RestResource {
             format!(
                 "The object{which} already existed, and the provider updated it to match the \
                  configuration. Terraform now manages it: destroying the resource destroys the \
-                 object. If that is not intended, remove it with `terraform state rm`."
+                 object. If that is not intended, run `terraform state rm`, and change or remove the \
+                 resource block."
             ),
         );
         response.created(updated.state);

@@ -270,8 +270,7 @@ impl RestResource {
             return Failure::new(format!(
                 "{answered}, but the provider cannot use the response, so it is not known \
                  whether the object was created{which}. If it was, Terraform does not manage it: \
-                 {LOOK}. {}",
-                why.cause()
+                 {LOOK}. {why}"
             ));
         }
         let names: Vec<_> = self

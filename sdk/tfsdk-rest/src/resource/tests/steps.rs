@@ -119,7 +119,7 @@ async fn after_a_failed_step_the_state_says_what_was_done() {
     let messages = text(&response.diagnostics);
     assert!(
         messages.contains(
-            "taken. Any earlier requests of this update succeeded, but `title` is not updated."
+            "taken. Any earlier requests of this update succeeded, but `title` is not updated"
         ),
         "{messages}"
     );

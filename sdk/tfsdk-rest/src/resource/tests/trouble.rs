@@ -29,7 +29,8 @@ async fn an_object_is_recorded_although_reading_fails() {
     assert_eq!(
         text(&response.diagnostics),
         "Cannot create kiosk_drink: GET /stands/n/drinks/7 returned 500 Internal Server Error: \
-         boom. The new object is saved as tainted, so the next apply replaces it.\n\nRun \
+         boom. The resource is saved as tainted, so the next apply replaces it. If the object \
+         turns out to be healthy, run `terraform untaint` to keep it.\n\nRun \
          Terraform again later. If the error persists, contact the API's operator."
     );
 }

@@ -78,8 +78,8 @@ async fn only_what_was_sent_can_be_refused_silently() {
          For the provider's maintainer: if the API always does this, add \
          `attributes: {name: {replace: true}}` to the mapping of kiosk_drink.\n\
          The API has a value that was not planned: `mode` was planned as \"auto\", but the API \
-         returns \"manual\". The request did not include the value, so the API set it. Run \
-         `terraform plan` to refresh the state with the API's value.\n\n\
+         returns \"manual\". The request did not include the value, so the API set it. Run `terraform apply -refresh-only` to record \
+         the API's value.\n\n\
          For the provider's maintainer: if the API always does this, add \
          `attributes: {mode: {volatile: true}}` to the mapping of kiosk_drink."
     );

@@ -278,7 +278,7 @@ impl RestResource {
             (Some(found), Main::NotNeeded) => Ok(Some(found)),
             (None, _) => Err(Failure::new(
                 "The update was accepted, but the API now reports that the object does not \
-                 exist. Run `terraform plan` to refresh the state.",
+                 exist. Plan and apply again to recreate it.",
             )),
         }
     }

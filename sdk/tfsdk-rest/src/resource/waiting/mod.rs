@@ -18,7 +18,7 @@ use super::identity::{fill, put};
 use super::location;
 use crate::declaration::{Sign, Step, Wait};
 use crate::exchange::{Accepted, Exchange};
-use crate::failure::Failure;
+use crate::failure::{Failure, RETRY, RUN_AGAIN};
 use crate::request::{argument, look_up, parameter_attribute};
 use crate::response::{self, Decoded, from_text};
 use judge::Verdict;
@@ -90,17 +90,17 @@ impl Trouble {
         let Self::Failed(failure, None) = self else {
             return false;
         };
-        let text = failure.to_string().to_lowercase();
+        let text = failure.cause().to_lowercase();
         PHRASES.iter().any(|phrase| text.contains(phrase))
     }
 
     /// As an error of a step that cannot go on later.
     pub(crate) fn failure(self) -> Failure {
         match self {
-            Self::Stopped => Failure::new(
-                "Terraform was interrupted before the operation finished. Run Terraform \
-                     again to continue.",
-            ),
+            Self::Stopped => {
+                Failure::new("Terraform was interrupted before the operation finished.")
+                    .or_advise(RUN_AGAIN)
+            }
             Self::Late(failure) | Self::Failed(failure, _) | Self::Fault(failure) => failure,
         }
     }
@@ -283,7 +283,10 @@ impl RestResource {
                 Err(failure) => return pending_or(exchange, failure),
                 Ok(None) if looks.step == Step::Delete => return Ok(Poll::Done(Ok(None))),
                 Ok(None) if started.elapsed() < retry => {
-                    return pending(exchange, "not found".to_owned());
+                    return pending(
+                        exchange,
+                        format!("{UNREAD}: the API does not find the object."),
+                    );
                 }
                 Ok(None) => {
                     return Ok(Poll::Done(Err(Trouble::Fault(Failure::new(
@@ -416,7 +419,7 @@ fn pending<T>(exchange: &Exchange<'_>, state: String) -> Asked<T> {
 /// A server that fails now may answer later: what it was asked to do goes on.
 fn pending_or<T>(exchange: &Exchange<'_>, failure: Failure) -> Asked<T> {
     match failure.is_passing() {
-        true => pending(exchange, failure.cause()),
+        true => pending(exchange, format!("{UNREAD}: {}", failure.cause())),
         false => Ok(Poll::Done(Err(Trouble::Fault(failure)))),
     }
 }
@@ -440,6 +443,8 @@ pub(crate) fn patience(
     }
 }
 
+const UNREAD: &str = "the status could not be read";
+
 const FAILED: &str =
     "Correct the cause that the API reports, or ask the API's operator why the operation failed.";
 
@@ -450,6 +455,19 @@ fn outcome<T>(
     match outcome {
         Ok(done) => done,
         Err(WaitError::Cancelled { .. }) if !context.is_overdue() => Err(Trouble::Stopped),
+        // More time is not the likely remedy.
+        Err(WaitError::TimedOut {
+            what,
+            limit,
+            last: Some(last),
+            ..
+        }) if last.starts_with(UNREAD) => {
+            let limit = tfsdk::custom::Duration::from(limit);
+            let text = format!("The provider waited {limit} for {what}, and at the end {last}");
+            Err(Trouble::Late(
+                Failure::new(text).or_advise(RETRY).under("Timed out"),
+            ))
+        }
         Err(error) => {
             let messages = Diagnostics::from(error);
             let text = messages.iter().map(|message| message.detail.clone());

@@ -13,14 +13,12 @@ use tfsdk::resource::{CreateResponse, DeleteRequest, ReadResponse, UpdateRequest
 use tfsdk::value::json::Json;
 use tfsdk::{Diagnostics, PrivateState, Value};
 
-const KEPT: &str = "The resource is saved as tainted, so the next apply replaces it. If the \
-    object turns out to be healthy, run `terraform untaint` to keep it.";
-
 const ACCEPTED: &str = "The update was accepted and may have been applied. The next plan shows \
     any remaining changes.";
 
-const STILL_THERE: &str = "The object stays in the state, because it may still exist. Apply \
-    again to retry.";
+const STILL_THERE: &str = "The object stays in the state, because it may still exist, and the \
+                 next apply deletes it \
+                 again.";
 
 impl RestResource {
     /// Waits for the operation that makes an object whose id only that operation tells. The object
@@ -50,7 +48,7 @@ impl RestResource {
                     None => failure,
                     Some(_) => failure.and(
                         "The object's ID is not known yet. The operation is saved in the state: \
-                         the next run checks its result, then replaces the object.",
+                         once a later run gets its result, that run replaces the object.",
                     ),
                 })
             }
@@ -78,9 +76,9 @@ impl RestResource {
                     let state = reconcile(attributes, first, &object.value, Against::State);
                     response.created(state.value);
                 }
-                Err(failure.and(KEPT))
+                Err(failure)
             }
-            Trouble::Late(failure) | Trouble::Fault(failure) => Err(failure.and(KEPT)),
+            Trouble::Late(failure) | Trouble::Fault(failure) => Err(failure),
         }
     }
 

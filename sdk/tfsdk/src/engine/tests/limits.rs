@@ -113,8 +113,9 @@ async fn a_create_that_takes_too_long_keeps_what_it_recorded() {
     let text = text(&applied.diagnostics);
     assert!(
         text.contains(
-            "slow_thing: creating the object took longer than 2m0s, and the provider stopped waiting. The operation may still be running. If it needs more time, set \
-             timeouts.create to more than 2m0s."
+            "slow_thing: creating the object took longer than 2m0s, and the provider stopped waiting. The operation may still be running. The object is saved as tainted, \
+             so the next apply replaces it. If it needs more time, set timeouts.create to more \
+             than 2m0s."
         ),
         "{text}"
     );

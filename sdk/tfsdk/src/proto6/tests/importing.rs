@@ -154,7 +154,7 @@ async fn a_move_that_nobody_knows_is_an_error_and_never_an_empty_state() {
     ] {
         let answer = moved(provider, kind, "{}").await;
         assert!(answer.target_state.is_none());
-        assert!(text(&answer.diagnostics).contains("Remove the moved block"));
+        assert!(text(&answer.diagnostics).contains("lifecycle { destroy = false }"));
     }
 }
 

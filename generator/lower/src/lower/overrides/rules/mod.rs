@@ -199,8 +199,8 @@ impl<'a> Rules<'a> {
                 Reach::Conditions => (
                     "match",
                     "only attributes that its settings do not apply to",
-                    "change or remove the rule; to see why a setting does not apply, write it \
-                     under `attributes` of one resource"
+                    "match attributes that fit the settings (`order` needs a list, `replace` an \
+                 argument), or remove the rule"
                         .to_owned(),
                 ),
             };

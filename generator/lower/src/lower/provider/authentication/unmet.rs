@@ -68,6 +68,14 @@ fn unsupported(
                 entry("NAME", "")
             ),
         ),
+        (_, SecurityScheme::Other(why)) if !why.is_empty() && !why.starts_with("it uses HTTP") => (
+            format!("is invalid: {why}"),
+            format!(
+                "correct it in the document, with an overlay if the document is not yours; or, \
+                 if the API accepts a bearer token, add {} to the mapping",
+                entry("token", "")
+            ),
+        ),
         (_, SecurityScheme::Other(why)) if !why.is_empty() => (
             format!("is not supported: {why}"),
             format!(

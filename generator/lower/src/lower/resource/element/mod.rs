@@ -194,13 +194,16 @@ fn refuse_moved(attributes: &AttributeMap, own: &ResourceMapping, sink: &mut Sin
     for (name, attribute) in attributes {
         if !attribute.sent_at.is_empty() {
             let message = format!(
-                "`{name}` must be sent and read at the same property path, because the other \
-                 elements are written back unchanged"
+                "`{name}` must be sent and read at the same property path, because a resource with \
+                 `element` sends its parent's whole list back as it was read"
             );
             sink.push(
                 Diagnostic::error(Code::MappingValue, message)
                     .at(&own.position.child("attributes"), "")
-                    .help("remove its `from` and `to`, or manage the parent as a whole"),
+                    .help(
+                        "remove its `to`, or remove `element` and manage the list in the parent \
+                 resource",
+                    ),
             );
         }
         if let Some(inner) = attribute.kind.object() {
