@@ -23,7 +23,7 @@ pub struct Recipe {
     pub name: Option<String>,
     /// By attribute path.
     pub references: BTreeMap<String, Reference>,
-    /// The resource's entry in the `--overrides` file file.
+    /// The resource's entry in the overrides file.
     pub overrides: Json,
     /// Arguments that the provider's environment variables supply.
     pub provided: BTreeSet<String>,

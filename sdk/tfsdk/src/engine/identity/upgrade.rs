@@ -15,18 +15,13 @@ pub(crate) async fn upgrade(
     json: &[u8],
 ) -> Result<Value, Diagnostics> {
     let Some(schema) = target.identity.schema else {
-        return Err(fault(
-            &target,
-            "the resource type has no identity schema. Remove the resource from the state and \
-             import it again.",
-        ));
+        return Err(fault(&target, "the resource type has no identity schema."));
     };
     let mut json = std::str::from_utf8(json)
-        .map_err(|_| fault(&target, "the stored identity is not UTF-8. Remove the resource from the state and import it \
-             again."))?
+        .map_err(|_| fault(&target, "the stored identity is not UTF-8."))?
         .to_owned();
     if version > schema.version {
-        return Err(fault(
+        return Err(unusable(
             &target,
             "a newer release of the provider stored this identity. Use that release or a later one.",
         ));
@@ -49,28 +44,25 @@ pub(crate) async fn upgrade(
                 &target,
                 &format!(
                     "the provider cannot upgrade the identity from version {version} to version \
-                     {next}. Remove the resource from the state and import it again."
+                     {next}."
                 ),
             )
         })?;
     }
-    let identity =
-        decode(json.as_bytes(), &schema.value_type(), Members::Lenient).map_err(|error| {
-            fault(
-                &target,
-                &format!("{error}. Remove the resource from the state and import it again."),
-            )
-        })?;
+    let identity = decode(json.as_bytes(), &schema.value_type(), Members::Lenient)
+        .map_err(|error| fault(&target, &format!("{error}.")))?;
     if identity.is_null() {
-        return Err(fault(
-            &target,
-            "the stored identity is null. Remove the resource from the state and import it again.",
-        ));
+        return Err(fault(&target, "the stored identity is null."));
     }
     Ok(identity)
 }
 
 fn fault(target: &Target<'_>, what: &str) -> Diagnostics {
+    let advice = "Remove the resource from the state and import it again.";
+    unusable(target, &format!("{what} {advice}"))
+}
+
+fn unusable(target: &Target<'_>, what: &str) -> Diagnostics {
     let detail = format!("{}: {what}", target.type_name);
     Diagnostics::from_error("The stored identity cannot be used", detail)
 }
