@@ -115,6 +115,17 @@ pub fn is_marked(object: &Json, marker: &str) -> bool {
 pub fn covers(stored: &Json, sent: &Json) -> bool {
     match (stored, sent) {
         _ if stored == sent || sent.is_null() => true,
+        // JSON attributes are strings, and the string `{}` or `0` is not empty although its value is.
+        (_, Json::String(text))
+            if !stored.is_string() && parses(text, |sent| covers(stored, sent)) =>
+        {
+            true
+        }
+        (Json::String(text), _)
+            if !sent.is_string() && parses(text, |stored| covers(stored, sent)) =>
+        {
+            true
+        }
         _ if is_empty(stored) || is_empty(sent) => is_empty(stored) && is_empty(sent),
         (Json::Array(stored), Json::Array(sent)) => sent
             .iter()
@@ -131,9 +142,6 @@ pub fn covers(stored: &Json, sent: &Json) -> bool {
                 .collect();
             !pairs.is_empty() && pairs.into_iter().all(|(other, one)| covers(other, one))
         }
-        (Json::Object(_) | Json::Array(_), Json::String(text)) if text.starts_with(['{', '[']) => {
-            serde_json::from_str(text).is_ok_and(|parsed| covers(stored, &parsed))
-        }
         (Json::Object(expanded), _) => expanded.values().any(|one| covers(one, sent)),
         (Json::Number(stored), Json::Number(sent)) => stored.as_f64() == sent.as_f64(),
         (Json::String(stored), Json::String(sent)) if sent.ends_with("T00:00:00Z") => {
@@ -141,6 +149,11 @@ pub fn covers(stored: &Json, sent: &Json) -> bool {
         }
         _ => spelled(stored) == spelled(sent),
     }
+}
+
+/// Whether `text` is JSON whose value passes `check`.
+fn parses(text: &str, check: impl FnOnce(&Json) -> bool) -> bool {
+    serde_json::from_str(text).is_ok_and(|value| check(&value))
 }
 
 fn spelled(value: &Json) -> String {
@@ -245,5 +258,29 @@ impl Stored {
 
     pub fn covers(&self, sent: &Json) -> bool {
         self.value().is_some_and(|stored| covers(stored, sent))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::covers;
+    use serde_json::json;
+
+    #[test]
+    fn json_text_is_compared_by_its_value() {
+        let values = [
+            json!({}),
+            json!([]),
+            json!(0),
+            json!(false),
+            json!({"a": 1}),
+        ];
+        for value in values {
+            let text = json!(value.to_string());
+            assert!(covers(&value, &text) && covers(&text, &value), "{value}");
+        }
+        assert!(!covers(&json!({}), &json!(r#"{"a":1}"#)));
+        assert!(!covers(&json!({"a": 1}), &json!("{}")));
+        assert!(!covers(&json!(0), &json!("1")));
     }
 }

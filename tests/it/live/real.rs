@@ -204,3 +204,15 @@ fn vault() {
         read,
     );
 }
+
+/// A variable's value is any JSON, and its sample is `{}`.
+#[test]
+#[ignore = "needs Prefect"]
+fn the_tour_of_the_readme_passes_on_prefect() {
+    let server = RealServer::start("prefect", &[]);
+    let document = include_str!("../../../specs/prefect/openapi.yaml");
+    let project = Project::new(document, &format!("{}/api", server.url()), &[]);
+    let report = project.json("--fix", 0);
+    assert_eq!(report["passed"], 4, "{report}");
+    assert!(!report["fixes"].to_string().contains("replace"), "{report}");
+}

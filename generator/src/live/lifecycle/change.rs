@@ -98,9 +98,9 @@ impl Lifecycle<'_> {
         for (name, value) in
             others.filter(|(name, _)| changed.split('.').next() != Some(name.as_str()))
         {
-            let now = self.stored(after, name, value);
-            if !body::is_empty(value)
-                && self.stored(before, name, value).covers(value)
+            let [earlier, now] = [before, after].map(|one| self.stored(one, name, value));
+            if earlier.value().is_some_and(|one| !body::is_empty(one))
+                && earlier.covers(value)
                 && now.value().is_none_or(body::is_empty)
                 && !after.is_null()
             {
