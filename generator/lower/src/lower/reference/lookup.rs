@@ -25,7 +25,12 @@ pub fn named(api: &Api, call: &str, position: &Position, sink: &mut Sink) -> Opt
                 .flat_map(|operation| [Some(operation.call()), operation.id.clone()])
                 .flatten()
                 .collect();
-            unmatched(sink, position, lacks("operation", call), call, known);
+            let mut help = suggestion(call, known);
+            if call.contains(" /") {
+                help += " (if only the document lacks the operation, add it with an overlay)";
+            }
+            let error = Diagnostic::error(Code::MappingUnmatched, lacks("operation", call));
+            sink.push(error.at(position, "").help(help));
         }
     }
     found
