@@ -197,7 +197,7 @@ fn an_object_becomes_one_of_another_kind() {
         .replace("  shelf = \"loose\"\n", "");
     terraform.shop(&back);
     let text = terraform.fails(&["plan"]);
-    assert!(text.contains("Remove the moved block"), "{text}");
+    assert!(text.contains("lifecycle { destroy = false }"), "{text}");
 }
 
 #[test]
