@@ -27,6 +27,8 @@ pub(crate) struct Failure {
     attribute: Option<AttributePath>,
     /// The status of the error response.
     status: Option<u16>,
+    /// Whether the text already says how the new object was saved.
+    describes_state: bool,
     /// Whether it may pass by itself.
     passing: bool,
     /// The headline, where the kind of failure has one of its own.
@@ -41,6 +43,7 @@ impl Failure {
             for_maintainer: None,
             attribute: None,
             status: None,
+            describes_state: false,
             passing: false,
             summary: None,
         }
@@ -62,6 +65,25 @@ impl Failure {
     pub(crate) fn with_status(mut self, status: u16) -> Self {
         self.status = Some(status);
         self
+    }
+
+    /// Marks a text that says how the new object was saved.
+    #[must_use]
+    pub(crate) fn describing_state(mut self) -> Self {
+        self.describes_state = true;
+        self
+    }
+
+    /// Adds that the new object is tainted, unless the text has a more exact account.
+    #[must_use]
+    pub(crate) fn tainted(self) -> Self {
+        match self.describes_state {
+            true => self,
+            false => self.and(
+                "The resource is saved as tainted, so the next apply replaces it. If the object \
+                 turns out to be healthy, run `terraform untaint` to keep it.",
+            ),
+        }
     }
 
     /// Whether the API rejected the values in the request.

@@ -144,9 +144,6 @@ impl RestResource {
     }
 }
 
-const TAINTED: &str = "The resource is saved as tainted, so the next apply replaces it. If the \
-    object turns out to be healthy, run `terraform untaint` to keep it.";
-
 #[cfg(test)]
 mod tests;
 
@@ -187,11 +184,7 @@ impl Resource for RestResource {
             }
             Err(failure) => {
                 let is_saved = response.state().is_some_and(|state| !state.is_null());
-                // Some failures explain under which ID the resource was saved.
-                let failure = match is_saved && !failure.cause().contains(" saved ") {
-                    true => failure.and(TAINTED),
-                    false => failure,
-                };
+                let failure = if is_saved { failure.tainted() } else { failure };
                 failure.report(self.cannot("create"), &mut response.diagnostics);
             }
         }

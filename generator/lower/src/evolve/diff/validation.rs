@@ -27,9 +27,9 @@ fn spelled(check: &Validator) -> String {
     let json = serde_json::to_value(check).unwrap_or_default();
     match json.as_object().and_then(|members| members.iter().next()) {
         Some((name, value)) => {
-            let value = value
-                .as_str()
-                .map_or_else(|| value.to_string(), str::to_owned);
+            // Other strings stay JSON, so that a pattern cannot bring a line break into the changelog.
+            let number = value.as_str().filter(|text| text.parse::<f64>().is_ok());
+            let value = number.map_or_else(|| value.to_string(), str::to_owned);
             format!("{} {value}", name.replace('_', " "))
         }
         None => json.as_str().unwrap_or_default().to_owned(),
@@ -97,5 +97,17 @@ fn order(one: &str, other: &str) -> Option<Ordering> {
     match (one.parse::<i128>(), other.parse()) {
         (Ok(one), Ok(other)) => Some(one.cmp(&other)),
         _ => one.parse::<f64>().ok()?.partial_cmp(&other.parse().ok()?),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_pattern_is_printed_on_one_line() {
+        assert_eq!(spelled(&Validator::AtMost("9".into())), "at most 9");
+        let pattern = Validator::Pattern("a\n# b".into());
+        assert_eq!(spelled(&pattern), r#"pattern "a\n# b""#);
     }
 }

@@ -232,7 +232,7 @@ impl RestResource {
             exchange.shown_text(&found.candidate.selector)
         ));
         response.created(found.state);
-        Err(failure)
+        Err(failure.describing_state())
     }
 
     pub(super) fn not_read_back(

@@ -246,7 +246,8 @@ impl RestResource {
              find it by the planned value. The resource {fate}. Set {answered} in the \
              configuration, then run `terraform untaint` to keep the object. Otherwise the next \
              apply replaces it."
-        )))
+        ))
+        .describing_state())
     }
 
     /// The error for an accepted create whose response does not lead to the object.

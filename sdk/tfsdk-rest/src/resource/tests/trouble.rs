@@ -262,3 +262,14 @@ async fn a_change_in_flight_is_not_waited_for_without_end() {
     assert!(started.elapsed() < Duration::from_secs(30));
     assert!(text(&response.diagnostics).contains("may still have applied the request"));
 }
+
+#[tokio::test]
+async fn the_words_of_a_server_do_not_hide_that_the_object_is_tainted() {
+    let mock = Mock::start(|call| match call.line.starts_with("POST") {
+        true => answer(201, r#"{"id": 7}"#),
+        false => answer(403, "only saved drinks can be read"),
+    })
+    .await;
+    let text = text(&tea(&Front::new(&BY_PATCH, &mock).await).await.diagnostics);
+    assert_eq!(text.matches("saved as tainted").count(), 1, "{text}");
+}

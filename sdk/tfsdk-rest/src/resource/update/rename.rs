@@ -65,8 +65,7 @@ impl RestResource {
         put(state, name, old);
         Err(Failure::new(format!(
             "The API accepted the update, but the object still has its old `{name}`. Restore \
-                 that value in the \
-                 configuration, or destroy and recreate the object with \
+                 that value in the configuration, or destroy and recreate the object with \
                  `terraform apply -replace=ADDRESS`."
         ))
         .for_maintainer(&format!(

@@ -17,8 +17,7 @@ const ACCEPTED: &str = "The update was accepted and may have been applied. The n
     any remaining changes.";
 
 const STILL_THERE: &str = "The object stays in the state, because it may still exist, and the \
-                 next apply deletes it \
-                 again.";
+                 next apply deletes it again.";
 
 impl RestResource {
     /// Waits for the operation that makes an object whose id only that operation tells. The object
@@ -49,7 +48,7 @@ impl RestResource {
                     Some(_) => failure.and(
                         "The object's ID is not known yet. The operation is saved in the state: \
                          once a later run gets its result, that run replaces the object.",
-                    ),
+                    ).describing_state(),
                 })
             }
         }
