@@ -36,54 +36,32 @@
 #![deny(missing_docs)]
 
 mod action;
-mod authentication;
 mod client;
-mod connection;
 mod convergence;
-mod crypto;
 pub mod custom;
 mod data_source;
 pub mod declaration;
-mod digest;
-mod elements;
-mod endpoint;
-mod entries;
 mod ephemeral;
-mod equality;
 mod exchange;
 mod failure;
-pub mod findings;
-mod form;
 pub mod hooks;
-mod layout;
-mod message;
 #[cfg(test)]
 mod mock;
-pub mod observe;
-mod parameters;
-mod plain_text;
-mod pointer;
-mod projection;
 mod provider;
 #[cfg(test)]
 mod random;
-mod reconcile;
-mod redaction;
-mod request;
 mod resource;
-mod response;
 mod schema;
-mod secrets;
-mod serve;
-mod servers;
-mod tag;
+mod value;
+mod wire;
 
 pub use action::{RestAction, RestActionType};
-pub use client::Client;
-pub use crypto::crypto_provider;
+pub use client::crypto::crypto_provider;
+pub use client::{Client, observe};
+pub use convergence::findings;
 pub use data_source::{RestDataSource, RestDataSourceType};
 pub use ephemeral::{RestEphemeral, RestEphemeralType};
 pub use provider::RestProvider;
+pub use provider::serve::{serve, serve_extended};
 pub use resource::{RestResource, RestResourceType};
-pub use serve::{serve, serve_extended};
 pub use tfsdk;

@@ -4,15 +4,16 @@ mod tell;
 #[cfg(test)]
 mod tests;
 
-use crate::client::Client;
-use crate::data_source::with_defaults;
+use crate::client::{Client, parameters};
 use crate::declaration::{self, Attribute};
+use crate::exchange::poll::{STANDARD, Trouble, addresses, patience, track};
 use crate::exchange::{Accepted, Exchange, Reply};
 use crate::failure::Failure;
-use crate::parameters;
-use crate::request::{Content, Phase};
-use crate::resource::waiting::{LIMIT, STANDARD, Trouble, addresses, patience, track};
-use crate::{response, schema};
+use crate::schema;
+use crate::schema::timeouts::LIMIT;
+use crate::value::with_defaults;
+use crate::wire::request::{Content, Phase};
+use crate::wire::response;
 use async_trait::async_trait;
 use std::borrow::Cow;
 use std::collections::BTreeMap;

@@ -1,8 +1,8 @@
 //! What a practitioner is told of the answer to an action. Pure, no IO.
 
+use crate::exchange::poll::at;
 use crate::exchange::{Accepted, Exchange};
-use crate::resource::waiting::at;
-use crate::response;
+use crate::wire::response;
 use tfsdk::value::json::Json;
 
 /// One line: the call, what the answer has at `places`, and what the server says itself.

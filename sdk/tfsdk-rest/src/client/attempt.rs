@@ -1,10 +1,10 @@
 //! The last step before the network: the `before_request` hook, then digest authentication.
 
+use super::authentication::Credentials;
+use super::endpoint::Endpoint;
 use super::{Client, SendError, transport};
-use crate::authentication::Credentials;
-use crate::endpoint::Endpoint;
-use crate::request::Request;
-use crate::secrets::Secrets;
+use crate::value::secrets::Secrets;
+use crate::wire::request::Request;
 use http::HeaderMap;
 use http::header::USER_AGENT;
 use reqwest::Url;

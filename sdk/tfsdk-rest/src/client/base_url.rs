@@ -2,7 +2,7 @@
 
 use super::Client;
 use crate::declaration::Operation;
-use crate::request::Request;
+use crate::wire::request::Request;
 
 impl Client {
     /// `None` while the provider's configuration is unknown.

@@ -1,11 +1,12 @@
 //! Calls in Terraform's log. Method, path, status and time are for those who look for a fault
 //! (`TF_LOG=DEBUG`); queries, headers and bodies for those who need every step (`TRACE`).
 
-use super::{Answer, SendError};
-use crate::authentication::Credentials;
-use crate::redaction;
-use crate::request::Request;
-use crate::secrets::Secrets;
+use super::SendError;
+use super::authentication::Credentials;
+use crate::value::secrets::Secrets;
+use crate::wire::redaction;
+use crate::wire::request::Request;
+use crate::wire::response::Answer;
 use http::header::HeaderMap;
 use std::time::Duration;
 use tfsdk::log::{Level, Logger};

@@ -1,32 +1,38 @@
 //! The API's client: sends requests and brings back answers.
 
-mod answer;
 mod attempt;
+pub(crate) mod authentication;
 mod base_url;
+pub(crate) mod connection;
+pub(crate) mod crypto;
+pub(crate) mod endpoint;
 mod limit;
 mod log;
 mod next;
+pub mod observe;
 mod observed;
-pub(crate) mod rate_limit;
+pub(crate) mod parameters;
+mod receive;
 mod redirect;
 mod refusal;
 pub(crate) mod retry;
 mod see_other;
+pub(crate) mod servers;
 mod signing;
 pub(crate) mod transport;
 
-pub(crate) use answer::Answer;
 pub(crate) use limit::Limit;
 pub(crate) use retry::Repeating;
 
-use crate::authentication::{Choice, Credentials, SignIn};
-use crate::connection::Connections;
+use crate::client::authentication::{Choice, Credentials, SignIn};
+use crate::client::connection::Connections;
+use crate::client::endpoint::Endpoint;
+use crate::client::parameters::Parameters;
 use crate::declaration::Method;
-use crate::endpoint::Endpoint;
 use crate::failure::{Failure, RUN_AGAIN};
-use crate::parameters::Parameters;
-use crate::request::{From, Request};
-use crate::secrets::Secrets;
+use crate::value::secrets::Secrets;
+use crate::wire::request::{From, Request};
+use crate::wire::response::Answer;
 use http::header::{self, HeaderMap, HeaderValue};
 use log::Log;
 use redirect::{follow, is_see_other, redirection, sign_again};
@@ -97,7 +103,7 @@ pub struct Client {
     http: BTreeMap<&'static str, OnceCell<reqwest::Client>>,
     /// The number of successful responses so far.
     successes: AtomicU64,
-    observer: Option<Arc<dyn crate::observe::Observer>>,
+    observer: Option<Arc<dyn crate::client::observe::Observer>>,
 }
 
 const MOST_REDIRECTS: usize = 5;

@@ -4,8 +4,8 @@
 use super::Client;
 use crate::declaration::Signing;
 use crate::failure::Failure;
-use crate::request::Request;
-use crate::secrets::Secrets;
+use crate::value::secrets::Secrets;
+use crate::wire::request::Request;
 use percent_encoding::percent_decode_str;
 
 impl Client {
@@ -49,7 +49,7 @@ impl Client {
         })?;
         let mut next = request.clone();
         // Where a path starts from the host, so does what is relative to it.
-        if request.from == crate::request::From::Endpoint {
+        if request.from == crate::wire::request::From::Endpoint {
             next.from = found.from;
         }
         next.path = found.path;

@@ -1,10 +1,11 @@
 //! The entry point for requests, which passes them by the observer if there is one.
 
-use super::{Answer, Client};
+use super::Client;
+use super::observe::Observer;
 use crate::failure::Failure;
-use crate::observe::Observer;
-use crate::request::Request;
-use crate::secrets::Secrets;
+use crate::value::secrets::Secrets;
+use crate::wire::request::Request;
+use crate::wire::response::Answer;
 use std::sync::Arc;
 use tfsdk::Context;
 

@@ -1,11 +1,11 @@
 //! Redirections: which are followed, and what the others say of a change.
 
 use super::SendError;
-use crate::authentication::Credentials;
+use super::authentication::Credentials;
 use crate::declaration::Method;
 use crate::failure::Failure;
-use crate::request::Request;
-use crate::secrets::Secrets;
+use crate::value::secrets::Secrets;
+use crate::wire::request::Request;
 use http::header;
 use reqwest::Url;
 

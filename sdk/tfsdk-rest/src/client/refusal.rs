@@ -1,10 +1,11 @@
 //! The message for an error response, with advice by status and method.
 
-use super::{Answer, Client};
+use super::Client;
 use crate::declaration::Method;
 use crate::failure::{Failure, RETRY};
-use crate::request::Request;
-use crate::secrets::Secrets;
+use crate::value::secrets::Secrets;
+use crate::wire::request::Request;
+use crate::wire::response::Answer;
 
 impl Client {
     /// The failure of `request`, to which the API returned an error status.

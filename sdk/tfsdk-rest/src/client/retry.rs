@@ -1,8 +1,9 @@
 //! When a request is sent again.
 
-use super::{Answer, Limits, SendError};
+use super::{Limits, SendError};
+use crate::wire::response::Answer;
 use ring::rand::{SecureRandom, SystemRandom};
-use std::time::{Duration, SystemTime};
+use std::time::Duration;
 
 /// How often, and after which answers.
 #[derive(Clone, Copy, Debug)]
@@ -122,21 +123,12 @@ fn jittered(pause: Duration) -> Duration {
     pause.mul_f64(0.5 + f64::from(byte[0]) / 510.0)
 }
 
-/// The wait that a `Retry-After` header asks for: seconds or a date.
-pub(crate) fn retry_after(text: &str, now: SystemTime) -> Option<Duration> {
-    let text = text.trim();
-    if text.starts_with(|c: char| c.is_ascii_digit()) {
-        let seconds = text.parse::<f64>().ok()?;
-        return Duration::try_from_secs_f64(seconds.min(u32::MAX.into())).ok();
-    }
-    let date = httpdate::parse_http_date(text).ok()?;
-    Some(date.duration_since(now).unwrap_or(Duration::ZERO))
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::failure::Failure;
+    use crate::wire::response::rate_limit::retry_after;
+    use std::time::SystemTime;
 
     const PAUSE: Duration = Duration::from_millis(5);
 

@@ -1,13 +1,13 @@
 //! `303 See Other` after a write: the result of a success, or a gateway's login page.
 
+use super::authentication::Credentials;
 use super::log::Log;
-use super::{Answer, Client, SendError};
-use crate::authentication::Credentials;
+use super::{Client, SendError};
 use crate::declaration::Method;
 use crate::failure::Failure;
-use crate::request::Request;
-use crate::response::{parse_quietly, reports_error};
-use crate::secrets::Secrets;
+use crate::value::secrets::Secrets;
+use crate::wire::request::Request;
+use crate::wire::response::{Answer, parse_quietly, reports_error};
 use http::header::{ETAG, IF_MATCH};
 
 const LOGIN_PAGES: &[&str] = &[

@@ -1,11 +1,12 @@
 //! Signing in for one call, and what is said when the API does not take it.
 
-use super::{Answer, Client, SendError, why};
-use crate::authentication::{Choice, Credentials, Token, TokenSource};
-use crate::endpoint::Endpoint;
+use super::authentication::{Choice, Credentials, Token, TokenSource};
+use super::endpoint::Endpoint;
+use super::{Client, SendError, why};
 use crate::failure::Failure;
-use crate::request::Request;
-use crate::secrets::Secrets;
+use crate::value::secrets::Secrets;
+use crate::wire::request::Request;
+use crate::wire::response::Answer;
 use std::sync::Arc;
 use tfsdk::Context;
 

@@ -1,7 +1,7 @@
 //! Tests of what the client adds to requests.
 
+use super::authentication::tests::signing_in;
 use super::*;
-use crate::authentication::tests::signing_in;
 use crate::declaration::{Authentication, Placement, api_key};
 use crate::mock::{self, Mock, answer};
 use flate2::Compression;
@@ -27,7 +27,7 @@ fn client_of(address: &str) -> Client {
         sign_in: signing_in(SCHEMES, &config, &|_| None),
         parameters: Default::default(),
         headers: HeaderMap::new(),
-        connections: Ok(crate::connection::Connections::default()),
+        connections: Ok(crate::client::connection::Connections::default()),
         user_agent: "test".to_owned(),
         limits: Limits::default(),
         limit: Default::default(),
@@ -47,7 +47,7 @@ fn look(path: &str) -> Request {
         media_type: HeaderValue::from_static("application/json"),
         server: "",
         anonymous: false,
-        from: crate::request::From::Endpoint,
+        from: crate::wire::request::From::Endpoint,
         signing: &[],
     }
 }

@@ -1,12 +1,12 @@
 //! The connection: reqwest over rustls with ring, named explicitly so that no process-wide choice
 //! of cryptography is made here or relied upon.
 
+use super::endpoint::Endpoint;
 use super::{SendError, Settings};
 use crate::declaration::Method;
-use crate::endpoint::Endpoint;
 use crate::failure::{Failure, RETRY};
-use crate::request::Request;
-use crate::secrets::{Secrets, Shown};
+use crate::value::secrets::{Secrets, Shown};
+use crate::wire::request::Request;
 use rustls::ClientConfig;
 use std::error::Error;
 use std::sync::Arc;
@@ -199,7 +199,7 @@ pub(crate) fn cause(error: &reqwest::Error, secrets: &Secrets) -> Shown {
             Some(_) => String::new(),
             None => error.to_string(),
         };
-        match crate::connection::advice(&text) {
+        match crate::client::connection::advice(&text) {
             Some(advice) => secrets.shown(&format!("{}: {advice}", secrets.shown(&text, 200)), 400),
             None => secrets.shown(&text, 200),
         }

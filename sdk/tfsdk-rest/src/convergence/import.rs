@@ -1,15 +1,12 @@
 //! Makes the state of an imported object a valid configuration, which `-generate-config-out` copies.
 
 use super::memory::{Fact, Memory};
-use super::tolerance::is_zero;
-use super::visit::{Beside, attribute_key, elements, member, visit};
+use super::variants::is_of_another;
+use super::visit::{Beside, attribute_key, visit};
 use crate::declaration::{Attribute, Kind, Presence, Resource, Validator};
-use crate::equality::enum_members;
-use crate::reconcile::holds_secrets;
-use crate::request::look_up;
-use crate::resource::forms::is_of_another;
-use crate::resource::identity;
 use crate::schema::is_valid;
+use crate::value::{elements, enum_members, holds_secrets, is_zero, look_up, member};
+use crate::wire::identity;
 use std::collections::BTreeSet;
 use tfsdk::Value;
 
@@ -173,7 +170,7 @@ fn omitted(attribute: &Attribute) -> Option<Value> {
                 .iter()
                 .all(|one| matches!(one, Validator::AtLeast(_) | Validator::AtMost(_))) =>
         {
-            crate::schema::literal_value(&attribute.kind, attribute.default?).filter(is_zero)
+            crate::value::literal_value(&attribute.kind, attribute.default?).filter(is_zero)
         }
         _ => None,
     }

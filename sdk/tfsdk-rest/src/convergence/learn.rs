@@ -1,13 +1,13 @@
 //! Compares the object after a write with its configuration, and records the harmless differences.
 
 use super::memory::{Fact, Memory};
-use super::pairing::{pair, unpaired};
-use super::tolerance::{Write, includes, is_unrelated, is_zero};
-use super::visit::{NEW, attribute_key, elements, entry_key, member};
+use super::tolerance::{Write, includes, is_unrelated};
+use super::visit::{NEW, attribute_key, entry_key};
 use crate::declaration::{Attribute, Clear, Equality, Kind, Presence};
-use crate::equality::{View, equal, is_empty, of_elements};
-use crate::reconcile::holds_secrets;
-use crate::request::configured;
+use crate::value::{
+    View, collection, configured, elements, equal, holds_secrets, is_empty, is_zero, member,
+    of_elements, pair, unpaired,
+};
 use std::collections::BTreeSet;
 use tfsdk::Value;
 
@@ -155,7 +155,7 @@ impl Learner<'_> {
                 for name in names {
                     let entry = Node {
                         in_collection: true,
-                        secret: node.secret || crate::redaction::is_telling(name),
+                        secret: node.secret || crate::wire::redaction::is_telling(name),
                         ..node.member(name, |key| entry_key(key, name))
                     };
                     self.value(attribute, element, &entry);
@@ -211,7 +211,7 @@ impl Learner<'_> {
         let (added, removed) = (rest(&partners, stored), rest(&before, priors));
         let is_kept = |stored: &Value| removed.iter().any(|prior| includes(stored, prior));
         if !added.is_empty() && !added.iter().any(is_kept) {
-            let added = super::visit::collection(kind, added);
+            let added = collection(kind, added);
             let secret = node.secret || holds_secrets(kind);
             self.new.record(
                 &format!("{}/-", node.key),

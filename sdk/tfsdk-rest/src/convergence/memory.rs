@@ -1,10 +1,7 @@
 //! What the provider has observed of one object, kept in its private state.
 
 use crate::declaration::{Equality, Kind};
-use crate::digest;
-use crate::equality::{View, canonical};
-use crate::request::free;
-use crate::response::decode_value;
+use crate::value::{View, canonical, decode_value, digest, untyped};
 use std::collections::BTreeMap;
 use tfsdk::value::json::Json;
 use tfsdk::{AttributePath, PrivateState, Value};
@@ -176,7 +173,7 @@ impl Memory {
 }
 
 fn json(value: &Value) -> Json {
-    free::json(value).unwrap_or_default()
+    untyped::json(value).unwrap_or_default()
 }
 
 /// The inverse of [`json`]. Whatever no longer fits the schema becomes null.

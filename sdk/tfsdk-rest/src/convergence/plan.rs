@@ -1,11 +1,11 @@
 //! Corrects the plan of an update with what the state and the memory show.
 
 use super::memory::{Fact, Memory};
-use super::tolerance::is_zero;
-use super::visit::{Beside, any_attribute, member, visit};
+use super::visit::{Beside, any_attribute, visit};
 use crate::declaration::{Attribute, Clear, Kind, Presence, Resource};
-use crate::request::{changed, look_up, parameter_attribute, path};
-use crate::resource::identity;
+use crate::value::{changed, is_zero, look_up, member};
+use crate::wire::identity;
+use crate::wire::request::{parameter_attribute, path};
 use tfsdk::Value;
 
 /// Members that name the target of a reference.
@@ -256,7 +256,7 @@ fn own_path(resource: &Resource, state: &Value) -> Option<String> {
             resource.attributes,
             resource.binding.path_parameters,
         );
-        let json = name.and_then(|name| crate::request::free::json(look_up(state, name)?).ok());
+        let json = name.and_then(|name| crate::value::untyped::json(look_up(state, name)?).ok());
         Ok(json.and_then(|json| json.scalar_text()).unwrap_or_default())
     })
     .ok()?;

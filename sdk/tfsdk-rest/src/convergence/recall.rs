@@ -2,14 +2,12 @@
 
 use super::learn::is_ordered;
 use super::memory::{Fact, Memory};
-use super::pairing::{pair, unpaired};
 use super::plan::stale_members;
-use super::tolerance::is_zero;
-use super::visit::{Beside, attribute_key, collection, elements, entry_key, member, visit};
+use super::visit::{Beside, attribute_key, entry_key, visit};
 use crate::declaration::{Attribute, Equality, Kind};
-use crate::equality::{View, equal};
-use crate::pointer;
-use crate::request::changed;
+use crate::value::{
+    View, changed, collection, elements, equal, is_zero, member, pair, pointer, unpaired,
+};
 use std::collections::BTreeSet;
 use tfsdk::Value;
 

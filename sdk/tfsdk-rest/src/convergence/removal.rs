@@ -5,11 +5,11 @@
 
 use super::import::is_often_on;
 use super::memory::{Fact, Memory};
-use super::tolerance::is_zero;
-use super::visit::{Beside, member, visit};
+use super::visit::{Beside, visit};
 use crate::declaration::{Attribute, Body, Clear, Kind, Method, Operation, Presence, Sent};
-use crate::request::{explicit_null, kind, may_be_merged};
 use crate::schema::is_valid;
+use crate::value::{is_zero, member};
+use crate::wire::request::{explicit_null, kind, may_be_merged};
 use tfsdk::Value;
 
 /// Turns the unknown value that stands for the removal of an optional and computed argument into null.

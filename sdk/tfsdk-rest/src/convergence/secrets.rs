@@ -1,9 +1,9 @@
 //! Keeps a secret that the API returned once, when later responses omit or mask it.
 
-use super::visit::{Beside, member, visit};
+use super::visit::{Beside, visit};
 use crate::declaration::{Attribute, Kind, Presence};
-use crate::equality::is_empty;
-use crate::reconcile::mask;
+use crate::value::secrets::mask;
+use crate::value::{is_empty, member};
 use tfsdk::Value;
 
 /// Takes out of a request the masks that the state has for secrets which nobody configured.

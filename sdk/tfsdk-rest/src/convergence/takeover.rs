@@ -1,11 +1,10 @@
 //! Accounts for the habits of the provider that wrote a state.
 
 use super::memory::Memory;
-use super::tolerance::is_zero;
-use super::visit::{Beside, entry_key, member, visit};
+use super::visit::{Beside, entry_key, visit};
 use crate::declaration::{Attribute, Clear, Kind, Presence};
-use crate::reconcile::holds_secrets;
 use crate::schema::is_valid;
+use crate::value::{holds_secrets, is_zero, member};
 use tfsdk::Value;
 
 /// Takes out of `state` what the predecessor hid from `prior`, and remembers it as filled in by the server: optional

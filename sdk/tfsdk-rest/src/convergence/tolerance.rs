@@ -1,22 +1,10 @@
 //! Distinguishes a value that the server normalised or completed from a write that it refused.
 
-use super::visit::{elements, member};
 use crate::declaration::{Attribute, Kind, Presence};
-use crate::equality::enum_members;
-use crate::response::decode_value;
+use crate::value::{decode_value, elements, enum_members, is_zero, member};
 use std::collections::BTreeSet;
 use tfsdk::value::json::Json;
 use tfsdk::{AttributePath, Value};
-
-/// A value that many servers omit from responses: null, empty, `false` or 0.
-pub(crate) fn is_zero(value: &Value) -> bool {
-    match value.undynamic() {
-        Value::Bool(flag) => !flag,
-        Value::Number(number) => number.is_zero(),
-        Value::Object(members) => members.values().all(is_zero),
-        value => crate::equality::is_empty(value),
-    }
-}
 
 /// Whether two strings differ only in letter case, spaces, or a final dot or slash.
 pub(crate) fn is_respelled(left: &Value, right: &Value) -> bool {
@@ -136,7 +124,8 @@ impl Write<'_> {
                 names.all(|name| {
                     let own = self.member(name);
                     let is_withheld = own.stored.is_null() && own.stored_before.is_null();
-                    is_withheld && crate::redaction::is_telling(name) || own.is_tolerable(is_enum)
+                    is_withheld && crate::wire::redaction::is_telling(name)
+                        || own.is_tolerable(is_enum)
                 })
             }
             (Value::List(_) | Value::Set(_), Value::List(_) | Value::Set(_)) => {

@@ -1,31 +1,11 @@
 //! Walks the attributes of a value at every depth, beside the prior state and the configuration.
 
-use super::pairing::pair;
 use crate::declaration::{Attribute, Kind};
-use crate::pointer;
+use crate::value::{collection, elements, member, pair, pointer};
 use tfsdk::Value;
 
 /// The key of an element that the prior state does not have. No fact is stored below it.
 pub(super) const NEW: &str = "new";
-
-/// The member of an object or a map; null if there is none.
-pub(crate) fn member<'a>(value: &'a Value, name: &str) -> &'a Value {
-    match value.undynamic() {
-        Value::Object(members) | Value::Map(members) => members.get(name).unwrap_or(&Value::Null),
-        _ => &Value::Null,
-    }
-}
-
-pub(super) fn elements(value: &Value) -> &[Value] {
-    value.as_elements().unwrap_or_default()
-}
-
-pub(super) fn collection(kind: &Kind, elements: Vec<Value>) -> Value {
-    match kind {
-        Kind::Set(_) => Value::set(elements),
-        _ => Value::List(elements),
-    }
-}
 
 pub(super) fn attribute_key(parent: &str, attribute: &Attribute) -> String {
     match attribute.inline {

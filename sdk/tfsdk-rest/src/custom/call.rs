@@ -3,8 +3,8 @@
 use crate::Client;
 use crate::declaration::{Operation, delete, get, patch, post, put};
 use crate::failure::Failure;
-use crate::request::{Request, path};
-use crate::secrets::Secrets;
+use crate::value::secrets::Secrets;
+use crate::wire::request::{Request, path};
 use http::HeaderMap;
 use http::header::{HeaderName, HeaderValue};
 use std::collections::BTreeMap;

@@ -2,12 +2,12 @@
 
 use super::{NO_SUCH, RestDataSource};
 use crate::declaration::{Operation, Search};
-use crate::elements::{Elements, Found};
-use crate::equality::{View, equal};
+use crate::exchange::elements::{Elements, Found};
 use crate::exchange::{Exchange, fitting};
 use crate::failure::Failure;
-use crate::request::Content;
-use crate::response::decode;
+use crate::value::{View, equal};
+use crate::wire::request::Content;
+use crate::wire::response::decode;
 use tfsdk::Value;
 
 /// So many objects that fit are named in a message.
@@ -46,8 +46,11 @@ impl RestDataSource {
                 Found::Gone(failure) => return Err(failure.advise(NO_SUCH)),
                 Found::End => break,
             };
-            if crate::response::is_excluded(attributes, self.declaration.soft_delete, &element.json)
-            {
+            if crate::wire::response::is_excluded(
+                attributes,
+                self.declaration.soft_delete,
+                &element.json,
+            ) {
                 continue;
             }
             let decoded = decode(attributes, &element.json, &element.at);

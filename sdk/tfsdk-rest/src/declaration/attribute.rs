@@ -395,10 +395,6 @@ impl Attribute {
         self.default.filter(|_| !self.resets)
     }
 
-    pub(crate) fn server_default(&self) -> Option<tfsdk::Value> {
-        crate::schema::literal_value(&self.kind, self.default.filter(|_| self.resets)?)
-    }
-
     /// Markdown for documentation.
     pub const fn doc(mut self, doc: &'static str) -> Self {
         self.doc = doc;

@@ -1,7 +1,9 @@
 //! The provider: where the API is, how to authenticate, and what is offered.
 
-use super::{Action, Authentication, Connection, Custom, DataSource, Ephemeral, Resource};
-use super::{Parameter, Server, Signing, Variable};
+use super::{
+    Action, Authentication, Connection, Custom, DataSource, Ephemeral, Parameter, Resource, Server,
+    Signing, Variable,
+};
 
 /// The API's base URL, which becomes the provider argument `endpoint`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -5,15 +5,14 @@ mod private;
 #[cfg(test)]
 mod tests;
 
-use crate::client::Client;
-use crate::data_source::{shown, with_defaults};
+use crate::client::{Client, parameters};
 use crate::declaration::{self, Operation};
 use crate::exchange::{Accepted, Exchange, Reply, fitting};
 use crate::failure::Failure;
-use crate::parameters;
-use crate::request::{Content, Phase};
-use crate::response::{decode, unwrap};
-use crate::{pointer, schema};
+use crate::schema;
+use crate::value::{computed_object, pointer, with_defaults};
+use crate::wire::request::{Content, Phase};
+use crate::wire::response::{decode, unwrap};
 use async_trait::async_trait;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -267,7 +266,10 @@ fn object(
             Some(object @ Json::Object(_)) => {
                 let decoded = decode(attributes, object, &pointer::of(operation.unwraps));
                 let fault = fitting(exchange, &decoded).err();
-                Some((Value::Object(shown(attributes, &decoded.value)), fault))
+                Some((
+                    Value::Object(computed_object(attributes, &decoded.value)),
+                    fault,
+                ))
             }
             Some(other) => {
                 return Err(Failure::new(format!(

@@ -1,8 +1,8 @@
 //! What is remembered of an open one: the values that `renew` and `close` send, and no others.
 
 use crate::declaration::{self, Attribute, Body, Expires, Operation};
-use crate::request::{self, Phase, parameter_attribute};
 use crate::schema::plain_type;
+use crate::wire::request::{self, Phase, parameter_attribute};
 use std::collections::BTreeMap;
 use tfsdk::value::json::{Json, Members, from_json, to_json};
 use tfsdk::{PrivateState, Value};

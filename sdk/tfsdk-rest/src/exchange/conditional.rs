@@ -1,11 +1,10 @@
 //! Conditional requests: sending `If-Match` and recording the `ETag` of the response.
 
-use super::{Exchange, Reply};
-use crate::client::Answer;
+use super::{Exchange, Reply, tag};
 use crate::declaration::{IfMatch, Operation};
 use crate::failure::Failure;
-use crate::request::Request;
-use crate::tag;
+use crate::wire::request::Request;
+use crate::wire::response::Answer;
 use http::header::{ACCEPT_ENCODING, HeaderValue, IF_MATCH};
 
 impl Exchange<'_> {

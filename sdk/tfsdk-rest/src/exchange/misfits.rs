@@ -2,7 +2,8 @@
 
 use super::Exchange;
 use crate::failure::{FOR_MAINTAINER, Failure};
-use crate::response::{Decoded, Misfit, Weight};
+use crate::value::{Misfit, Weight};
+use crate::wire::response::Decoded;
 use tfsdk::{AttributePath, Diagnostics};
 
 const MAX_SHOWN: usize = 5;

@@ -2,10 +2,9 @@
 //! the 400 that some APIs return instead.
 
 use super::Exchange;
-use crate::client::Answer;
 use crate::declaration::Method;
-use crate::request::Request;
-use crate::response::says_gone;
+use crate::wire::request::Request;
+use crate::wire::response::{Answer, says_gone};
 
 impl Exchange<'_> {
     pub(super) fn note_not_found(&self, request: &Request, response: &Answer) {

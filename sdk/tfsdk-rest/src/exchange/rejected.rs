@@ -2,7 +2,8 @@
 
 use crate::declaration::{Attribute, Kind};
 use crate::failure::Failure;
-use crate::{message, pointer, response};
+use crate::value::pointer;
+use crate::wire::{message, response};
 use tfsdk::AttributePath;
 
 /// Wrappers that may precede a property in a field's path, as in `/data/attributes/name`.

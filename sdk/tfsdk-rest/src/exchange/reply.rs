@@ -1,7 +1,7 @@
 //! What an answer means for the call: accepted, gone or refused.
 
-use crate::client::Answer;
 use crate::failure::Failure;
+use crate::wire::response::Answer;
 
 /// An answer that is not a refusal.
 #[derive(Debug)]

@@ -3,8 +3,8 @@
 use super::{BeforeCall, Json, Known, Outcome, Outgoing, Planning};
 use crate::declaration::{Attribute, Body, DataSource, Hooks, Operation, Resource};
 use crate::failure::Failure;
-use crate::pointer;
-use crate::request::{Request, kind};
+use crate::value::pointer;
+use crate::wire::request::{Request, kind};
 use tfsdk::Diagnostics;
 use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
 
@@ -165,7 +165,7 @@ pub(crate) fn deleted(resource: &Resource, known: Known<'_>, diagnostics: &mut D
 fn place_of(attributes: &[Attribute], name: &str) -> Option<String> {
     let attribute = attributes.iter().find(|one| one.name == name)?;
     Some(
-        match crate::projection::split(attribute.wire.in_response()) {
+        match crate::value::projection::split(attribute.wire.in_response()) {
             (_, "") => pointer::of_attribute(attribute),
             (array, _) => array.to_owned(),
         },

@@ -1,7 +1,7 @@
 //! Hand-written validators and plan modifiers of single attributes, at any depth.
 
 use super::{Object, PlanAttribute, Validate};
-use crate::convergence::{member, pair};
+use crate::value::{member, pair};
 use tfsdk::model::IntoValue;
 use tfsdk::resource::ModifyPlanResponse;
 use tfsdk::{AttributePath, Diagnostics, Value};

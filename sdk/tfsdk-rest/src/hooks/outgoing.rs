@@ -3,7 +3,7 @@
 use super::Json;
 use crate::declaration::{Method, Operation};
 use crate::failure::Failure;
-use crate::request::Request;
+use crate::wire::request::Request;
 use http::header::{HeaderName, HeaderValue};
 
 /// Headers that say how a request travels; none of them is a hook's to set.

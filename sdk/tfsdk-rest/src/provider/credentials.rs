@@ -1,7 +1,7 @@
 //! The provider block's arguments for authentication and for the `before_request` hook.
 
 use super::{Hidden, optional_text};
-use crate::authentication::{Parameter, Secrecy, Shape, hook_parameters, parameters};
+use crate::client::authentication::{Parameter, Secrecy, Shape, hook_parameters, parameters};
 use crate::declaration::{Authentication, Extensions, Provider, Source};
 use tfsdk::Type;
 use tfsdk::schema::{Attribute, AttributeKind};

@@ -1,6 +1,6 @@
 //! How a provider introduces itself to the API.
 
-use crate::authentication::Environment;
+use crate::client::authentication::Environment;
 use crate::declaration::Provider;
 use http::HeaderMap;
 use http::header::{HeaderName, HeaderValue};

@@ -3,8 +3,8 @@
 use super::*;
 use crate::declaration::{Authentication, Endpoint as Declared, Placement, api_key, basic, get};
 use crate::mock::{Mock, answer, text};
-use crate::request::{Request, Source};
-use crate::secrets::Secrets;
+use crate::value::secrets::Secrets;
+use crate::wire::request::{Request, Source};
 use tfsdk::Context;
 
 static SCHEMES: &[Authentication] = &[

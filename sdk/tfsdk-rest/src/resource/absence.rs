@@ -1,15 +1,14 @@
 //! Evidence that an object is gone. A 404 is not enough: proxies and wrong base paths return it too.
 
 use super::RestResource;
-use super::identity::put;
 use super::read::Lookup;
-use crate::client::Answer;
 use crate::convergence::Memory;
 use crate::declaration::{Method, Operation};
 use crate::exchange::{Accepted, Exchange};
 use crate::failure::Failure;
-use crate::request::{Content, Phase, Request, parameter_attribute, path};
-use crate::response::{Decoded, parse_quietly, reports_error};
+use crate::value::put;
+use crate::wire::request::{Content, Phase, Request, parameter_attribute, path};
+use crate::wire::response::{Answer, Decoded, parse_quietly, reports_error};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use ring::digest::{SHA256, digest};

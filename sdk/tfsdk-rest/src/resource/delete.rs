@@ -2,15 +2,14 @@
 
 use super::RestResource;
 use super::etag::Write;
-use super::identity::put;
 use super::then::Main;
-use super::waiting::Trouble;
 use crate::declaration::{Literal, OnDestroy, Step};
+use crate::exchange::poll::Trouble;
 use crate::exchange::{Exchange, Refusal, Reply};
 use crate::failure::Failure;
 use crate::hooks::Known;
-use crate::request::{Content, Phase};
-use crate::schema::literal_value;
+use crate::value::{literal_value, put};
+use crate::wire::request::{Content, Phase};
 use tfsdk::Value;
 use tfsdk::resource::{DeleteRequest, DeleteResponse};
 

@@ -7,8 +7,8 @@ use crate::convergence::drop_masks;
 use crate::declaration::{Body, Operation};
 use crate::exchange::{Exchange, Reply};
 use crate::failure::Failure;
-use crate::request::{Content, kind};
-use crate::response;
+use crate::wire::request::{Content, kind};
+use crate::wire::response;
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 

@@ -1,12 +1,12 @@
 //! Objects that are elements of a parent: read the parent, change the element, write the parent back.
 //! Other elements, and what nobody manages here, survive.
 
-use super::{RestResource, find, turns};
+use super::{RestResource, find, lock};
 use crate::declaration::{Element, Operation};
 use crate::exchange::{Accepted, Exchange, Refusal, Reply};
 use crate::failure::Failure;
-use crate::request::{Content, Phase, Request, argument, element_body, is_merge_patch, look_up};
-use crate::{entries, pointer};
+use crate::value::{entries, look_up, pointer};
+use crate::wire::request::{Content, Phase, Request, argument, element_body, is_merge_patch};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
@@ -37,7 +37,7 @@ impl RestResource {
         };
         let mut request = exchange.request(write, arguments, None)?;
         let parent = format!("{} {}", request.server, request.path);
-        let _turn = turns::take(&parent, exchange.context).await?;
+        let _turn = lock::take(&parent, exchange.context).await?;
         let mut tries = 0;
         loop {
             tries += 1;

@@ -2,14 +2,13 @@
 //! is retried when only the object's version has moved.
 
 use super::RestResource;
-use super::identity::put;
-use crate::client::Answer;
+use crate::convergence::reconcile::{Against, reconcile};
 use crate::declaration::{Attribute, IfMatch, Operation};
-use crate::exchange::{Accepted, Exchange, Refusal, Reply, fitting};
+use crate::exchange::{Accepted, Exchange, Refusal, Reply, fitting, tag};
 use crate::failure::Failure;
-use crate::reconcile::{Against, reconcile};
-use crate::request::{Content, Phase, carries, changed, look_up};
-use crate::tag;
+use crate::value::{at, changed, put};
+use crate::wire::request::{Content, Phase, carries};
+use crate::wire::response::Answer;
 use std::borrow::Cow;
 use tfsdk::Value;
 
@@ -257,10 +256,6 @@ impl RestResource {
             .for_maintainer("if the API sends no ETags, set `etag: never` in the mapping.")),
         }
     }
-}
-
-fn at<'a>(object: &'a Value, name: &str) -> &'a Value {
-    look_up(object, name).unwrap_or(&Value::Null)
 }
 
 /// Stands in for the lost response of an applied write.

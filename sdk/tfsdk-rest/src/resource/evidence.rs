@@ -1,9 +1,10 @@
 //! Where a response may name an object's id, documented or not. Pure, no IO.
 
-use super::{RestResource, location};
+use super::RestResource;
 use crate::declaration::{Attribute, Presence};
-use crate::request::{argument, declared, look_up, parameter_attribute, path};
-use crate::response::{self, from_text};
+use crate::value::{declared, from_text, look_up};
+use crate::wire::request::{argument, parameter_attribute, path};
+use crate::wire::{location, response};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
@@ -147,7 +148,7 @@ impl Evidence {
         // Of a list, only a single element is sure to be the object.
         let unwraps = unwraps.split("/0").next().unwrap_or_default();
         if let Some(object) = response::unwrap(json, unwraps).filter(|_| !unwraps.is_empty()) {
-            self.search(object, &crate::pointer::of(unwraps), root);
+            self.search(object, &crate::value::pointer::of(unwraps), root);
         }
         match json {
             Json::String(_) | Json::Number(_) => {
@@ -172,7 +173,7 @@ impl Evidence {
             if own.is_some_and(|own| own.sensitive || own.write_only) {
                 continue;
             }
-            let (name, pointer) = (fold(key), format!("{at}{}", crate::pointer::of(key)));
+            let (name, pointer) = (fold(key), format!("{at}{}", crate::value::pointer::of(key)));
             let is_argument = own.is_some_and(|own| own.presence != Presence::Computed);
             match value {
                 // An argument may refer to another object of the same type.

@@ -3,13 +3,11 @@
 use super::RestResource;
 use super::read::Lookup;
 use crate::declaration::{Attribute, Equality, Kind, Operation};
-use crate::elements::{Element, Elements, Found};
-use crate::equality::{View, equal};
 use crate::exchange::Exchange;
+use crate::exchange::elements::{Element, Elements, Found};
 use crate::failure::Failure;
-use crate::pointer;
-use crate::request::{declared, look_up};
-use crate::response::{self, Decoded, decode_value};
+use crate::value::{View, declared, decode_value, equal, look_up, pointer};
+use crate::wire::response::{self, Decoded};
 use tfsdk::value::json::Json;
 use tfsdk::{AttributePath, Value};
 

@@ -1,20 +1,19 @@
 //! Import by a text such as `north/7`, as the resource's template says.
 
-use super::identity::{put, put_into};
-use super::{RestResource, absence, location};
-use crate::declaration::{Attribute, Kind, Presence, Resource};
+use super::{RestResource, absence};
+use crate::client::parameters;
+use crate::convergence::reconcile::{Against, reconcile};
+use crate::declaration::{Presence, Resource};
 use crate::exchange::fitting;
 use crate::failure::Failure;
 use crate::hooks::Known;
-use crate::parameters;
-use crate::plain_text::one_line;
-use crate::reconcile::{Against, reconcile};
-use crate::request::path::{self, next_parameter};
-use crate::request::{declared, look_up, parameter_attribute};
-use crate::response::from_text;
+use crate::value::plain_text::one_line;
+use crate::value::{declared, look_up, put, put_into, typed};
+use crate::wire::location;
+use crate::wire::request::parameter_attribute;
+use crate::wire::request::path::{self, next_parameter};
 use tfsdk::resource::{ImportRequest, ImportResponse};
-use tfsdk::value::json::Json;
-use tfsdk::{Number, PrivateState, Value};
+use tfsdk::{PrivateState, Value};
 
 impl RestResource {
     /// Starts the state from the id. Where there is a single object any text stands for it, and
@@ -256,66 +255,11 @@ fn wrong_form(template: &str, id: &str) -> Failure {
     ))
 }
 
-/// What `text` is as a value of `attribute`. Messages call it `name`.
-pub(crate) fn typed(
-    attribute: Option<&Attribute>,
-    name: &str,
-    text: &str,
-) -> Result<Value, Failure> {
-    let kind = attribute.map_or(&Kind::String, |attribute| &attribute.kind);
-    let wrong = |wanted: &str| {
-        Failure::new(format!(
-            "`{name}` must be {wanted}, but is \"{}\".",
-            one_line(text, 200)
-        ))
-    };
-    Ok(match kind {
-        Kind::Integer | Kind::Number => {
-            let number = Number::parse(text.trim())
-                .ok()
-                .filter(|number| matches!(kind, Kind::Number) || number.is_integer());
-            Value::Number(number.ok_or_else(|| wrong("a number"))?)
-        }
-        Kind::Boolean => Value::Bool(match text {
-            "true" => true,
-            "false" => false,
-            _ => return Err(wrong("true or false")),
-        }),
-        Kind::Object(_) => Json::parse(text)
-            .ok()
-            .and_then(|json| from_json(kind, &json))
-            .ok_or_else(|| wrong("a JSON object of its attributes"))?,
-        _ => Value::string(text),
-    })
-}
-
-/// A structured part of an id, written with the names of the attributes.
-fn from_json(kind: &Kind, json: &Json) -> Option<Value> {
-    match (kind, json) {
-        (_, Json::Null) => Some(Value::Null),
-        (Kind::Object(members), Json::Object(_)) => {
-            let shown = members.iter().filter(|member| member.is_shown());
-            let values = shown.map(|member| {
-                let given = json.get(member.name).unwrap_or(&Json::Null);
-                Some((member.name.to_owned(), from_json(&member.kind, given)?))
-            });
-            values.collect::<Option<_>>().map(Value::Object)
-        }
-        (Kind::List(element), Json::Array(all)) => all
-            .iter()
-            .map(|one| from_json(element, one))
-            .collect::<Option<_>>()
-            .map(Value::List),
-        (_, Json::String(text)) => Some(from_text(kind, text)).filter(|value| !value.is_null()),
-        (_, Json::Number(_) | Json::Bool(_)) => from_json(kind, &Json::String(json.to_string())),
-        _ => None,
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::declaration::{Binding, integer, string};
+    use crate::declaration::{Attribute, Binding, integer, string};
+    use tfsdk::Number;
 
     static ATTRIBUTES: &[Attribute] = &[string("stand"), integer("id")];
     static NESTED: Binding = Binding::new().import_id("{stand}/{id}");

@@ -2,20 +2,19 @@
 
 use super::RestResource;
 use super::evidence::Source;
-use super::identity::{fill, identity};
-use crate::client::Client;
+use super::layout::Translator;
+use crate::client::{Client, parameters};
+use crate::convergence::reconcile::{Against, reconcile};
 use crate::declaration::{self, Attribute, Extensions, Layout, Operation};
-use crate::elements::{Element, Elements, Found};
+use crate::exchange::elements::{Element, Elements, Found};
 use crate::exchange::{Exchange, fitting};
 use crate::failure::Failure;
 use crate::hooks::Known;
-use crate::layout::Translator;
-use crate::parameters;
-use crate::reconcile::{Against, reconcile};
-use crate::request::{argument, look_up, parameter_attribute, path};
-use crate::resource::time_limits;
-use crate::response::decode;
-use crate::schema::{self, Sets};
+use crate::schema::{self, Sets, timeouts};
+use crate::value::{fill, look_up};
+use crate::wire::identity;
+use crate::wire::request::{argument, parameter_attribute, path};
+use crate::wire::response::decode;
 use async_trait::async_trait;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -212,8 +211,11 @@ impl RestListResource {
     ) -> Result<Option<ListItem>, Failure> {
         let declaration = self.resource.declaration;
         let attributes = declaration.attributes;
-        if crate::response::is_excluded(attributes, declaration.binding.soft_delete, &element.json)
-        {
+        if crate::wire::response::is_excluded(
+            attributes,
+            declaration.binding.soft_delete,
+            &element.json,
+        ) {
             return Ok(None);
         }
         let names = identity(declaration);
@@ -232,8 +234,8 @@ impl RestListResource {
             fill(&mut whole.value, &names, &state);
             state = stored(attributes, &names, &whole.value);
         }
-        if let Some(limits) = time_limits::given(declaration, &Value::Null) {
-            time_limits::keep(&mut state, limits);
+        if let Some(limits) = timeouts::given(declaration, &Value::Null) {
+            timeouts::keep(&mut state, limits);
         }
         let identity = super::named::of_state(declaration, &state);
         if identity.is_null() {

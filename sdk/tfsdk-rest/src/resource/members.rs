@@ -1,14 +1,13 @@
 //! Sets whose elements are added and removed by one request each.
 
 use super::RestResource;
-use super::identity::put;
-use super::waiting::Trouble;
-use crate::convergence::{is_respelled, member};
+use crate::convergence::is_respelled;
 use crate::declaration::{Attribute, Body, Kind, Operation, Resource, Step};
-use crate::equality::identifying;
+use crate::exchange::poll::Trouble;
 use crate::exchange::{Exchange, Refusal, Reply, fitting};
 use crate::failure::Failure;
-use crate::request::{Content, Phase, changed, parameter_attribute, path};
+use crate::value::{changed, identifying, member, put};
+use crate::wire::request::{Content, Phase, parameter_attribute, path};
 use std::collections::BTreeSet;
 use tfsdk::Value;
 

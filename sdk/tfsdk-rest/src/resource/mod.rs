@@ -8,12 +8,11 @@ mod element;
 mod etag;
 mod evidence;
 mod find;
-pub(crate) mod forms;
-pub(crate) mod further_reads;
 mod identity;
 mod import;
+pub(crate) mod layout;
 pub(crate) mod listing;
-mod location;
+mod lock;
 mod members;
 mod moved;
 mod named;
@@ -26,26 +25,24 @@ mod settle;
 mod stopped;
 mod system_keys;
 mod then;
-pub(crate) mod time_limits;
-mod turns;
 mod unreturned;
 mod update;
 mod upgrade;
 mod versions;
-pub(crate) mod waiting;
+mod waiting;
 
 pub(crate) use absence::is_foreign;
-pub(crate) use identity::{identity, put_into};
-pub(crate) use import::{parse_template, typed};
+pub(crate) use import::parse_template;
 pub(crate) use upgrade::move_state;
 
 use crate::client::Client;
-use crate::convergence::{Memory, make_configurable, plan, presume_defaults};
+use crate::convergence::{Memory, make_configurable, plan, presume_defaults, variants};
 use crate::declaration;
+use crate::exchange::tag::Tag;
 use crate::failure::Failure;
 use crate::hooks::{self, Known};
-use crate::schema;
-use crate::tag::Tag;
+use crate::schema::{self, timeouts};
+use crate::value::put;
 use async_trait::async_trait;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
@@ -130,7 +127,7 @@ impl RestResource {
         replacement::spare_unchanged(self.declaration, &memory, request, response);
         plan::reset_removed(attributes, &memory, objects, &mut response.plan);
         for name in plan::removed_create_only(attributes, &memory, objects) {
-            identity::put(&mut response.plan, name, Value::unknown());
+            put(&mut response.plan, name, Value::unknown());
             response
                 .requires_replace
                 .push(AttributePath::root().attribute(name));
@@ -163,19 +160,19 @@ impl Resource for RestResource {
         }
         versions::count(self.declaration, &request, response);
         let attributes = self.declaration.attributes;
-        forms::leave_others(attributes, request.config, &mut response.plan);
+        variants::leave_others(attributes, request.config, &mut response.plan);
         if let Err(failure) = hooks::planned(self.declaration, &request, response) {
             failure.report(self.cannot("plan"), &mut response.diagnostics);
         }
     }
 
     fn time_limit(&self, operation: Operation) -> Option<Duration> {
-        time_limits::of(self.declaration.binding, operation)
+        timeouts::of(self.declaration.binding, operation)
     }
 
     async fn create(&self, request: CreateRequest<'_>, response: &mut CreateResponse) {
         let binding = self.declaration.binding;
-        let limits = time_limits::given(self.declaration, request.plan);
+        let limits = timeouts::given(self.declaration, request.plan);
         let config = request.config;
         match self.make(request, response).await {
             Ok(()) => {
@@ -189,7 +186,7 @@ impl Resource for RestResource {
             }
         }
         if let Some((mut state, limits)) = response.state().cloned().zip(limits) {
-            time_limits::keep(&mut state, limits);
+            timeouts::keep(&mut state, limits);
             response.created(state);
         }
         self.tag.keep(binding, &mut response.private);
@@ -199,7 +196,7 @@ impl Resource for RestResource {
     }
 
     async fn read(&self, request: ReadRequest<'_>, response: &mut ReadResponse) {
-        let limits = time_limits::given(self.declaration, request.prior);
+        let limits = timeouts::given(self.declaration, request.prior);
         self.use_memory(Memory::load(&response.private));
         let import_advice = self.import_advice(&response.private);
         match (self.refresh(request, response).await, import_advice) {
@@ -231,7 +228,7 @@ impl Resource for RestResource {
         self.tag
             .keep(self.declaration.binding, &mut response.private);
         if let Some((state, limits)) = response.state.as_mut().zip(limits) {
-            time_limits::keep(state, limits);
+            timeouts::keep(state, limits);
         }
         if let Some(state) = response.state.as_ref() {
             self.identify(state, &mut response.identity);
@@ -242,7 +239,7 @@ impl Resource for RestResource {
         let binding = self.declaration.binding;
         self.tag.recall(binding, &response.private);
         self.use_memory(Memory::load(&response.private));
-        let limits = time_limits::given(self.declaration, request.plan);
+        let limits = timeouts::given(self.declaration, request.plan);
         let config = request.config;
         match self.change(request, response).await {
             Ok(()) => versions::remember(self.declaration, config, &mut response.private),
@@ -250,7 +247,7 @@ impl Resource for RestResource {
         }
         self.tag.keep(binding, &mut response.private);
         if let Some(limits) = limits {
-            time_limits::keep(&mut response.state, limits);
+            timeouts::keep(&mut response.state, limits);
         }
         self.identify(&response.state, &mut response.identity);
     }
@@ -301,8 +298,8 @@ impl Resource for RestResource {
         }
         Memory::of_import().save(&mut response.private);
         self.protect(&mut response.state);
-        if let Some(limits) = time_limits::given(self.declaration, &Value::Null) {
-            time_limits::keep(&mut response.state, limits);
+        if let Some(limits) = timeouts::given(self.declaration, &Value::Null) {
+            timeouts::keep(&mut response.state, limits);
         }
         self.identify(&response.state, &mut response.identity);
     }

@@ -1,9 +1,9 @@
 //! Updates after which the object has another id.
 
 use super::RestResource;
-use super::identity::put;
 use crate::exchange::Exchange;
 use crate::failure::Failure;
+use crate::value::put;
 use tfsdk::Value;
 
 impl RestResource {

@@ -1,9 +1,8 @@
 //! The identity that Terraform keeps beside the state: the parts of the import id. Pure, no IO.
 
-use super::identity::put_into;
 use super::import::names_in;
 use crate::declaration::{Attribute, Kind, Plan, Presence, Resource};
-use crate::request::{declared, look_up};
+use crate::value::{declared, look_up, put_into};
 use std::borrow::Cow;
 use tfsdk::Value;
 use tfsdk::identity::{IdentityAttribute, IdentitySchema};

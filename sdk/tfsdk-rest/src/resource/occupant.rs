@@ -1,12 +1,12 @@
 //! Whether an id is in use. A successful read is not enough: some APIs return a placeholder for any id.
 
 use super::RestResource;
-use super::identity::put;
 use crate::declaration::Validator;
 use crate::exchange::Exchange;
 use crate::failure::Failure;
-use crate::request::{declared, look_up, path};
-use crate::response::Decoded;
+use crate::value::{declared, look_up, put};
+use crate::wire::request::path;
+use crate::wire::response::Decoded;
 use tfsdk::Value;
 
 impl RestResource {
@@ -41,7 +41,7 @@ impl RestResource {
             .flat_map(|create| path::parameters(create.path));
         let named: Vec<_> = parameters
             .filter_map(|one| {
-                crate::request::parameter_attribute(one, attributes, binding.path_parameters)
+                crate::wire::request::parameter_attribute(one, attributes, binding.path_parameters)
             })
             .collect();
         self.identity().iter().all(|name| named.contains(name))

@@ -1,19 +1,14 @@
 //! Lists, sets and maps of which only the configured elements are Terraform's: the others are not
 //! seen on reads, and sent back as they are on writes.
 
-use super::identity::{put, put_into};
 use super::{RestResource, system_keys};
 use crate::declaration::{Attribute, Body, Kind, Operation};
-use crate::equality::identifying;
 use crate::exchange::Exchange;
 use crate::failure::Failure;
-use crate::request::{Content, Phase, carries, changed, declared, kind, look_up, sent_unchanged};
+use crate::value::{at, changed, declared, identifying, put, put_into};
+use crate::wire::request::{Content, Phase, carries, kind, sent_unchanged};
 use std::collections::BTreeSet;
 use tfsdk::Value;
-
-fn at<'a>(object: &'a Value, name: &str) -> &'a Value {
-    look_up(object, name).unwrap_or(&Value::Null)
-}
 
 /// The plan and the prior state of an update with what is not Terraform's in both.
 pub(super) struct Completed {

@@ -3,7 +3,7 @@
 
 use super::RestResource;
 use crate::failure::Failure;
-use crate::resource::identity::put;
+use crate::value::put;
 use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
 use tfsdk::{AttributePath, Value};
 

@@ -1,12 +1,11 @@
 //! Reading an object.
 
-use super::identity::{nothing, put};
-use super::{RestResource, further_reads};
-use crate::exchange::{Exchange, Reply, fitting, other_forms};
+use super::RestResource;
+use crate::exchange::{Exchange, Reply, fitting, further_reads, other_forms};
 use crate::failure::Failure;
 use crate::hooks::Known;
-use crate::request::look_up;
-use crate::response::{self, Decoded, is_disguised};
+use crate::value::{look_up, nothing, put};
+use crate::wire::response::{self, Decoded, is_disguised};
 use tfsdk::Value;
 use tfsdk::resource::{ReadRequest, ReadResponse};
 

@@ -1,10 +1,11 @@
 //! Differences inside an object or a list that are no reason to replace the resource.
 
-use super::{identity, unreturned};
+use super::unreturned;
 use crate::convergence::Memory;
+use crate::convergence::reconcile::{Against, reconcile};
 use crate::declaration::{Attribute, Kind, Presence, Resource};
-use crate::reconcile::{Against, reconcile};
-use crate::request::{declared, look_up};
+use crate::value::{declared, look_up};
+use crate::wire::identity;
 use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
 use tfsdk::{Step, Value};
 

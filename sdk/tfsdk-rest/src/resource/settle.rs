@@ -1,12 +1,12 @@
 //! The last step of a create, an update and a read: from the object on the server to the state.
 
 use super::RestResource;
-use super::identity::fill;
-use crate::convergence::{Leniency, Memory, keep_secrets, learn, member, recall};
+use crate::convergence::findings::Finding;
+use crate::convergence::reconcile::{Against, Difference, reconcile};
+use crate::convergence::{Leniency, Memory, keep_secrets, learn, recall};
 use crate::exchange::Exchange;
-use crate::findings::Finding;
-use crate::reconcile::{Against, Difference, reconcile};
-use crate::request::{Content, Phase, Sending};
+use crate::value::{fill, member};
+use crate::wire::request::{Content, Phase, Sending};
 use std::sync::{Arc, PoisonError};
 use tfsdk::{Diagnostics, PrivateState, Value};
 
@@ -178,7 +178,7 @@ impl RestResource {
             let stored = observed.recalled.get(&one.path);
             content.plan.get(&one.path).is_some_and(Value::is_unknown)
                 && stored == content.prior.get(&one.path)
-                && !stored.is_some_and(crate::convergence::is_zero)
+                && !stored.is_some_and(crate::value::is_zero)
         });
         kept
     }

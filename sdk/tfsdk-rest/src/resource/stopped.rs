@@ -2,10 +2,10 @@
 //! has no configuration to make calls from, so the state must not say that they were made.
 
 use super::RestResource;
-use super::identity::put;
 use crate::declaration::{Sent, When};
 use crate::failure::Failure;
-use crate::request::{Content, configured};
+use crate::value::{configured, put};
+use crate::wire::request::Content;
 use tfsdk::Value;
 use tfsdk::resource::CreateResponse;
 

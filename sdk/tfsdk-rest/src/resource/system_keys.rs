@@ -2,7 +2,7 @@
 //! no drift, and updates keep them.
 
 use crate::declaration::{Attribute, Kind};
-use crate::request::declared;
+use crate::value::declared;
 use tfsdk::Value;
 
 /// The addresses of the maps that an object shares with the system.

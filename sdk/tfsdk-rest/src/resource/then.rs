@@ -1,14 +1,14 @@
 //! Calls that go with the making, changing or deleting of an object: fields with an endpoint of their
 //! own, steps that complete it.
 
-use super::identity::put;
 use super::update::{is_silent, settled};
-use super::waiting::Trouble;
-use super::{RestResource, further_reads, members};
+use super::{RestResource, members};
 use crate::declaration::{Attribute, Step, Then, When};
-use crate::exchange::{Exchange, Reply};
+use crate::exchange::poll::Trouble;
+use crate::exchange::{Exchange, Reply, further_reads};
 use crate::failure::Failure;
-use crate::request::{Content, Phase, carries, changed, configured};
+use crate::value::{changed, configured, put};
+use crate::wire::request::{Content, Phase, carries};
 use tfsdk::{PrivateState, Value};
 
 /// Whether the main call was made.

@@ -1,19 +1,15 @@
 //! Numbers that count the changes of write-only values. No state has such a value, so private data keep
 //! a salted digest of it: another digest is another value.
 
-use super::identity::put;
-use crate::declaration::{Attribute, Body, Resource};
-use crate::digest;
-use crate::request::free;
-use crate::request::{kind, look_up};
+use crate::declaration::{Body, Resource};
+use crate::value::{at, declared, digest, put, untyped};
+use crate::wire::request::kind;
 use std::collections::BTreeMap;
 use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
 use tfsdk::value::json::Json;
 use tfsdk::{AttributePath, Number, PrivateState, Value};
 
 const KEY: &str = "write_only";
-const NULL: &Value = &Value::Null;
-
 /// Plans the next number where a value is another one than the API was told last. A number that is
 /// configured is the practitioner's own affair.
 pub(super) fn count(
@@ -26,11 +22,11 @@ pub(super) fn count(
     }
     let digests = recall(&response.private);
     for (secret, version) in declaration.binding.versions {
-        if !of(request.config, version).is_null() {
+        if !at(request.config, version).is_null() {
             continue;
         }
-        let value = of(request.config, secret);
-        let prior = of(request.prior, version);
+        let value = at(request.config, secret);
+        let prior = at(request.prior, version);
         let only_made = declared(declaration.attributes, version).is_some_and(|a| a.replaces);
         // Terraform plans the new object of a replacement with the private data of the old one, and again
         // without them before it applies.
@@ -63,10 +59,10 @@ pub(super) fn remember(declaration: &Resource, config: &Value, private: &mut Pri
     let known = recall(private);
     let mut json = Json::object();
     for (secret, version) in declaration.binding.versions {
-        let Some(text) = text(of(config, secret)) else {
+        let Some(text) = text(at(config, secret)) else {
             continue;
         };
-        if !of(config, version).is_null() {
+        if !at(config, version).is_null() {
             continue;
         }
         let digest = match known.get(*secret) {
@@ -89,34 +85,17 @@ pub(super) fn news(declaration: &Resource, config: &Value, plan: &Value, prior: 
         return config;
     }
     for (secret, version) in declaration.binding.versions {
-        let planned = of(plan, version);
-        if !planned.is_null() && planned == of(prior, version) {
+        let planned = at(plan, version);
+        if !planned.is_null() && planned == at(prior, version) {
             put(&mut config, secret, Value::Null);
         }
     }
     config
 }
 
-fn of<'v>(object: &'v Value, name: &str) -> &'v Value {
-    look_up(object, name).unwrap_or(NULL)
-}
-
 fn path(name: &str) -> AttributePath {
     let steps = name.split('.');
     steps.fold(AttributePath::root(), |path, step| path.attribute(step))
-}
-
-fn declared<'a>(attributes: &'a [Attribute], name: &str) -> Option<&'a Attribute> {
-    let (first, rest) = match name.split_once('.') {
-        Some((first, rest)) => (first, Some(rest)),
-        None => (name, None),
-    };
-    let attribute = attributes.iter().find(|one| one.name == first)?;
-    match (rest, &attribute.kind) {
-        (None, _) => Some(attribute),
-        (Some(rest), crate::declaration::Kind::Object(members)) => declared(members, rest),
-        _ => None,
-    }
 }
 
 fn next(prior: &Value) -> Value {
@@ -129,7 +108,7 @@ fn text(value: &Value) -> Option<String> {
     match value {
         Value::Null => None,
         value if !value.is_wholly_known() => None,
-        value => Some(free::json(value).ok()?.to_string()),
+        value => Some(untyped::json(value).ok()?.to_string()),
     }
 }
 

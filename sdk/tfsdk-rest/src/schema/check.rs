@@ -2,9 +2,9 @@
 
 use super::beside;
 use crate::declaration::{Attribute, Equality, Kind, Scalar, Validator};
-use crate::form;
-use crate::plain_text::one_line;
-use crate::request::free::scalar;
+use crate::value::format;
+use crate::value::plain_text::one_line;
+use crate::value::untyped::scalar;
 use regress::Regex;
 use std::collections::BTreeMap;
 use std::sync::{Arc, OnceLock};
@@ -182,7 +182,7 @@ impl schema::Validator for Check {
             Validator::Unique => "a list without duplicates".to_owned(),
             Validator::GreaterThan(bound) => format!("greater than {bound}"),
             Validator::LessThan(bound) => format!("less than {bound}"),
-            Validator::Form(form) => form::wanted(*form).to_owned(),
+            Validator::Form(form) => format::wanted(*form).to_owned(),
             Validator::Keys(check) => {
                 format!("a map whose keys are {}", self.of_keys(check).describe())
             }
@@ -291,7 +291,7 @@ impl Check {
             Validator::AtMost(bound) => number(bound, |number, bound| number <= bound),
             Validator::GreaterThan(bound) => number(bound, |number, bound| number > bound),
             Validator::LessThan(bound) => number(bound, |number, bound| number < bound),
-            Validator::Form(form) => form::allows(*form, value),
+            Validator::Form(form) => format::allows(*form, value),
             // These judge more than one value.
             Validator::Keys(_)
             | Validator::OnlyWith(..)

@@ -2,15 +2,15 @@
 
 mod beside;
 mod check;
-mod literal;
 pub(crate) mod replacement;
 mod same;
+pub(crate) mod timeouts;
 
 pub(crate) use check::is_valid;
-pub(crate) use literal::value as literal_value;
 
 use crate::declaration::{Attribute, Equality, Kind, Plan, Presence, Resource};
-use crate::resource::{identity, time_limits};
+use crate::value::literal_value;
+use crate::wire::identity;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -34,7 +34,7 @@ pub(crate) fn of_resource(resource: &Resource) -> Schema {
     for (address, change) in resource.binding.replaced_when {
         replacement::add(&mut attributes, resource.attributes, address, *change);
     }
-    attributes.extend(time_limits::attribute(resource));
+    attributes.extend(timeouts::attribute(resource));
     let block = block(attributes, resource.doc, resource.deprecated);
     Schema::new(block).version(resource.schema_version)
 }

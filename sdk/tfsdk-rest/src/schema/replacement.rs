@@ -2,8 +2,7 @@
 
 use super::Attributes;
 use crate::declaration::{Attribute, Change, Kind};
-use crate::equality::{View, equal, identifying};
-use crate::response::from_text;
+use crate::value::{View, equal, from_text, identifying};
 use std::collections::BTreeSet;
 use tfsdk::Value;
 use tfsdk::schema::AttributeKind;

@@ -1,7 +1,7 @@
 //! Declared equality as the framework's.
 
 use crate::declaration::{Attribute, Equality, Kind};
-use crate::equality::{View, canonical, equal};
+use crate::value::{View, canonical, equal};
 use std::sync::Arc;
 use tfsdk::Value;
 use tfsdk::schema::{self, AttributeKind};

@@ -5,12 +5,13 @@ use super::conflict::Before;
 use super::identify::NewObject;
 use super::response::is_open;
 use crate::declaration::{Sent, Step, When};
+use crate::exchange::poll::Trouble;
 use crate::exchange::{Exchange, fitting, other_forms};
 use crate::failure::Failure;
-use crate::request::{Content, Phase, configured, look_up};
 use crate::resource::RestResource;
-use crate::resource::identity::{fill, put};
-use crate::resource::waiting::{Done, Trouble};
+use crate::resource::waiting::Done;
+use crate::value::{configured, fill, look_up, put};
+use crate::wire::request::{Content, Phase};
 use tfsdk::Value;
 use tfsdk::resource::{CreateRequest, CreateResponse};
 

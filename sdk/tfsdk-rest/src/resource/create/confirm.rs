@@ -6,11 +6,11 @@ use super::{Creation, LOOK};
 use crate::declaration::{Step, Told};
 use crate::exchange::Exchange;
 use crate::failure::Failure;
-use crate::request::{argument, declared, look_up};
 use crate::resource::RestResource;
 use crate::resource::evidence::{Candidate, Evidence, Likeness, Source};
-use crate::resource::identity::put_into;
-use crate::response::{Decoded, parse_quietly};
+use crate::value::{declared, look_up, put_into};
+use crate::wire::request::argument;
+use crate::wire::response::{Decoded, parse_quietly};
 use tfsdk::Value;
 use tfsdk::resource::CreateResponse;
 

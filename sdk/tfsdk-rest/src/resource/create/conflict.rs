@@ -2,16 +2,15 @@
 
 use super::Creation;
 use crate::convergence::hide_unconfigured;
+use crate::convergence::reconcile::{Against, reconcile};
 use crate::declaration::{OnConflict, OnDestroy};
 use crate::exchange::{Exchange, fitting};
 use crate::failure::Failure;
-use crate::reconcile::{Against, reconcile};
-use crate::request::{changed, declared, look_up};
 use crate::resource::RestResource;
-use crate::resource::identity::{fill, nothing, put, put_into};
-use crate::response::Decoded;
 use crate::schema::is_valid;
 use crate::schema::replacement::may_be;
+use crate::value::{changed, declared, fill, look_up, nothing, put, put_into};
+use crate::wire::response::Decoded;
 use tfsdk::Value;
 use tfsdk::resource::{CreateRequest, CreateResponse, UpdateRequest, UpdateResponse};
 

@@ -3,16 +3,17 @@
 use super::conflict::Before;
 use super::response::is_open;
 use super::{Creation, LOOK};
+use crate::convergence::reconcile::{Against, reconcile};
 use crate::declaration::Step;
 use crate::exchange::{Accepted, Exchange, fitting};
 use crate::failure::Failure;
-use crate::reconcile::{Against, reconcile};
-use crate::request::{argument, look_up};
+use crate::resource::RestResource;
 use crate::resource::evidence::{Evidence, Likeness, Source};
-use crate::resource::identity::{fill, nothing, put};
 use crate::resource::waiting::{Sought, Underway};
-use crate::resource::{RestResource, location};
-use crate::response::Decoded;
+use crate::value::{fill, look_up, nothing, put};
+use crate::wire::location;
+use crate::wire::request::argument;
+use crate::wire::response::Decoded;
 use tfsdk::Value;
 use tfsdk::resource::CreateResponse;
 

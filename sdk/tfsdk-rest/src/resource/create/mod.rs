@@ -13,7 +13,7 @@ use crate::declaration::{OnConflict, Operation};
 use crate::exchange::{Accepted, Exchange, Refusal, Reply};
 use crate::failure::Failure;
 use crate::hooks::{Known, Owner};
-use crate::request::{Content, Phase};
+use crate::wire::request::{Content, Phase};
 use conflict::{Before, Making};
 use tfsdk::resource::{CreateRequest, CreateResponse};
 use tfsdk::{Context, Value};

@@ -1,16 +1,14 @@
 //! What the answer to a create tells of the object: in its body, in a list, in a header.
 
 use crate::declaration::{Attribute, Operation, Told};
-use crate::equality::{View, equal};
 use crate::exchange::{Accepted, Exchange};
 use crate::failure::Failure;
-use crate::plain_text::one_line;
-use crate::pointer;
-use crate::request::{declared, look_up, parameter_attribute};
 use crate::resource::RestResource;
-use crate::resource::identity::{nothing, put, put_into};
-use crate::resource::location::{self, last_segment};
-use crate::response::{self, Decoded, from_text};
+use crate::value::plain_text::one_line;
+use crate::value::{View, declared, equal, from_text, look_up, nothing, pointer, put, put_into};
+use crate::wire::location::{self, last_segment};
+use crate::wire::request::parameter_attribute;
+use crate::wire::response::{self, Decoded};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 

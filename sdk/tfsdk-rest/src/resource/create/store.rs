@@ -1,10 +1,10 @@
 //! The last step of a create: the state, from the plan and what the API has.
 
 use super::Creation;
-use crate::request::{Content, Phase, Sending};
 use crate::resource::RestResource;
-use crate::resource::identity::put;
 use crate::resource::settle::Written;
+use crate::value::put;
+use crate::wire::request::{Content, Phase, Sending};
 use tfsdk::Value;
 use tfsdk::resource::CreateResponse;
 

@@ -86,10 +86,10 @@ async fn long_answers_to_other_changes_are_accepted() {
         ("mode", "auto".into()),
         ("name", "x".into()),
     ] {
-        super::super::identity::put(&mut prior, name, value);
+        crate::value::put(&mut prior, name, value);
     }
     let mut plan = prior.clone();
-    super::super::identity::put(&mut plan, "name", "Tea".into());
+    crate::value::put(&mut plan, "name", "Tea".into());
     let response = front.update(&prior, &given, plan).await;
     assert_eq!(text(&response.diagnostics), "");
     assert_eq!(response.state.attribute("name"), Some(&"Tea".into()));
@@ -220,26 +220,38 @@ async fn secrets_are_masked_before_anything_is_cut() {
                 format!("<html><title>{said}"),
             ] {
                 let secrets = secrets(secret);
-                let refused = crate::client::Answer {
+                let refused = crate::wire::response::Answer {
                     status: 400,
                     body: body.clone().into_bytes(),
-                    ..crate::client::Answer::default()
+                    ..crate::wire::response::Answer::default()
                 };
                 let shown = refused.message(&secrets).unwrap().to_string();
-                assert!(!crate::secrets::tests::leaks(secret, &shown), "{shown}");
-                assert!(!crate::secrets::tests::leaks(spelling, &shown), "{shown}");
-                if let Err(shown) = crate::response::parse(body.as_bytes(), &secrets) {
+                assert!(
+                    !crate::value::secrets::tests::leaks(secret, &shown),
+                    "{shown}"
+                );
+                assert!(
+                    !crate::value::secrets::tests::leaks(spelling, &shown),
+                    "{shown}"
+                );
+                if let Err(shown) = crate::wire::response::parse(body.as_bytes(), &secrets) {
                     let shown = shown.to_string();
-                    assert!(!crate::secrets::tests::leaks(secret, &shown), "{shown}");
-                    assert!(!crate::secrets::tests::leaks(spelling, &shown), "{shown}");
+                    assert!(
+                        !crate::value::secrets::tests::leaks(secret, &shown),
+                        "{shown}"
+                    );
+                    assert!(
+                        !crate::value::secrets::tests::leaks(spelling, &shown),
+                        "{shown}"
+                    );
                 }
             }
         }
     }
 }
 
-fn secrets(secret: &str) -> crate::secrets::Secrets {
-    let mut secrets = crate::secrets::Secrets::default();
+fn secrets(secret: &str) -> crate::value::secrets::Secrets {
+    let mut secrets = crate::value::secrets::Secrets::default();
     secrets.add(secret);
     secrets
 }
@@ -268,7 +280,7 @@ async fn warnings_show_no_secrets() {
         "{warnings}"
     );
     assert!(
-        !crate::secrets::tests::leaks(token, &warnings),
+        !crate::value::secrets::tests::leaks(token, &warnings),
         "{warnings}"
     );
 }

@@ -209,7 +209,7 @@ async fn updating() {
         let server = Server::start("PATCH", row.0).await;
         let front = server.front().await;
         let mut before = prior(&front);
-        super::super::identity::put(&mut before, "name", "Water".into());
+        crate::value::put(&mut before, "name", "Water".into());
         let config = [("stand", "n".into()), ("name", "Tea".into())];
         let response = front.update(&before, &config, prior(&front)).await;
         let name = match row.1 {

@@ -268,7 +268,7 @@ async fn an_id_may_be_deep_in_the_object() {
         )]);
         let mut plan = config.clone();
         let uid = Value::unknown();
-        crate::resource::identity::put(&mut plan, "metadata.uid", uid);
+        crate::value::put(&mut plan, "metadata.uid", uid);
         let mut response = tfsdk::resource::CreateResponse::default();
         let request = tfsdk::resource::CreateRequest {
             context: &front.context,

@@ -159,7 +159,7 @@ proptest! {
         evidence.add_link(&link, "");
         evidence.add_body(&Json::String(link), "", crate::resource::evidence::Source::Id);
         for candidate in evidence.candidates {
-            if let Ok((path, _)) = crate::request::path::expand("/cups/{id}", |_| Ok(candidate.text.clone())) {
+            if let Ok((path, _)) = crate::wire::request::path::expand("/cups/{id}", |_| Ok(candidate.text.clone())) {
                 let url = reqwest::Url::parse(&format!("http://h{path}")).unwrap();
                 let id = url.path().strip_prefix("/cups/");
                 prop_assert!(id.is_some_and(|id| !id.is_empty() && !id.contains('/')), "{}", url);

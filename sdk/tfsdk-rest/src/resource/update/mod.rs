@@ -4,19 +4,19 @@ mod rename;
 mod repair;
 mod request;
 
-use super::identity::fill;
 use super::members::Applied;
 use super::settle::Written;
 use super::then::Main;
 use super::{RestResource, versions};
-use crate::convergence::{keep_secrets, member};
+use crate::convergence::keep_secrets;
+use crate::convergence::reconcile::{Against, reconcile};
 use crate::declaration::{Argument, Attribute, Clear, Operation, Presence, Sent, Step, When};
 use crate::exchange::{Accepted, Exchange, fitting, other_forms};
 use crate::failure::Failure;
 use crate::hooks::Known;
-use crate::reconcile::{Against, reconcile};
-use crate::request::{Content, Phase, Sending, carries, changed, configured, look_up};
-use crate::response::Decoded;
+use crate::value::{changed, configured, fill, look_up, member, put};
+use crate::wire::request::{Content, Phase, Sending, carries};
+use crate::wire::response::Decoded;
 use tfsdk::Value;
 use tfsdk::resource::{UpdateRequest, UpdateResponse};
 
@@ -360,7 +360,7 @@ impl RestResource {
             let planned = content.plan.attribute(attribute.name);
             let planned = planned.filter(|value| !value.is_unknown());
             if let Some(planned) = planned.filter(|_| !identity.contains(&attribute.name)) {
-                super::identity::put(&mut arguments, attribute.name, planned.clone());
+                put(&mut arguments, attribute.name, planned.clone());
             }
         }
         arguments
@@ -383,7 +383,7 @@ impl RestResource {
                 .attribute(attribute.name)
                 .is_some_and(Value::is_unknown);
             if let Some(value) = prior.attribute(attribute.name).filter(|_| is_unknown) {
-                super::identity::put(&mut plan, attribute.name, value.clone());
+                put(&mut plan, attribute.name, value.clone());
             }
         }
         plan
@@ -410,7 +410,7 @@ fn fill_unknown_of(arguments: &mut Value, plan: &Value, known: &Value, names: &[
         let open = look_up(plan, name).is_some_and(Value::is_unknown);
         let known = look_up(known, name).filter(|known| !known.is_null());
         if let Some(known) = known.filter(|_| open) {
-            super::identity::put(arguments, name, known.clone());
+            put(arguments, name, known.clone());
         }
     }
 }

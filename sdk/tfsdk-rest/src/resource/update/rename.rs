@@ -2,9 +2,8 @@
 
 use crate::exchange::Exchange;
 use crate::failure::Failure;
-use crate::request::look_up;
 use crate::resource::RestResource;
-use crate::resource::identity::put;
+use crate::value::{look_up, put};
 use tfsdk::Value;
 use tfsdk::resource::UpdateRequest;
 

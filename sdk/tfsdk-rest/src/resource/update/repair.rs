@@ -1,17 +1,18 @@
 //! One more update, when the response to a write shows that the server blanked or kept values against the plan.
 
-use crate::convergence::{is_zero, member, plan::follow_server, restore_blanked, restore_filled};
+use crate::convergence::findings::Mismatch;
+use crate::convergence::plan::follow_server;
+use crate::convergence::reconcile::{Against, Difference, reconcile};
+use crate::convergence::{restore_blanked, restore_filled};
 use crate::declaration::{Attribute, Body, Operation, Step};
 use crate::exchange::fitting;
 use crate::failure::Failure;
-use crate::findings::Mismatch;
-use crate::reconcile::{Against, Difference, reconcile};
-use crate::request::{
-    Content, Phase, carries, changed, is_merge_patch, kind, may_be_merged, with_nulls,
-};
 use crate::resource::RestResource;
-use crate::resource::identity::put;
 use crate::resource::settle::{Observed, Written};
+use crate::value::{changed, is_zero, member, put};
+use crate::wire::request::{
+    Content, Phase, carries, is_merge_patch, kind, may_be_merged, with_nulls,
+};
 use tfsdk::{Diagnostics, Value};
 
 /// An update from `prior` to `plan`.

@@ -1,13 +1,14 @@
 //! The main request of an update: the plan, with values for removed arguments and with what the server filled in.
 
+use crate::convergence::plan::echo_versions;
 use crate::convergence::removal::{self, Removal};
-use crate::convergence::{Memory, member, plan::echo_versions, restore_filled};
+use crate::convergence::{Memory, restore_filled};
 use crate::declaration::{Body, Operation};
 use crate::exchange::{Accepted, Exchange, Refusal, Reply};
 use crate::failure::Failure;
-use crate::request::{Content, kind};
 use crate::resource::RestResource;
-use crate::resource::identity::put;
+use crate::value::{member, put};
+use crate::wire::request::{Content, kind};
 use tfsdk::Value;
 
 impl RestResource {

@@ -4,7 +4,7 @@ use crate::declaration::Operation;
 use crate::exchange::Exchange;
 use crate::failure::Failure;
 use crate::resource::RestResource;
-use crate::response::Decoded;
+use crate::wire::response::Decoded;
 use std::time::{Duration, Instant};
 use tfsdk::Value;
 

@@ -2,30 +2,26 @@
 
 mod consistency;
 pub(super) use consistency::Sought;
-mod judge;
-mod operation;
 mod remembered;
 mod steps;
-mod track;
-mod undeclared;
-
-pub(crate) use judge::at;
-pub(crate) use operation::{STANDARD, addresses};
-pub(crate) use track::track;
 
 use super::RestResource;
-use super::identity::{fill, put};
-use super::location;
 use crate::declaration::{Sign, Step, Wait};
+use crate::exchange::poll::judge::{self, Verdict};
+use crate::exchange::poll::{
+    FAILED, STANDARD, Trouble, UNREAD, addresses, at, outcome, patience, pending, pending_or,
+    track, undeclared,
+};
 use crate::exchange::{Accepted, Exchange};
-use crate::failure::{Failure, RETRY, RUN_AGAIN};
-use crate::request::{argument, look_up, parameter_attribute};
-use crate::response::{self, Decoded, from_text};
-use judge::Verdict;
+use crate::failure::Failure;
+use crate::value::{fill, from_text, look_up, put};
+use crate::wire::location;
+use crate::wire::request::{argument, parameter_attribute};
+use crate::wire::response::{self, Decoded};
 use std::time::{Duration, Instant};
+use tfsdk::Value;
 use tfsdk::value::json::Json;
-use tfsdk::wait::{Poll, WaitError};
-use tfsdk::{Context, Diagnostics, Value};
+use tfsdk::wait::Poll;
 
 /// What a call has begun.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -63,54 +59,8 @@ pub(super) struct Done {
     pub presumed: bool,
 }
 
-/// Why waiting ended before that.
-#[derive(Debug)]
-pub(crate) enum Trouble {
-    /// Terraform asked to stop.
-    Stopped,
-    /// Time ran out.
-    Late(Failure),
-    /// It has failed, says the API; with the object as it is now.
-    Failed(Failure, Option<Box<Decoded>>),
-    /// The API cannot be asked.
-    Fault(Failure),
-}
-
-impl Trouble {
-    /// Whether an operation failed because the name is taken.
-    pub(super) fn is_conflict(&self) -> bool {
-        const PHRASES: [&str; 6] = [
-            "already exist",
-            "already_exist",
-            "exists already",
-            "taken",
-            "duplicate",
-            "conflict",
-        ];
-        let Self::Failed(failure, None) = self else {
-            return false;
-        };
-        let text = failure.cause().to_lowercase();
-        PHRASES.iter().any(|phrase| text.contains(phrase))
-    }
-
-    /// As an error of a step that cannot go on later.
-    pub(crate) fn failure(self) -> Failure {
-        match self {
-            Self::Stopped => {
-                Failure::new("Terraform was interrupted before the operation finished.")
-                    .or_advise(RUN_AGAIN)
-            }
-            Self::Late(failure) | Self::Failed(failure, _) | Self::Fault(failure) => failure,
-        }
-    }
-}
-
 /// How long an object that is being made may not be found, where nothing else is declared.
 const NOT_FOUND: Duration = Duration::from_secs(30);
-/// How long it takes at most where nothing else is declared.
-pub(crate) const LIMIT: Duration = Duration::from_secs(20 * 60);
-
 impl Underway {
     /// Whether the answer to the call was about operations, perhaps of the past by now.
     pub(super) fn has_operations(&self) -> bool {
@@ -403,76 +353,5 @@ fn state_of(wait: &Wait, object: &Value) -> Option<String> {
     match wait.sign {
         Sign::Attribute(name) => look_up(object, name).and_then(argument),
         _ => None,
-    }
-}
-
-type Asked<T> = Result<Poll<Result<Option<T>, Trouble>>, Diagnostics>;
-
-fn pending<T>(exchange: &Exchange<'_>, state: String) -> Asked<T> {
-    let state = exchange.shown_text(&state).to_string();
-    Ok(match exchange.asked_pause() {
-        Some(pause) => Poll::Later(state, pause),
-        None => Poll::Pending(state),
-    })
-}
-
-/// A server that fails now may answer later: what it was asked to do goes on.
-fn pending_or<T>(exchange: &Exchange<'_>, failure: Failure) -> Asked<T> {
-    match failure.is_passing() {
-        true => pending(exchange, format!("{UNREAD}: {}", failure.cause())),
-        false => Ok(Poll::Done(Err(Trouble::Fault(failure)))),
-    }
-}
-
-/// The operation's own limit ends the wait, so that the message can name what to set.
-pub(crate) fn patience(
-    what: String,
-    wait: &Wait,
-    exchange: &Exchange<'_>,
-    asked: Option<Duration>,
-) -> tfsdk::wait::Wait {
-    let longest = Duration::from_secs(7 * 24 * 60 * 60);
-    let limit = exchange.context.time_left().map_or(LIMIT, |_| longest);
-    let patience = tfsdk::wait::Wait::new(what)
-        .limit(limit)
-        .delay(wait.delay.max(asked.unwrap_or_default()))
-        .spread();
-    match wait.every {
-        Some(every) => patience.pauses(every, every),
-        None => patience,
-    }
-}
-
-const UNREAD: &str = "the status could not be read";
-
-const FAILED: &str =
-    "Correct the cause that the API reports, or ask the API's operator why the operation failed.";
-
-fn outcome<T>(
-    context: &Context,
-    outcome: Result<Result<Option<T>, Trouble>, WaitError>,
-) -> Result<Option<T>, Trouble> {
-    match outcome {
-        Ok(done) => done,
-        Err(WaitError::Cancelled { .. }) if !context.is_overdue() => Err(Trouble::Stopped),
-        // More time is not the likely remedy.
-        Err(WaitError::TimedOut {
-            what,
-            limit,
-            last: Some(last),
-            ..
-        }) if last.starts_with(UNREAD) => {
-            let limit = tfsdk::custom::Duration::from(limit);
-            let text = format!("The provider waited {limit} for {what}, and at the end {last}");
-            Err(Trouble::Late(
-                Failure::new(text).or_advise(RETRY).under("Timed out"),
-            ))
-        }
-        Err(error) => {
-            let messages = Diagnostics::from(error);
-            let text = messages.iter().map(|message| message.detail.clone());
-            let text = text.collect::<Vec<_>>().join(" ");
-            Err(Trouble::Late(Failure::new(text).under("Timed out")))
-        }
     }
 }

@@ -1,8 +1,9 @@
 //! What private state remembers of something that is under way, so that another run goes on with it.
 
-use super::{Done, Trouble, Underway};
+use super::{Done, Underway};
 use crate::declaration::Step;
 use crate::exchange::Exchange;
+use crate::exchange::poll::Trouble;
 use crate::resource::RestResource;
 use std::time::Duration;
 use tfsdk::value::json::Json;
@@ -70,7 +71,10 @@ impl RestResource {
         underway: &Underway,
         known: &Value,
     ) -> Result<Done, Trouble> {
-        let left = exchange.context.time_left().unwrap_or(super::LIMIT);
+        let left = exchange
+            .context
+            .time_left()
+            .unwrap_or(crate::schema::timeouts::LIMIT);
         let limit = left.saturating_sub(Duration::from_secs(2));
         let waiting = self.wait(exchange, underway, known, &Value::Null);
         match tokio::time::timeout(limit, waiting).await {

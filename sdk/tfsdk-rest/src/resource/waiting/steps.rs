@@ -1,14 +1,15 @@
 //! What waiting means for each step of an object's life.
 
-use super::{Done, Trouble, Underway, state_of};
+use super::{Done, Underway, state_of};
+use crate::convergence::reconcile::{Against, reconcile};
 use crate::declaration::{Sign, Step};
 use crate::exchange::Exchange;
+use crate::exchange::poll::Trouble;
 use crate::failure::Failure;
-use crate::reconcile::{Against, reconcile};
 use crate::resource::RestResource;
 use crate::resource::create::LOOK;
 use crate::resource::evidence::Source;
-use crate::resource::identity::fill;
+use crate::value::{fill, put};
 use tfsdk::resource::{CreateResponse, DeleteRequest, ReadResponse, UpdateRequest, UpdateResponse};
 use tfsdk::value::json::Json;
 use tfsdk::{Diagnostics, PrivateState, Value};
@@ -119,8 +120,8 @@ impl RestResource {
                 // The change may have given the object another id.
                 let mut state = request.prior.clone();
                 for name in self.identity() {
-                    if let Some(id) = crate::request::look_up(known, name) {
-                        crate::resource::identity::put(&mut state, name, id.clone());
+                    if let Some(id) = crate::value::look_up(known, name) {
+                        put(&mut state, name, id.clone());
                     }
                 }
                 state

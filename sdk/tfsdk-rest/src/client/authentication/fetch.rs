@@ -1,0 +1,278 @@
+//! Requests for tokens, and for the metadata of their issuer.
+
+use super::asking::{self, Answered, Asking};
+use super::assertion;
+use super::discovery::{self, TokenEndpoint};
+use super::token::{Denied, TokenSource};
+use crate::client::endpoint::Endpoint;
+use crate::client::{Settings, transport};
+use crate::failure::Failure;
+use http::header::{ACCEPT, AUTHORIZATION, CONTENT_TYPE, USER_AGENT};
+use http::{HeaderMap, Method};
+use reqwest::Url;
+use std::time::Duration;
+use tfsdk::Context;
+use tfsdk::log::Level;
+use tokio::sync::OnceCell;
+
+const MOST_REPETITIONS: u32 = 2;
+/// More than any answer with a token has.
+const MOST_BYTES: usize = 1 << 20;
+
+/// Status, headers and body.
+type Response = (u16, HeaderMap, Vec<u8>);
+
+/// An answer of the place that gives tokens, or why there is none.
+enum Outcome {
+    Answered(Response),
+    /// Trying again may help.
+    Passing(String),
+    Lasting(String),
+}
+
+impl TokenSource {
+    /// The answer to `asking`. Asking for a token twice does no harm.
+    pub(super) async fn ask(
+        &self,
+        address: &Url,
+        asking: &Asking,
+        settings: &Settings,
+        context: &Context,
+    ) -> Result<Answered, Denied> {
+        let place = self.place("POST", address);
+        let request = format!("The token request {place}");
+        let attempt = || self.asked(&self.http, address, Some(asking), settings);
+        let (status, headers, body) = with_retries(&request, attempt, settings, context).await?;
+        context
+            .logger()
+            .at(Level::Debug)
+            .field("http_status", status)
+            .emit("requested an access token");
+        self.understood(&place, status, &headers, &body)
+    }
+
+    /// Fetches the metadata of an issuer. The request has no client credentials and follows no redirect.
+    pub(super) async fn discover(
+        &self,
+        url: &Url,
+        settings: &Settings,
+        context: &Context,
+    ) -> Result<TokenEndpoint, Denied> {
+        let url = discovery::metadata_url(url);
+        let request = format!("The discovery request {}", self.place("GET", &url));
+        let http = OnceCell::new();
+        let attempt = || self.asked(&http, &url, None, settings);
+        let (status, _, body) = with_retries(&request, attempt, settings, context).await?;
+        let found = match status {
+            200 => discovery::token_endpoint(&url, &body, self.secrets()),
+            _ => Err(format!("returned {status}")),
+        };
+        found.map_err(|what| Denied {
+            passing: matches!(status, 408 | 429 | 500..),
+            ..denied(format!("{request} {what}."))
+        })
+    }
+
+    /// `POST https://login.example/token`: never the query.
+    fn place(&self, method: &str, address: &Url) -> String {
+        let origin = address.origin().ascii_serialization();
+        let place = format!("{method} {origin}{}", address.path());
+        self.secrets().shown(&place, 300).to_string()
+    }
+
+    /// One attempt: a `POST` of `asking`, or else a `GET`.
+    async fn asked(
+        &self,
+        http: &OnceCell<reqwest::Client>,
+        address: &Url,
+        asking: Option<&Asking>,
+        settings: &Settings,
+    ) -> Outcome {
+        let own = own_endpoint(address, settings);
+        let endpoint = own.cloned().unwrap_or_else(|| Endpoint::of(address));
+        let build = || async { transport::build(&endpoint, settings) };
+        let http = http.get_or_try_init(build).await;
+        let prepared =
+            http.and_then(|http| Ok((http, self.prepared(http, address, asking, settings)?)));
+        let (http, request) = match prepared {
+            Ok(prepared) => prepared,
+            Err(failure) => {
+                let cause = failure.to_string();
+                return Outcome::Lasting(format!("was not sent: {}", cause.trim_end_matches('.')));
+            }
+        };
+        let failed = |error: &reqwest::Error| {
+            let cause = transport::cause(error, self.secrets());
+            match error.is_connect() {
+                true => format!("could not connect ({cause})"),
+                false => format!("got no valid response ({cause})"),
+            }
+        };
+        let mut response = match http.execute(request).await {
+            Ok(response) => response,
+            Err(error) => return Outcome::Passing(failed(&error)),
+        };
+        let status = response.status().as_u16();
+        let headers = response.headers().clone();
+        let mut body = Vec::new();
+        loop {
+            match response.chunk().await {
+                Ok(Some(chunk)) if body.len() + chunk.len() > MOST_BYTES => {
+                    return Outcome::Lasting("returned more than 1 MiB".to_owned());
+                }
+                Ok(Some(chunk)) => body.extend_from_slice(&chunk),
+                Ok(None) => return Outcome::Answered((status, headers, body)),
+                Err(error) => return Outcome::Passing(failed(&error)),
+            }
+        }
+    }
+
+    fn prepared(
+        &self,
+        http: &reqwest::Client,
+        address: &Url,
+        asking: Option<&Asking>,
+        settings: &Settings,
+    ) -> Result<reqwest::Request, Failure> {
+        let method = asking.map_or(Method::GET, |_| Method::POST);
+        let mut request = http
+            .request(method, address.clone())
+            .header(USER_AGENT, &settings.user_agent)
+            .headers(usual_headers(address, settings))
+            .header(ACCEPT, "application/json");
+        if let Some(asking) = asking {
+            request = request
+                .header(CONTENT_TYPE, asking.media_type)
+                .body(self.body(asking, address)?);
+            if let Some(authorization) = &asking.authorization {
+                request = request.header(AUTHORIZATION, authorization);
+            }
+        }
+        let mut request = request
+            .build()
+            .map_err(|error| Failure::new(transport::cause(&error, self.secrets()).to_string()))?;
+        if own_endpoint(address, settings).is_some() {
+            let hook = &settings.sign_in.hook;
+            hook.apply(&mut request, false, self.secrets())?;
+        }
+        Ok(request)
+    }
+
+    /// The body of one attempt, with a new client assertion if the client has a private key.
+    fn body(&self, asking: &Asking, address: &Url) -> Result<String, Failure> {
+        let Some(key) = &self.key else {
+            return Ok(asking.body.clone());
+        };
+        let jwt = key.assertion(address)?;
+        self.learned.add(&jwt);
+        let (body, kind) = (&asking.body, assertion::TYPE);
+        Ok(format!("{body}&{kind}&client_assertion={jwt}"))
+    }
+
+    fn understood(
+        &self,
+        place: &str,
+        status: u16,
+        headers: &HeaderMap,
+        body: &[u8],
+    ) -> Result<Answered, Denied> {
+        if (200..300).contains(&status) {
+            return asking::token(self.grant(), headers, body).map_err(|what| {
+                denied(format!("The response to the token request {place} {what}."))
+            });
+        }
+        if (300..400).contains(&status) {
+            return Err(denied(format!(
+                "The token request {place} was redirected ({status}). The provider did not \
+                 follow the redirect because the request contains credentials. The token URL must \
+                 be the redirect's target."
+            )));
+        }
+        let content_type = headers.get(CONTENT_TYPE);
+        let content_type = content_type.and_then(|text| text.to_str().ok());
+        let content_type = content_type.unwrap_or_default();
+        let said = asking::refusal(content_type, body, self.secrets());
+        let said = said.map_or_else(String::new, |said| format!(": {said}"));
+        // A server in trouble says nothing of the credentials, and a refresh token is kept.
+        let passing = matches!(status, 408 | 429) || status >= 500;
+        let error = asking::error(body).filter(|_| !passing);
+        let refused = (400..500).contains(&status) && !matches!(status, 404 | 405 | 408 | 429);
+        Err(Denied {
+            text: format!("The token request {place} returned {status}{said}"),
+            passing,
+            error: error.or_else(|| refused.then(|| "refused".to_owned())),
+        })
+    }
+}
+
+/// The response to the last attempt. `request` begins the error's sentence.
+async fn with_retries<Attempt: Future<Output = Outcome>>(
+    request: &str,
+    attempt: impl Fn() -> Attempt,
+    settings: &Settings,
+    context: &Context,
+) -> Result<Response, Denied> {
+    let mut pause = settings.limits.pause;
+    let mut repetitions = 0;
+    loop {
+        let outcome = attempt().await;
+        let patience = context.time_left().unwrap_or(settings.limits.longest_asked);
+        let wait = match &outcome {
+            Outcome::Answered((status @ (408 | 429 | 502..=504), headers, _)) => {
+                let asked = asked_pause(headers).or_else(|| {
+                    let reset = crate::wire::response::rate_limit::reset(*status, headers)?;
+                    reset.checked_add(pause).filter(|wait| *wait < patience)
+                });
+                asked.map_or(Some(pause), |asked| (asked < patience).then_some(asked))
+            }
+            Outcome::Passing(_) => Some(pause),
+            Outcome::Answered(_) | Outcome::Lasting(_) => None,
+        };
+        match (wait.filter(|_| repetitions < MOST_REPETITIONS), outcome) {
+            (Some(wait), _) => tokio::time::sleep(wait).await,
+            (None, Outcome::Answered(response)) => return Ok(response),
+            (None, Outcome::Passing(what) | Outcome::Lasting(what)) => {
+                return Err(Denied {
+                    passing: wait.is_some(),
+                    ..denied(format!("{request} {what}."))
+                });
+            }
+        }
+        repetitions += 1;
+        pause = (pause * 2).min(Duration::from_secs(10));
+    }
+}
+
+fn denied(text: String) -> Denied {
+    Denied {
+        text,
+        error: None,
+        passing: false,
+    }
+}
+
+fn asked_pause(headers: &HeaderMap) -> Option<Duration> {
+    let text = headers.get(http::header::RETRY_AFTER)?.to_str().ok()?;
+    crate::wire::response::rate_limit::retry_after(text, std::time::SystemTime::now())
+}
+
+/// The provider's endpoint, if `address` is on its origin, and so on its Unix socket if it has one.
+fn own_endpoint<'a>(address: &Url, settings: &'a Settings) -> Option<&'a Endpoint> {
+    let endpoint = settings.endpoint.as_ref().ok();
+    endpoint.filter(|own| own.join("/").origin() == address.origin())
+}
+
+/// The headers of each request, which a gateway in front of the API wants of this one too. No other host gets them.
+fn usual_headers(address: &Url, settings: &Settings) -> HeaderMap {
+    if own_endpoint(address, settings).is_none() {
+        return HeaderMap::new();
+    }
+    let mut headers = settings.headers.clone();
+    if let Ok(connections) = &settings.connections {
+        headers.extend(connections.headers.clone());
+    }
+    for own in [ACCEPT, AUTHORIZATION, CONTENT_TYPE] {
+        headers.remove(own);
+    }
+    headers
+}

@@ -1,0 +1,76 @@
+//! Who sends the requests: credentials from the provider's attributes or the environment.
+
+mod asking;
+mod assertion;
+mod command;
+#[cfg(feature = "digest")]
+mod digest;
+mod discovery;
+mod fetch;
+mod file;
+mod fixed;
+mod given;
+mod hook;
+mod jwt;
+mod parameters;
+mod sign_in;
+mod token;
+
+pub(crate) use parameters::{Parameter, Secrecy, Shape, hook_parameters, parameters};
+pub(crate) use sign_in::{Choice, SignIn};
+pub(crate) use token::{Token, TokenSource};
+
+use crate::failure::Failure;
+use crate::value::secrets::Secrets;
+use http::header::{HeaderName, HeaderValue};
+use std::fmt;
+
+/// What every request carries, and which texts are therefore secret.
+#[derive(Clone, Default)]
+pub(crate) struct Credentials {
+    pub headers: Vec<(HeaderName, HeaderValue)>,
+    pub query: Vec<(String, String)>,
+    pub secrets: Secrets,
+    #[cfg(feature = "digest")]
+    pub digest: Option<std::sync::Arc<digest::Digest>>,
+}
+
+impl Credentials {
+    /// These and others.
+    pub(crate) fn extend(&mut self, other: &Credentials) {
+        self.headers.extend(other.headers.iter().cloned());
+        self.query.extend(other.query.iter().cloned());
+        self.secrets.extend(&other.secrets);
+        #[cfg(feature = "digest")]
+        if other.digest.is_some() {
+            self.digest.clone_from(&other.digest);
+        }
+    }
+}
+
+impl fmt::Debug for Credentials {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("Credentials")
+    }
+}
+
+/// 128 random bits as text.
+fn nonce() -> Result<String, Failure> {
+    let bytes: [u8; 16] = ring::rand::generate(&ring::rand::SystemRandom::new())
+        .map_err(|_| {
+            Failure::new(
+                "The system's random number generator failed. Check this system's random number \
+             source, then run Terraform again.",
+            )
+        })?
+        .expose();
+    Ok(format!("{:032x}", u128::from_be_bytes(bytes)))
+}
+
+/// Environment variables by name; passed in so that tests need not change the process.
+pub(crate) type Environment<'a> = &'a dyn Fn(&str) -> Option<String>;
+
+#[cfg(test)]
+pub(crate) mod tests;
+#[cfg(test)]
+mod token_tests;

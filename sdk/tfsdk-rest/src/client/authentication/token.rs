@@ -1,0 +1,372 @@
+//! Tokens that are got, kept for the life of the provider's process, and renewed: one request at a time,
+//! before the end that the answer named, and once when the API refuses one.
+
+use super::asking::{self, Answered, Known};
+use super::assertion::ClientKey;
+use super::discovery::TokenEndpoint;
+use super::{Credentials, command, file, fixed, jwt};
+use crate::client::Settings;
+use crate::client::servers::TokenAddress;
+use crate::declaration::{Flow, Grant};
+use crate::failure::Failure;
+use crate::value::secrets::{Learned, Secrets};
+use std::fmt;
+use std::sync::atomic::{AtomicU64, Ordering};
+use std::time::{Duration, Instant, SystemTime};
+use tfsdk::Context;
+use tokio::sync::{Mutex, OnceCell};
+
+/// Where tokens of one kind come from.
+pub(crate) struct TokenSource {
+    grant: &'static Grant,
+    /// In the order of the scheme's parameters; empty for what is not given.
+    values: Vec<Vec<String>>,
+    origins: String,
+    address: Result<TokenAddress, Failure>,
+    discovered: OnceCell<TokenEndpoint>,
+    /// For `private_key_jwt`.
+    pub(super) key: Option<ClientKey>,
+    secrets: Secrets,
+    pub(super) learned: Learned,
+    pub(super) http: OnceCell<reqwest::Client>,
+    state: Mutex<State>,
+    /// The number of the latest token that the API has refused. The next one may have the same text.
+    refused: AtomicU64,
+}
+
+#[derive(Default)]
+struct State {
+    token: Option<Kept>,
+    /// How many tokens were got.
+    count: u64,
+    /// What OAuth gave to renew the token with.
+    refresh: Option<String>,
+    failed: Option<(Instant, Failure)>,
+}
+
+struct Kept {
+    number: u64,
+    text: String,
+    renewed_at: Option<Instant>,
+}
+
+/// A token for one request.
+pub(crate) struct Token {
+    pub credentials: Credentials,
+    number: u64,
+    /// When it is renewed, if that was still to come when it was taken.
+    renewed_at: Option<Instant>,
+}
+
+impl Token {
+    pub(crate) fn has_aged(&self) -> bool {
+        self.renewed_at.is_some_and(|end| Instant::now() >= end)
+    }
+}
+
+impl fmt::Debug for TokenSource {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("TokenSource")
+    }
+}
+
+/// Why no token came.
+pub(super) struct Denied {
+    pub text: String,
+    /// What the answer names as the reason, as RFC 6749 spells it.
+    pub error: Option<String>,
+    /// Whether asking later may help.
+    pub passing: bool,
+}
+
+impl TokenSource {
+    pub(super) fn new(
+        grant: &'static Grant,
+        values: Vec<Vec<String>>,
+        origins: &[String],
+        address: Result<TokenAddress, Failure>,
+    ) -> Self {
+        let mut secrets = Secrets::default();
+        let value = |index: usize| values.get(index).and_then(|words| words.first());
+        // The names of clients and users, programs and files are none.
+        let secret: &[usize] = match grant.flow {
+            Flow::ClientCredentials | Flow::Login => &[1],
+            Flow::Password => &[1, 3],
+            Flow::RefreshToken => &[0, 2],
+            Flow::Command | Flow::File => &[],
+        };
+        for text in secret.iter().filter_map(|index| value(*index)) {
+            secrets.add(text);
+        }
+        let pair = match grant.flow {
+            Flow::ClientCredentials => value(0).zip(value(1)),
+            Flow::Password => value(2).zip(value(3)),
+            _ => value(1).zip(value(2)),
+        };
+        if let Some((id, secret)) = pair {
+            secrets.add(asking::basic(id, secret).trim_start_matches("Basic "));
+        }
+        let learned = Learned::default();
+        secrets.learn(&learned);
+        Self {
+            grant,
+            values,
+            origins: origins.join(" and "),
+            address,
+            discovered: OnceCell::new(),
+            key: None,
+            secrets,
+            learned,
+            http: OnceCell::new(),
+            state: Mutex::default(),
+            refused: AtomicU64::new(0),
+        }
+    }
+
+    /// Makes the client's secret a private key, which signs assertions and is never sent.
+    pub(super) fn use_private_key(&mut self) {
+        let source = self.grant.client.map(|(_, key)| key).or(self.grant.second);
+        let (client, text) = self.known(None).client.unwrap_or_default();
+        let key_id = self.values.last().and_then(|words| words.first());
+        let mut secrets = self.secrets.clone();
+        let key = (source.unwrap_or(self.grant.first).0, text);
+        match ClientKey::new(key, client, key_id.map_or("", String::as_str), &mut secrets) {
+            Ok(key) => self.key = Some(key),
+            // Without an address no token is requested, so the text is never sent as a secret.
+            Err(failure) => self.address = Err(failure),
+        }
+        self.secrets = secrets;
+    }
+
+    /// What no message may show, with every token that came and will come.
+    pub(crate) fn secrets(&self) -> &Secrets {
+        &self.secrets
+    }
+
+    /// That nobody can be asked.
+    pub(super) fn fault(&self) -> Option<Failure> {
+        let asks = !matches!(self.grant.flow, Flow::Command | Flow::File);
+        self.address.as_ref().err().filter(|_| asks).cloned()
+    }
+
+    pub(super) fn grant(&self) -> &'static Grant {
+        self.grant
+    }
+
+    /// A token that is still good, as far as is known.
+    ///
+    /// # Errors
+    /// None can be got.
+    pub(crate) async fn token(
+        &self,
+        settings: &Settings,
+        context: &Context,
+    ) -> Result<Token, Failure> {
+        let asked = Instant::now();
+        let mut state = self.state.lock().await;
+        // Whoever has waited for a failure need not repeat it.
+        if let Some((when, failure)) = &state.failed
+            && *when >= asked
+        {
+            return Err(failure.clone());
+        }
+        let kept = state.token.take().filter(|kept| self.is_good(kept));
+        let kept = match kept {
+            Some(kept) => kept,
+            None => match self.renewed(&mut state, settings, context).await {
+                Ok(kept) => kept,
+                Err(failure) => {
+                    state.failed = Some((Instant::now(), failure.clone()));
+                    return Err(failure);
+                }
+            },
+        };
+        let text = kept.text.clone();
+        let number = kept.number;
+        let renewed_at = kept.renewed_at.filter(|end| Instant::now() < *end);
+        state.token = Some(kept);
+        let first = self.grant.first.0;
+        let credentials = fixed::placed(first, self.grant.placement, &text).map_err(|_| {
+            Failure::new(format!(
+                "The token obtained with {} contains characters that cannot be sent in an HTTP \
+                 header. Check that the source returns only the token.",
+                self.origins
+            ))
+        })?;
+        Ok(Token {
+            credentials,
+            number,
+            renewed_at,
+        })
+    }
+
+    /// The API has not taken `token`: the next one will be another.
+    pub(crate) fn refuse(&self, token: &Token) {
+        self.refused.fetch_max(token.number, Ordering::Relaxed);
+    }
+
+    fn is_good(&self, kept: &Kept) -> bool {
+        let refused = self.refused.load(Ordering::Relaxed) >= kept.number;
+        let ends = kept.renewed_at.is_some_and(|end| Instant::now() >= end);
+        !refused && !ends
+    }
+
+    async fn renewed(
+        &self,
+        state: &mut State,
+        settings: &Settings,
+        context: &Context,
+    ) -> Result<Kept, Failure> {
+        let Answered {
+            token,
+            lasts,
+            refresh,
+        } = self.got(state, settings, context).await?;
+        self.learned.add(&token);
+        for secret in refresh.iter() {
+            self.learned.add(secret);
+        }
+        for spelling in self.secrets.spellings() {
+            context.logger().add_secret(&spelling);
+        }
+        if refresh.is_some() {
+            state.refresh = refresh;
+        }
+        let lasts = lasts.or_else(|| jwt::lasts(&token, SystemTime::now()));
+        state.count += 1;
+        Ok(Kept {
+            number: state.count,
+            text: token,
+            renewed_at: lasts
+                .and_then(|lasts| Instant::now().checked_add(asking::renewed_after(lasts))),
+        })
+    }
+
+    async fn got(
+        &self,
+        state: &mut State,
+        settings: &Settings,
+        context: &Context,
+    ) -> Result<Answered, Failure> {
+        let first = self.values.first().map_or(&[][..], Vec::as_slice);
+        let fixed = |token: Result<String, String>| match token {
+            Ok(token) => Ok(Answered {
+                token,
+                lasts: None,
+                refresh: None,
+            }),
+            Err(why) => Err(self
+                .failure(&format!(
+                    "The provider could not obtain a token from {}: {why}.",
+                    self.origins
+                ))
+                .or_advise("Check that this source provides a token, then run Terraform again.")),
+        };
+        match self.grant.flow {
+            Flow::File => return fixed(file::read(first.first().map_or("", String::as_str))),
+            Flow::Command => {
+                let patience = settings.limits.request.max(Duration::from_secs(1));
+                return fixed(command::run(first, patience, &settings.sign_in.secrets()).await);
+            }
+            _ => {}
+        }
+        let endpoint = self.endpoint(settings, context).await?;
+        let address = endpoint.url;
+        let grant = &Grant {
+            client_in_body: self.grant.client_in_body || endpoint.client_in_body,
+            ..*self.grant
+        };
+        // A token to renew with may have ended; what it came from has not.
+        if let Some(refresh) = state.refresh.clone() {
+            let asking = asking::request(grant, self.known(Some(&refresh)));
+            match self.ask(&address, &asking, settings, context).await {
+                Ok(mut answered) => {
+                    answered.refresh = answered.refresh.or(Some(refresh));
+                    return Ok(answered);
+                }
+                Err(denied) if denied.error.is_none() => return Err(self.denied(&denied)),
+                // Perhaps the configured one still counts.
+                Err(_) => state.refresh = None,
+            }
+        }
+        let asking = asking::request(grant, self.known(None));
+        let answered = self.ask(&address, &asking, settings, context).await;
+        answered.map_err(|denied| self.denied(&denied))
+    }
+
+    /// The token endpoint. Discovery runs once in a process.
+    async fn endpoint(
+        &self,
+        settings: &Settings,
+        context: &Context,
+    ) -> Result<TokenEndpoint, Failure> {
+        let (url, instead) = match self.address.clone()? {
+            TokenAddress::Discovered(url, instead) => (url, instead),
+            TokenAddress::Known(url) => {
+                return Ok(TokenEndpoint {
+                    url,
+                    client_in_body: false,
+                });
+            }
+        };
+        let discover = || self.discover(&url, settings, context);
+        let found = self.discovered.get_or_try_init(discover).await;
+        found.cloned().map_err(|denied| match instead {
+            Some((attribute, variable)) => self.denied(&denied).advise(&format!(
+                "Correct the discovery URL. To skip discovery instead, set `{attribute}` in the \
+                 provider block, or the environment variable {variable}."
+            )),
+            None => self.denied(&denied),
+        })
+    }
+
+    fn known<'a>(&'a self, refresh: Option<&'a str>) -> Known<'a> {
+        let value = |index: usize| {
+            let value = self.values.get(index).and_then(|words| words.first());
+            value.map_or("", String::as_str)
+        };
+        let beside = match self.grant.flow {
+            Flow::RefreshToken => 1,
+            _ => 2,
+        };
+        let own = self.grant.flow == Flow::ClientCredentials;
+        let id = if own { 0 } else { beside };
+        let secret = match self.key {
+            Some(_) => "",
+            None => value(id + 1),
+        };
+        Known {
+            first: value(0),
+            second: value(1),
+            client: Some((value(id), secret)).filter(|(id, _)| own || !id.is_empty()),
+            refresh,
+        }
+    }
+
+    fn failure(&self, text: &str) -> Failure {
+        Failure::new(self.secrets.mask(text))
+    }
+
+    fn denied(&self, denied: &Denied) -> Failure {
+        let failure = self.failure(&denied.text);
+        match denied.error.as_deref() {
+            None if denied.passing => failure
+                .or_advise(
+                    "Check that the token URL is correct and its server is available, then run \
+                 Terraform again.",
+                )
+                .passing(),
+            None => failure
+                .or_advise("Check the token URL or `endpoint` in the provider configuration."),
+            Some("invalid_scope") => failure.and(&format!(
+                "The provider requested the scopes {:?}. Check that the client is allowed to use \
+                 them.",
+                self.grant.scopes
+            )),
+            Some(_) => failure.and(&format!(
+                "The request used {}. Check that the credentials are correct and still valid.",
+                self.origins
+            )),
+        }
+    }
+}

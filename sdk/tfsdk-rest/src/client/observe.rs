@@ -1,0 +1,169 @@
+//! Watching and guarding a provider's requests, for tools that run it against a real API.
+
+use crate::Client;
+use crate::declaration::{Method, Signing};
+use crate::failure::Failure;
+use crate::value::secrets::Secrets;
+use crate::wire::request::{From, Request};
+use crate::wire::response::Answer;
+use async_trait::async_trait;
+use http::header::{HeaderName, HeaderValue};
+use std::sync::Arc;
+use tfsdk::Context;
+
+/// Sees every API request of a provider, once for all its retries. Token requests are not shown.
+#[async_trait]
+pub trait Observer: std::fmt::Debug + Send + Sync {
+    /// Receives the client of a provider that has been configured.
+    fn configured(&self, client: &Arc<Client>);
+
+    /// Runs before a request is sent.
+    ///
+    /// # Errors
+    /// Why the request must not be sent, as a sentence for the provider's error.
+    async fn before(&self, request: &HttpRequest) -> Result<(), String>;
+
+    /// Receives the response, or the reason why there is none.
+    fn after(&self, request: &HttpRequest, response: Result<&HttpResponse, &str>);
+}
+
+/// A request without its credentials.
+#[derive(Clone, Debug)]
+pub struct HttpRequest {
+    /// The method.
+    pub method: Method,
+    /// Percent-encoded, and relative to the endpoint unless `is_from_host`.
+    pub path: String,
+    /// Whether the path lies outside the endpoint's base path.
+    pub is_from_host: bool,
+    /// Percent-encoded names and values.
+    pub query: Vec<(String, String)>,
+    /// The headers of this operation.
+    pub headers: Vec<(String, String)>,
+    /// Empty if there is none. [`Client::send_raw`] sends it as JSON.
+    pub body: Vec<u8>,
+    /// The provider attribute with the server's URL; empty for `endpoint`.
+    pub server: String,
+    /// The operation's own security requirements.
+    pub signing: Signing,
+}
+
+/// A response of any status.
+#[derive(Clone, Debug)]
+pub struct HttpResponse {
+    /// The status code.
+    pub status: u16,
+    /// The headers.
+    pub headers: http::HeaderMap,
+    /// The body.
+    pub body: Vec<u8>,
+}
+
+/// Whether a property or header of this name is masked in logs.
+pub fn is_secret_name(name: &str) -> bool {
+    crate::wire::redaction::is_telling(name)
+}
+
+fn response(answer: &Answer) -> HttpResponse {
+    HttpResponse {
+        status: answer.status,
+        headers: answer.headers.clone(),
+        body: answer.body.clone(),
+    }
+}
+
+impl Client {
+    /// Sends `request` with the provider's authentication, retries and limits, unseen by the observer.
+    ///
+    /// # Errors
+    /// Why there is no response.
+    pub async fn send_raw(&self, request: &HttpRequest) -> Result<HttpResponse, String> {
+        let headers = request.headers.iter().filter_map(|(name, value)| {
+            HeaderName::try_from(name)
+                .ok()
+                .zip(HeaderValue::try_from(value).ok())
+        });
+        let request = Request {
+            method: request.method,
+            path: request.path.clone(),
+            fixed_query: None,
+            query: request.query.clone(),
+            headers: headers.collect(),
+            body: (!request.body.is_empty()).then(|| request.body.clone().into()),
+            media_type: HeaderValue::from_static("application/json"),
+            server: self.server_named(&request.server),
+            anonymous: false,
+            from: match request.is_from_host {
+                true => From::Host,
+                false => From::Endpoint,
+            },
+            signing: request.signing,
+            gone: &[],
+            repeatable: matches!(request.method, Method::Get | Method::Delete),
+        };
+        let secrets = self.secrets(&Secrets::default());
+        let context = Context::default();
+        let answer = self.send_with_retries(&context, &request, &secrets).await;
+        answer
+            .map(|answer| response(&answer))
+            .map_err(|failure| failure.to_string())
+    }
+
+    /// `text` without the provider's credentials.
+    pub fn mask_credentials(&self, text: &str) -> String {
+        let secrets = self.secrets(&Secrets::default());
+        secrets.mask_all(text, crate::value::secrets::Ending::Whole)
+    }
+
+    /// The part of an absolute path that follows the endpoint's base path.
+    pub fn below_endpoint<'a>(&self, path: &'a str) -> Option<&'a str> {
+        path.strip_prefix(&self.base_path()?)
+            .filter(|rest| rest.starts_with('/'))
+    }
+
+    pub(crate) async fn send_observed(
+        &self,
+        observer: &dyn Observer,
+        context: &Context,
+        request: &Request,
+        secrets: &Secrets,
+    ) -> Result<Answer, Failure> {
+        let seen = self.describe_request(request);
+        observer.before(&seen).await.map_err(Failure::new)?;
+        let result = self.send_with_retries(context, request, secrets).await;
+        match &result {
+            Ok(answer) => observer.after(&seen, Ok(&response(answer))),
+            Err(failure) => observer.after(&seen, Err(&failure.to_string())),
+        }
+        result
+    }
+
+    fn describe_request(&self, request: &Request) -> HttpRequest {
+        let relative = match request.from {
+            From::Endpoint => Some(request.path.as_str()),
+            From::Host => self.below_endpoint(&request.path),
+        };
+        let fixed = request
+            .fixed_query
+            .into_iter()
+            .flat_map(|all| all.split('&'));
+        let fixed = fixed.map(|pair| pair.split_once('=').unwrap_or((pair, "")));
+        let headers = request
+            .headers
+            .iter()
+            .filter_map(|(name, value)| Some((name.to_string(), value.to_str().ok()?.to_owned())));
+        HttpRequest {
+            method: request.method,
+            path: relative.unwrap_or(&request.path).to_owned(),
+            is_from_host: relative.is_none(),
+            query: fixed
+                .map(|(name, value)| (name.to_owned(), value.to_owned()))
+                .chain(request.query.iter().cloned())
+                .collect(),
+            headers: headers.collect(),
+            body: request.body.as_deref().unwrap_or_default().to_vec(),
+            server: request.server.to_owned(),
+            signing: request.signing,
+        }
+    }
+}

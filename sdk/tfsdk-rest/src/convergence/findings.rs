@@ -1,0 +1,143 @@
+//! Mismatches between the plan and the API's response, as data for tools that derive a mapping from them.
+
+use super::reconcile::Difference;
+use crate::declaration::{Attribute, Kind, Presence, Resource};
+use crate::failure::FOR_MAINTAINER;
+use tfsdk::value::json::Json;
+use tfsdk::{PrivateState, Step};
+
+const KEY: &str = "findings";
+
+/// How a response differs from the plan.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Mismatch {
+    /// The API has a value where none was planned.
+    Kept,
+    /// The API has no value, or the zero value, where another was planned.
+    Missing,
+    /// The API has another value.
+    Changed,
+}
+
+const NAMES: [(Mismatch, &str); 3] = [
+    (Mismatch::Kept, "kept"),
+    (Mismatch::Missing, "missing"),
+    (Mismatch::Changed, "changed"),
+];
+
+/// A mismatch that remained after the last create or update of an object. It contains no values.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Finding {
+    /// The attribute as the mapping names it, such as `access.viewers`.
+    pub attribute: String,
+    /// How it differs.
+    pub mismatch: Mismatch,
+    /// The attribute's mapping entry that describes this behaviour, such as `{read: never}`.
+    pub mapping: String,
+}
+
+impl Finding {
+    /// The findings in an object's private state.
+    pub fn load(private: &PrivateState) -> Vec<Self> {
+        let stored = private.get_key(KEY).ok().flatten();
+        let json = stored
+            .and_then(|bytes| Json::parse_bytes(bytes).ok())
+            .unwrap_or_default();
+        let findings = json
+            .as_array()
+            .unwrap_or_default()
+            .iter()
+            .filter_map(|one| {
+                let text = |name| one.get(name).and_then(Json::as_str);
+                Some(Self {
+                    attribute: text("attribute")?.to_owned(),
+                    mismatch: NAMES
+                        .iter()
+                        .find(|(_, name)| text("mismatch") == Some(name))?
+                        .0,
+                    mapping: text("mapping")?.to_owned(),
+                })
+            });
+        findings.collect()
+    }
+
+    pub(crate) fn save(findings: &[Self], private: &mut PrivateState) {
+        let all = findings.iter().map(|one| {
+            let mismatch = NAMES
+                .iter()
+                .find(|(known, _)| *known == one.mismatch)
+                .map_or("", |(_, name)| name);
+            let members = [
+                ("attribute", one.attribute.as_str()),
+                ("mismatch", mismatch),
+                ("mapping", &one.mapping),
+            ];
+            members
+                .into_iter()
+                .map(|(name, text)| (name, Json::from(text)))
+                .collect()
+        });
+        let text = if findings.is_empty() {
+            String::new()
+        } else {
+            Json::Array(all.collect()).to_string()
+        };
+        // The key is ours and the text is JSON, or empty to remove the key.
+        let _ = private.set_key(KEY, text.as_bytes());
+    }
+
+    pub(crate) fn of(resource: &Resource, difference: &Difference, is_configured: bool) -> Self {
+        let chain = chain(resource.attributes, difference.path.steps());
+        let names: Vec<_> = chain.iter().map(|one| one.name).collect();
+        let mapping = match (
+            chain.last().map(|one| (one.presence, one.kind)),
+            difference.mismatch,
+        ) {
+            (Some((Presence::Computed, _)), _) => "{volatile: true}",
+            (_, Mismatch::Kept) => "{default: server}",
+            _ if !is_configured => "{volatile: true}",
+            (_, Mismatch::Missing) => "{read: never}",
+            (Some((_, Kind::Json | Kind::Dynamic)), _) => "{equal: subset}",
+            (Some((_, Kind::List(_) | Kind::Set(_))), _) => "{own: listed}",
+            _ if chain.iter().any(|one| one.replaces) => "{read: never}",
+            _ => "{replace: true}",
+        };
+        Self {
+            attribute: names.join("."),
+            mismatch: difference.mismatch,
+            mapping: mapping.to_owned(),
+        }
+    }
+
+    /// The sentence that ends a warning.
+    pub(crate) fn advice(&self, resource: &Resource) -> String {
+        format!(
+            "{FOR_MAINTAINER} if the API always does this, add `attributes: {{{}: {}}}` to the \
+             mapping of {}.",
+            self.attribute, self.mapping, resource.type_name
+        )
+    }
+}
+
+/// The attributes along a path, without its indexes and keys.
+fn chain(mut attributes: &'static [Attribute], steps: &[Step]) -> Vec<&'static Attribute> {
+    let found = steps.iter().filter_map(|step| {
+        let Step::Attribute(name) = step else {
+            return None;
+        };
+        let attribute = attributes.iter().find(|one| one.name == name.as_str())?;
+        let mut kind = &attribute.kind;
+        while let Kind::List(element) | Kind::Set(element) | Kind::Map(element) = kind {
+            kind = element;
+        }
+        attributes = if let Kind::Object(members) = kind {
+            members
+        } else {
+            &[]
+        };
+        Some(attribute)
+    });
+    found.collect()
+}

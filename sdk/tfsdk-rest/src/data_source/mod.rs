@@ -1,0 +1,329 @@
+//! Data sources: one object looked up, or all of a collection.
+
+use crate::client::{Client, parameters};
+use crate::declaration::{self, Attribute, Lookup, Operation, Presence};
+use crate::exchange::elements::{Elements, Found};
+use crate::exchange::{Exchange, Reply, fitting, further_reads};
+use crate::failure::Failure;
+use crate::hooks::{Known, Owner};
+use crate::schema::{self, Sets};
+use crate::value::{Weight, computed_object, decode_value, pointer, with_defaults};
+use crate::wire::request::{Content, Phase};
+use crate::wire::response::{is_disguised, is_excluded, unwrap};
+use async_trait::async_trait;
+use std::borrow::Cow;
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use tfsdk::data_source::{
+    DataSource, DataSourceType, ReadDataSourceRequest, ReadDataSourceResponse,
+};
+use tfsdk::schema::{AttributeKind, NestingMode, Schema};
+use tfsdk::{AttributePath, Value};
+
+/// A data source type that is defined by a [`declaration::DataSource`].
+#[derive(Clone, Copy, Debug)]
+pub struct RestDataSourceType {
+    declaration: &'static declaration::DataSource,
+    resource: Option<&'static declaration::Resource>,
+}
+
+impl RestDataSourceType {
+    /// Creates the data source type from its declaration.
+    pub fn new(declaration: &'static declaration::DataSource) -> Self {
+        Self {
+            declaration,
+            resource: None,
+        }
+    }
+
+    /// Shares the further reads of the resource that it looks up, if that is among `resources`.
+    pub(crate) fn beside(mut self, resources: &[&'static declaration::Resource]) -> Self {
+        let source = self.declaration;
+        let is_shown = |name: &&str| source.attributes.iter().any(|one| one.name == *name);
+        self.resource = resources.iter().copied().find(|resource| {
+            resource.type_name == source.type_name
+                && (resource.binding.read).is_some_and(|read| read.path == source.read.path)
+                && further_reads::of(resource)
+                    .any(|read| further_reads::supplied(read).iter().any(is_shown))
+        });
+        self
+    }
+}
+
+impl DataSourceType<Client> for RestDataSourceType {
+    fn type_name(&self) -> &str {
+        self.declaration.type_name
+    }
+
+    fn schema(&self) -> Schema {
+        let declaration = self.declaration;
+        let found = schema::attributes(declaration.attributes, Sets::Computed);
+        let mut attributes = match declaration.lookup {
+            Lookup::One => found,
+            Lookup::Many(name) => {
+                let single = declaration.single_value();
+                let list = match single {
+                    Some(value) => AttributeKind::Type(schema::plain_type(
+                        &declaration::Kind::List(&value.kind),
+                    )),
+                    None => AttributeKind::Nested(NestingMode::List, found),
+                };
+                let computed = tfsdk::schema::Presence::Computed;
+                let mut list = tfsdk::schema::Attribute::new(list, computed);
+                list.sensitive = single.is_some_and(|value| value.sensitive);
+                BTreeMap::from([(Cow::Borrowed(name), list)])
+            }
+        };
+        for argument in declaration.arguments {
+            let mut attribute = schema::attribute(argument, Sets::AsDeclared);
+            attribute.plan_rules.clear();
+            // What is not given is answered, where the object has an attribute of that name.
+            let is_open = matches!(argument.presence, Presence::Optional | Presence::Unstated);
+            let mut provided = declaration.from_provider.iter();
+            let provided = provided.any(|(name, _)| *name == argument.name);
+            if provided || is_open && attributes.contains_key(argument.name) {
+                attribute.presence = tfsdk::schema::Presence::OptionalComputed;
+            }
+            attributes.insert(Cow::Borrowed(argument.name), attribute);
+        }
+        Schema::new(schema::block(attributes, declaration.doc, ""))
+    }
+
+    fn data_source(&self, data: Option<Arc<Client>>) -> Box<dyn DataSource> {
+        Box::new(RestDataSource {
+            declaration: self.declaration,
+            resource: self.resource,
+            client: data,
+        })
+    }
+}
+
+/// Reads one object, or a list of objects, for a [`RestDataSourceType`].
+#[derive(Clone, Debug)]
+pub struct RestDataSource {
+    declaration: &'static declaration::DataSource,
+    resource: Option<&'static declaration::Resource>,
+    client: Option<Arc<Client>>,
+}
+
+#[async_trait]
+impl DataSource for RestDataSource {
+    async fn read(
+        &self,
+        request: ReadDataSourceRequest<'_>,
+        response: &mut ReadDataSourceResponse,
+    ) {
+        if let Err(failure) = self.find(request, response).await {
+            let summary = format!("Cannot read {}", self.declaration.type_name);
+            failure.report(summary, &mut response.diagnostics);
+        }
+    }
+}
+
+impl RestDataSource {
+    async fn find(
+        &self,
+        request: ReadDataSourceRequest<'_>,
+        response: &mut ReadDataSourceResponse,
+    ) -> Result<(), Failure> {
+        let declaration = self.declaration;
+        let client = self.client.as_deref().ok_or_else(|| {
+            Failure::new(
+                "The provider is not configured, so it cannot send requests to the API. \
+                This is a bug in the provider; report it to the provider's maintainer.",
+            )
+        })?;
+        let mut arguments = with_defaults(declaration.arguments, request.config);
+        let (declared, from) = (declaration.arguments, declaration.from_provider);
+        parameters::fill(client, declared, from, &mut arguments)?;
+        let exchange = Exchange::new(
+            client,
+            request.context,
+            declaration.arguments,
+            declaration.path_parameters,
+            &[&arguments],
+        )
+        .answered_with(declaration.attributes)
+        .hooked(
+            Owner::DataSource(declaration),
+            Known::nothing().config(&arguments),
+        );
+        let content = Content {
+            phase: Phase::Create,
+            config: &arguments,
+            plan: &arguments,
+            prior: &Value::Null,
+        };
+        let state = match declaration.lookup {
+            Lookup::One => self.found(&exchange, &arguments, content).await?,
+            Lookup::Many(name) => {
+                let read = &declaration.read;
+                let mut elements = Elements::new(&exchange, read, &arguments, Some(content))?;
+                let found = self.many(&exchange, &mut elements).await?;
+                if let Some(unread) = elements.unread() {
+                    response.diagnostics.attribute_warning(
+                        AttributePath::root().attribute(name),
+                        "Incomplete list",
+                        format!(
+                            "{unread} `{name}` is incomplete. Narrow the search with the data \
+                             source's arguments."
+                        ),
+                    );
+                }
+                BTreeMap::from([(name.to_owned(), found)])
+            }
+        };
+        response.state = merged(arguments, state, declaration.arguments);
+        Ok(())
+    }
+
+    /// The object that is addressed, or else looked for.
+    async fn found(
+        &self,
+        exchange: &Exchange<'_>,
+        arguments: &Value,
+        content: Content<'_>,
+    ) -> Result<BTreeMap<String, Value>, Failure> {
+        let read = &self.declaration.read;
+        if !read.among.is_empty() {
+            let given = |name| arguments.attribute(name).unwrap_or(&Value::Null);
+            let sought: Vec<_> = read
+                .among
+                .iter()
+                .map(|(_, name)| (*name, given(name)))
+                .collect();
+            let found = self
+                .search(exchange, read, (arguments, content), &sought)
+                .await?;
+            return Ok(computed_object(self.declaration.attributes, &found));
+        }
+        let Some(search) = self.declaration.search else {
+            return self.one(exchange, arguments, content).await;
+        };
+        let sought = self.sought(search, arguments);
+        if sought.is_empty() {
+            return self.one(exchange, arguments, content).await;
+        }
+        let given = (arguments, content);
+        let found = self.search(exchange, &search.list, given, &sought).await?;
+        // An element of a list may have less than the object itself.
+        let mut addressed = arguments.clone();
+        for argument in self.declaration.arguments {
+            let known = found.attribute(argument.name).unwrap_or(&Value::Null);
+            let is_open = arguments
+                .attribute(argument.name)
+                .is_none_or(Value::is_null);
+            if let Some(members) = addressed.as_object_mut().filter(|_| is_open) {
+                members.insert(argument.name.to_owned(), known.clone());
+            }
+        }
+        let content = Content {
+            config: &addressed,
+            plan: &addressed,
+            ..content
+        };
+        self.one(exchange, &addressed, content).await
+    }
+
+    async fn one(
+        &self,
+        exchange: &Exchange<'_>,
+        arguments: &Value,
+        content: Content<'_>,
+    ) -> Result<BTreeMap<String, Value>, Failure> {
+        let declaration = self.declaration;
+        let read: &'static Operation = &declaration.read;
+        let accepted = match exchange.call(read, arguments, Some(content)).await? {
+            Reply::Gone(failure) => return Err(failure.advise(NO_SUCH)),
+            reply => reply.accepted()?,
+        };
+        let json = exchange.json(read, &accepted, declaration.attributes)?;
+        match json.as_ref().and_then(|json| unwrap(json, read.unwraps)) {
+            Some(object)
+                if is_excluded(declaration.attributes, declaration.soft_delete, object) =>
+            {
+                Err(Failure::new(format!(
+                    "{} returned an object that is deleted or of another type. Check the data \
+                     source's arguments.",
+                    accepted.call
+                )))
+            }
+            Some(object) if crate::value::projection::is_object(declaration.attributes, object) => {
+                let base = pointer::of(read.unwraps);
+                let mut decoded = exchange.decoded(declaration.attributes, object, &base)?;
+                if is_disguised(declaration.attributes, &decoded, &accepted.answer.body) {
+                    return Err(exchange.disguised(&accepted, "the object"));
+                }
+                if let Some(resource) = self.resource {
+                    further_reads::complete(resource, exchange, arguments, &mut decoded).await?;
+                }
+                fitting(exchange, &decoded)?;
+                Ok(computed_object(declaration.attributes, &decoded.value))
+            }
+            Some(other) => Err(Failure::new(format!(
+                "{} returned {} where the provider expects an object. Report this to the \
+                 provider's maintainer.",
+                accepted.call,
+                other.noun()
+            ))),
+            // An association has nothing to return but its existence.
+            None if declaration.attributes.iter().all(|one| !one.returned) => Ok(BTreeMap::new()),
+            None => Err(Failure::new(format!(
+                "{} returned no object. Check the data source's arguments.",
+                accepted.call
+            ))),
+        }
+    }
+
+    async fn many(
+        &self,
+        exchange: &Exchange<'_>,
+        elements: &mut Elements<'_>,
+    ) -> Result<Value, Failure> {
+        let attributes = self.declaration.attributes;
+        let mut values = Vec::new();
+        loop {
+            let element = match elements.next().await? {
+                Found::Element(element) => element,
+                Found::Gone(failure) => return Err(failure.advise(NO_SUCH)),
+                Found::End => return Ok(Value::list(values)),
+            };
+            let mut misfits = Vec::new();
+            let path = AttributePath::root().index(values.len() as i64);
+            let single = self.declaration.single_value();
+            let kind = single.map_or(declaration::Kind::Object(attributes), |value| value.kind);
+            let value = decode_value(&kind, &element.json, &path, &element.at, &mut misfits);
+            misfits.retain(|misfit| misfit.weight != Weight::OtherForm);
+            if let Some(misfit) = misfits.first() {
+                return Err(exchange.misfit(misfit));
+            }
+            if !value.is_null() {
+                values.push(match single {
+                    Some(_) => value,
+                    None => Value::Object(computed_object(attributes, &value)),
+                });
+            }
+        }
+    }
+}
+
+const NO_SUCH: &str = "The object was not found. Check the data source's arguments.";
+
+mod search;
+#[cfg(test)]
+mod tests;
+
+/// What was found, under what was asked for: that keeps the practitioner's spelling.
+pub(crate) fn merged(
+    given: Value,
+    mut found: BTreeMap<String, Value>,
+    arguments: &'static [Attribute],
+) -> Value {
+    for argument in arguments {
+        let value = given.attribute(argument.name).unwrap_or(&Value::Null);
+        if !value.is_null() || !found.contains_key(argument.name) {
+            found.insert(argument.name.to_owned(), value.clone());
+        }
+    }
+    Value::Object(found)
+}

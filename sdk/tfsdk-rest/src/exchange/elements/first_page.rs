@@ -1,0 +1,58 @@
+//! Finds out whether the server numbers pages from 0 or from 1, whatever is declared.
+
+use super::{Elements, is_out_of_range, with};
+use crate::exchange::{Accepted, Reply};
+use crate::failure::Failure;
+use crate::wire::request::Request;
+use crate::wire::response::Answer;
+
+impl Elements<'_> {
+    /// After the first page was rejected, starts over with the other number if the server accepts it.
+    pub(super) async fn renumber(&mut self) -> Result<Option<Answer>, Failure> {
+        let Some(walk) = self.walk.renumbered() else {
+            return Ok(None);
+        };
+        let Some(accepted) = self.probe(&with(&self.base, walk.first())).await? else {
+            return Ok(None);
+        };
+        // An empty page 0 proves nothing, and would turn a real error into an empty list.
+        if walk.starts_at_zero()
+            && !self
+                .parse(&accepted)
+                .is_ok_and(|(_, page)| !page.is_empty())
+        {
+            return Ok(None);
+        }
+        self.walk = walk;
+        Ok(Some(accepted.answer))
+    }
+
+    /// Puts page 0, if there is one, before page 1.
+    pub(super) async fn prepend_page_zero(&mut self) -> Result<(), Failure> {
+        // Omitting the number is safer than 0, from which many servers compute a negative offset.
+        let mut found = self.probe(&self.base).await?;
+        if let (None, Some(walk)) = (&found, self.walk.renumbered()) {
+            found = self.probe(&with(&self.base, walk.first())).await?;
+        }
+        // Without a page number, some APIs respond in another, unpaginated shape.
+        let Some(Ok((_, mut elements))) = found.map(|page| self.parse(&page)) else {
+            return Ok(());
+        };
+        self.walk.prepend(&mut elements);
+        elements.extend(&mut self.page);
+        (self.page, self.index) = (elements.into_iter(), 0);
+        Ok(())
+    }
+
+    /// Requests a page that may not exist.
+    async fn probe(&self, request: &Request) -> Result<Option<Accepted>, Failure> {
+        let response = self.exchange.response(request).await?;
+        if is_out_of_range(&response) || response.status == 500 {
+            return Ok(None);
+        }
+        match self.exchange.reply(request, response) {
+            Reply::Gone(_) => Ok(None),
+            reply => reply.accepted().map(Some),
+        }
+    }
+}

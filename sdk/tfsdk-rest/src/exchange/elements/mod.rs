@@ -1,0 +1,307 @@
+//! The elements of a list, over all its pages, one at a time: no more than two pages are held.
+
+mod first_page;
+
+use super::{Accepted, Exchange, Reply};
+use crate::declaration::Operation;
+use crate::failure::Failure;
+use crate::value::pointer;
+use crate::wire::request::{Content, Phase, Request};
+use crate::wire::response::{Answer, Next, Walk, reports_error, sign_of_more, unwrap};
+use std::fmt::Display;
+use tfsdk::Value;
+use tfsdk::value::json::Json;
+
+/// A list that is being read.
+#[derive(Debug)]
+pub(crate) struct Elements<'a> {
+    exchange: &'a Exchange<'a>,
+    operation: &'static Operation,
+    /// The request without a position in the list.
+    base: Request,
+    next: Option<Request>,
+    walk: Walk,
+    page: std::vec::IntoIter<Json>,
+    /// The place of the next element in its page.
+    index: u64,
+    given: u64,
+    unread: Option<String>,
+    /// Whether it is still to be checked that no page precedes the first one.
+    may_have_page_zero: bool,
+    /// Whether to send requests that only confirm where the list starts and ends.
+    probes: bool,
+}
+
+/// What a list has next.
+#[derive(Debug)]
+pub(crate) enum Found {
+    Element(Element),
+    /// There is no such list; holds what to say if that is unexpected.
+    Gone(Failure),
+    End,
+}
+
+/// An element of a list.
+#[derive(Debug)]
+pub(crate) struct Element {
+    pub json: Json,
+    /// JSON pointer to it in its page, for messages.
+    pub at: String,
+}
+
+impl<'a> Elements<'a> {
+    /// The list that `operation` answers.
+    pub(crate) fn new(
+        exchange: &'a Exchange<'a>,
+        operation: &'static Operation,
+        arguments: &Value,
+        content: Option<Content<'_>>,
+    ) -> Result<Self, Failure> {
+        // A search is a call with a body, which may name what is asked for.
+        let asked = Content {
+            phase: Phase::Create,
+            config: arguments,
+            plan: arguments,
+            prior: &Value::Null,
+        };
+        let content = content.unwrap_or(asked);
+        let mut base = exchange.request(operation, arguments, Some(content))?;
+        // Whatever its method, it changes nothing.
+        base.repeatable = true;
+        let walk = Walk::new(operation.pages);
+        let base = with(&base, walk.size());
+        Ok(Self {
+            exchange,
+            operation,
+            next: Some(with(&base, walk.first())),
+            base,
+            walk,
+            page: Vec::new().into_iter(),
+            index: 0,
+            given: 0,
+            unread: None,
+            may_have_page_zero: false,
+            probes: true,
+        })
+    }
+
+    /// Saves the requests that only confirm the list's bounds, once a refresh has found its object.
+    pub(crate) fn skip_probes(&mut self) {
+        self.probes = false;
+    }
+
+    /// The next element.
+    pub(crate) async fn next(&mut self) -> Result<Found, Failure> {
+        let most = self.operation.pages.map_or(0, |paging| paging.most);
+        loop {
+            // Order does not matter to a lookup, which may find its object without the probe.
+            let is_due = !self.is_lookup() || self.page.len() == 0;
+            if self.probes && is_due && std::mem::take(&mut self.may_have_page_zero) {
+                Box::pin(self.prepend_page_zero()).await?;
+            }
+            let goes_on = || self.page.len() > 0 || self.next.is_some() && !self.walk.is_probing();
+            if most > 0 && self.given == most && goes_on() {
+                self.unread = Some(format!(
+                    "{} lists more than the provider's limit of {most} objects.",
+                    self.call()
+                ));
+                (self.page, self.next) = (Vec::new().into_iter(), None);
+                return Ok(Found::End);
+            }
+            if let Some(json) = self.page.next() {
+                let base = pointer::of(self.operation.unwraps);
+                let at = format!("{base}/{}", self.index);
+                self.index += 1;
+                self.given += 1;
+                let json = self.exchange.understood(&json)?.unwrap_or(json);
+                return Ok(Found::Element(Element { json, at }));
+            }
+            let Some(request) = self
+                .next
+                .take()
+                .filter(|_| self.probes || !self.walk.is_probing())
+            else {
+                return self.end(most);
+            };
+            if let Some(gone) = self.turn(&request).await? {
+                return Ok(Found::Gone(gone));
+            }
+        }
+    }
+
+    /// `GET /pets`, for messages.
+    pub(crate) fn call(&self) -> String {
+        self.exchange.describe(&self.base)
+    }
+
+    /// Whether an element may have been missed or seen twice because others came or went between two pages.
+    pub(crate) fn may_have_shifted(&self) -> bool {
+        self.walk.may_have_shifted()
+    }
+
+    /// Why the list is not complete although it has ended, in a sentence.
+    pub(crate) fn unread(&self) -> Option<&str> {
+        self.unread.as_deref()
+    }
+
+    /// Whether one object is looked for by its key, for which part of the list may be enough.
+    fn is_lookup(&self) -> bool {
+        !self.operation.among.is_empty()
+    }
+
+    /// Fails if the list is incomplete, unless the mapping accepts that by setting a limit.
+    fn end(&mut self, most: u64) -> Result<Found, Failure> {
+        if self.unread.is_none() {
+            self.unread = self.walk.claims_more().map(|sign| self.incomplete(&sign));
+        }
+        match &self.unread {
+            Some(unread) if most == 0 && !self.is_lookup() => Err(Failure::new(unread)
+                .and("Narrow the search, or report this to the provider's maintainer.")
+                .for_maintainer(
+                    "set the list's `pagination` in the mapping: how to get the next page, `none` \
+                     if one response is complete, or `max` to accept a partial list.",
+                )),
+            _ => Ok(Found::End),
+        }
+    }
+
+    fn incomplete(&self, sign: &str) -> String {
+        format!(
+            "The response to {} has {sign}, so the API has more objects than the provider read.",
+            self.call()
+        )
+    }
+
+    /// Reads a page. What is not there at all comes back.
+    async fn turn(&mut self, request: &Request) -> Result<Option<Failure>, Failure> {
+        let (page, read) = (self.walk.pages() + 1, self.walk.read());
+        let located = |failure: Failure| match page {
+            1 => failure,
+            _ => failure.and(&format!(
+                "The error occurred on page {page} of the list (objects read: {read})."
+            )),
+        };
+        let mut response = self.exchange.response(request).await.map_err(located)?;
+        if page == 1 && is_out_of_range(&response) {
+            response = Box::pin(self.renumber()).await?.unwrap_or(response);
+        }
+        if self.is_past_the_end(&response) {
+            return Ok(None);
+        }
+        let accepted = match self.exchange.reply(request, response) {
+            Reply::Gone(_) if self.walk.may_overrun() => return Ok(None),
+            Reply::Gone(failure) if page == 1 => return Ok(Some(failure)),
+            reply => reply.accepted().map_err(located)?,
+        };
+        let (json, mut elements) = self.parse(&accepted).map_err(located)?;
+        let next = self.walk.after(&accepted.answer, &json, &mut elements);
+        let next = next.map_err(|stuck| incomplete(page, &accepted.call, &stuck.0))?;
+        self.next = self.goes_on(request, next)?;
+        if self.next.is_none() && self.operation.pages.is_none() {
+            let read = usize::try_from(self.walk.read()).unwrap_or(usize::MAX);
+            self.unread =
+                sign_of_more(&accepted.answer, &json, read).map(|sign| self.incomplete(&sign));
+        }
+        self.may_have_page_zero = self.walk.may_have_page_zero();
+        self.index = 0;
+        self.page = elements.into_iter();
+        Ok(None)
+    }
+
+    /// After a full page, a 400 may be a limit on the depth of paging, and so is not an end.
+    fn is_past_the_end(&self, response: &Answer) -> bool {
+        let is_blank = response.status == 200 && response.body.is_empty();
+        self.walk.may_overrun() && response.status == 416
+            || self.walk.is_probing() && (is_out_of_range(response) || is_blank)
+    }
+
+    /// Splits a page into its envelope and its elements.
+    fn parse(&self, accepted: &Accepted) -> Result<(Json, Vec<Json>), Failure> {
+        if accepted.answer.status == 204 {
+            return Ok((Json::Null, Vec::new()));
+        }
+        let attributes = self.exchange.attributes;
+        let Some(mut json) = self.exchange.json(self.operation, accepted, attributes)? else {
+            return Err(Failure::new(format!(
+                "{} returned an empty response instead of a list. If this persists, report it to \
+                 the provider's maintainer.",
+                accepted.call
+            )));
+        };
+        crate::value::entries::as_list(&mut json, self.operation);
+        if array(&json, self.operation, accepted)?.is_empty() && reports_error(&json) {
+            return Err(self.exchange.disguised(accepted, "a list"));
+        }
+        let elements = taken(&mut json, self.operation);
+        Ok((json, elements))
+    }
+
+    fn goes_on(&self, request: &Request, next: Next) -> Result<Option<Request>, Failure> {
+        match next {
+            Next::End => Ok(None),
+            Next::Query(name, value) => Ok(Some(with(&self.base, [(name, value)]))),
+            Next::Address(address) => self.exchange.next(request, &address).map(Some),
+            // Nobody has said that this is a page of the same list, unless it is the same call.
+            Next::Perhaps(address) => {
+                let next = self.exchange.next(request, &address).ok();
+                Ok(next.filter(|next| next.path == request.path && next.from == request.from))
+            }
+        }
+    }
+}
+
+/// `request` with these pagination parameters.
+fn with(request: &Request, parameters: impl IntoIterator<Item = (&'static str, Json)>) -> Request {
+    let mut request = request.clone();
+    for (name, value) in parameters {
+        request.turn(name, &value);
+    }
+    request
+}
+
+fn incomplete(page: impl Display, call: &str, problem: &str) -> Failure {
+    Failure::new(format!(
+        "Page {page} of {call} {problem}, so the provider could not read the whole list. Run \
+         Terraform again. If the error persists, report it to the provider's maintainer."
+    ))
+    .for_maintainer(
+        "correct `pagination` in the mapping, or set `pagination: none` if one response has all \
+         objects.",
+    )
+}
+
+/// Whether the status is one that servers use for a page that does not exist.
+fn is_out_of_range(response: &Answer) -> bool {
+    matches!(response.status, 400 | 404 | 416 | 422)
+}
+
+fn array<'j>(
+    json: &'j Json,
+    operation: &Operation,
+    accepted: &Accepted,
+) -> Result<&'j [Json], Failure> {
+    match unwrap(json, operation.unwraps) {
+        Some(Json::Array(elements)) => Ok(elements),
+        // Some APIs leave an empty list out.
+        None if matches!(json, Json::Object(_) | Json::Null) => Ok(&[]),
+        other => Err(Failure::new(format!(
+            "{} returned {} where the provider expects an array. Report this to the provider's \
+             maintainer.",
+            accepted.call,
+            other.map_or(json.noun(), Json::noun)
+        ))),
+    }
+}
+
+/// The same elements, taken out.
+fn taken(json: &mut Json, operation: &Operation) -> Vec<Json> {
+    match json.pointer_mut(&pointer::of(operation.unwraps)) {
+        Some(Json::Array(elements)) => std::mem::take(elements),
+        _ => Vec::new(),
+    }
+}
+
+#[cfg(test)]
+mod completeness_tests;
+#[cfg(test)]
+mod tests;

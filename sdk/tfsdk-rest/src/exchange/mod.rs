@@ -1,0 +1,429 @@
+//! One call of an operation and the object in its answer.
+
+mod conditional;
+pub(crate) mod elements;
+pub(crate) mod further_reads;
+mod misfits;
+mod not_found;
+pub(crate) mod poll;
+mod rejected;
+mod reply;
+pub(crate) mod tag;
+
+pub(crate) use misfits::{fitting, other_forms};
+pub(crate) use reply::{Accepted, Refusal, Reply};
+
+use crate::client::Client;
+use crate::declaration::{Attribute, Binding, Operation, Whole};
+use crate::exchange::tag::Tag;
+use crate::failure::{Failure, REPORT, RETRY};
+use crate::hooks::{self, Known, Owner};
+use crate::value::Misfit;
+use crate::value::secrets::{Secrets, Shown};
+use crate::wire::request::{Content, Request, Source, whole};
+use crate::wire::response::{self, Answer, Decoded};
+use conditional::not_the_version;
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
+use std::sync::{Arc, Mutex};
+use std::time::Duration;
+use tfsdk::value::json::Json;
+use tfsdk::{Context, Value};
+
+/// What all calls for one object share.
+#[derive(Clone, Debug)]
+pub(crate) struct Exchange<'a> {
+    pub client: &'a Client,
+    pub context: &'a Context,
+    pub attributes: &'static [Attribute],
+    pub path_parameters: &'static [(&'static str, &'static str)],
+    secrets: Secrets,
+    /// Whose hooks step in, and what they know when an answer comes.
+    hooked: Option<(Owner, Known<'a>)>,
+    /// The pause that the last answer asked for, in milliseconds; 0 for none.
+    asked: Arc<AtomicU64>,
+    /// Whether an earlier attempt of the last request may have been applied.
+    doubtful: Arc<AtomicBool>,
+    not_found: Arc<Mutex<Option<(Request, Answer)>>>,
+    /// The values of the last decoded object that do not match the schema.
+    misfits: Arc<Mutex<Vec<Misfit>>>,
+    /// The object's version, where calls may name it.
+    object: Option<(&'static Binding, Tag)>,
+}
+
+impl<'a> Exchange<'a> {
+    /// `known` are values in which secrets may be; none of these is ever shown.
+    pub(crate) fn new(
+        client: &'a Client,
+        context: &'a Context,
+        attributes: &'static [Attribute],
+        path_parameters: &'static [(&'static str, &'static str)],
+        known: &[&Value],
+    ) -> Self {
+        let mut secrets = Secrets::of(attributes);
+        for value in known {
+            secrets.add_sensitive(attributes, value);
+        }
+        Self {
+            client,
+            context,
+            attributes,
+            path_parameters,
+            secrets: client.secrets(&secrets),
+            hooked: None,
+            asked: Arc::default(),
+            doubtful: Arc::default(),
+            not_found: Arc::default(),
+            misfits: Arc::default(),
+            object: None,
+        }
+    }
+
+    /// The same with the hooks of a resource or data source.
+    pub(crate) fn hooked(mut self, owner: Owner, known: Known<'a>) -> Self {
+        self.hooked = owner.hooks().map(|_| (owner, known));
+        self
+    }
+
+    /// Lets hooks step in before a request is sent.
+    fn step_in(
+        &self,
+        operation: &Operation,
+        arguments: &Value,
+        content: Option<Content<'_>>,
+        request: &mut Request,
+    ) -> Result<(), Failure> {
+        let Some((owner, known)) = self.hooked else {
+            return Ok(());
+        };
+        let is_planned = !known.plan.is_null();
+        let known = match &content {
+            Some(of) if is_planned => known.config(of.config).plan(of.plan).prior(of.prior),
+            None if is_planned || !known.prior.is_null() => known.prior(arguments),
+            _ => known,
+        };
+        hooks::request(owner, self.attributes, operation, known, request)
+    }
+
+    /// The attributes of `object`, which stands at `base` in an answer.
+    ///
+    /// # Errors
+    /// A hook cannot understand it.
+    pub(crate) fn decoded(
+        &self,
+        attributes: &'static [Attribute],
+        object: &Json,
+        base: &str,
+    ) -> Result<Decoded, Failure> {
+        let understood = self.understood(object)?;
+        let decoded = response::decode(attributes, understood.as_ref().unwrap_or(object), base);
+        if let Ok(mut misfits) = self.misfits.lock() {
+            misfits.clone_from(&decoded.misfits);
+        }
+        Ok(decoded)
+    }
+
+    /// An object of an answer as hooks have changed it; `None` when there are none.
+    pub(crate) fn understood(&self, object: &Json) -> Result<Option<Json>, Failure> {
+        let Some((owner, known)) = self.hooked else {
+            return Ok(None);
+        };
+        let mut object = object.clone();
+        hooks::answer(owner, known, &mut object)?;
+        Ok(Some(object))
+    }
+
+    /// The pause that the last answer asked for, unless a wait would sleep through all its time.
+    pub(crate) fn asked_pause(&self) -> Option<Duration> {
+        let asked = Duration::from_millis(self.asked.load(Ordering::Relaxed));
+        let left = self
+            .context
+            .time_left()
+            .unwrap_or(crate::schema::timeouts::LIMIT);
+        (!asked.is_zero() && asked < left).then_some(asked)
+    }
+
+    /// That a success has an error in the place of what was `wanted`.
+    pub(crate) fn disguised(&self, accepted: &Accepted, wanted: &str) -> Failure {
+        let said = self
+            .message(&accepted.answer)
+            .map_or_else(|| ".".to_owned(), |said| format!(": {said}"));
+        Failure::new(format!(
+            "{} returned {}, but not {wanted}{said}",
+            accepted.call,
+            accepted.answer.status_text()
+        ))
+        .or_advise(
+            "Check the provider's `endpoint` and credentials. If they are correct, contact the \
+             API's operator.",
+        )
+    }
+
+    /// What the server itself says in an answer.
+    pub(crate) fn message(&self, answer: &Answer) -> Option<Shown> {
+        answer.message(&self.secrets)
+    }
+
+    /// Text of an answer, for messages.
+    pub(crate) fn shown_text(&self, text: &str) -> Shown {
+        self.secrets.shown(text, 200)
+    }
+
+    /// A value of an answer, for messages.
+    pub(crate) fn shown(&self, value: &Value) -> Shown {
+        self.secrets.shown_value(value, 200)
+    }
+
+    /// The same for answers that hold other attributes than the arguments.
+    pub(crate) fn answered_with(mut self, attributes: &'static [Attribute]) -> Self {
+        self.secrets.add_attributes(attributes);
+        self
+    }
+
+    pub(crate) async fn call(
+        &self,
+        operation: &'static Operation,
+        arguments: &Value,
+        content: Option<Content<'_>>,
+    ) -> Result<Reply, Failure> {
+        let request = self.request(operation, arguments, content)?;
+        self.send_about(operation, request).await
+    }
+
+    /// The call for an object that the API has as `current`.
+    pub(crate) async fn call_onto(
+        &self,
+        operation: &'static Operation,
+        arguments: &Value,
+        content: Option<Content<'_>>,
+        current: &Json,
+    ) -> Result<Reply, Failure> {
+        let source = self.source(arguments);
+        let mut request = Request::build_onto(operation, source, content, Some(current))?;
+        self.step_in(operation, arguments, content, &mut request)?;
+        self.send_about(operation, request).await
+    }
+
+    /// The same for calls that are about one object, whose version `tag` is.
+    pub(crate) fn about(mut self, binding: &'static Binding, tag: Tag) -> Self {
+        self.object = Some((binding, tag));
+        self
+    }
+
+    fn source<'v>(&self, arguments: &'v Value) -> Source<'v> {
+        Source {
+            attributes: self.attributes,
+            path_parameters: self.path_parameters,
+            arguments,
+        }
+    }
+
+    /// The request of a call.
+    pub(crate) fn request(
+        &self,
+        operation: &'static Operation,
+        arguments: &Value,
+        content: Option<Content<'_>>,
+    ) -> Result<Request, Failure> {
+        let mut request = Request::build(operation, self.source(arguments), content)?;
+        self.step_in(operation, arguments, content, &mut request)?;
+        Ok(request)
+    }
+
+    /// The request for what an answer to `request` says is at `address`.
+    pub(crate) fn next(&self, request: &Request, address: &str) -> Result<Request, Failure> {
+        self.client.next(request, address, &self.secrets)
+    }
+
+    /// `GET /pets`, for messages.
+    pub(crate) fn describe(&self, request: &Request) -> String {
+        request.describe(&self.secrets)
+    }
+
+    /// Looks at the operation at `address`, which the API has begun with `call`.
+    pub(crate) async fn follow(&self, call: &Operation, address: &str) -> Result<Reply, Failure> {
+        let request = self
+            .client
+            .next(&Request::look(call), address, &self.secrets);
+        let request = request.map_err(|_| {
+            Failure::new(format!(
+                "The API started an asynchronous operation at {}. The provider cannot poll it \
+                 without sending credentials to another host, and neither can later runs. \
+                 Check the provider's `{}`; if it is correct, report this to the provider's \
+                 maintainer.",
+                self.shown_text(address),
+                Request::look(call).address()
+            ))
+        })?;
+        self.send(&request).await
+    }
+
+    pub(crate) async fn send(&self, request: &Request) -> Result<Reply, Failure> {
+        Ok(self.reply(request, self.response(request).await?))
+    }
+
+    /// Whether an earlier attempt of the last request may have been applied.
+    pub(crate) fn is_doubtful(&self) -> bool {
+        self.doubtful.load(Ordering::Relaxed)
+    }
+
+    /// Sends `request` and returns the response, whatever its status.
+    pub(crate) async fn response(&self, request: &Request) -> Result<Answer, Failure> {
+        let answer = self
+            .client
+            .send(self.context, request, &self.secrets)
+            .await?;
+        let asked = answer.asked_pause().unwrap_or_default();
+        let milliseconds = u64::try_from(asked.as_millis()).unwrap_or(u64::MAX);
+        self.asked.store(milliseconds, Ordering::Relaxed);
+        self.doubtful.store(answer.doubtful, Ordering::Relaxed);
+        Ok(answer)
+    }
+
+    /// Classifies the response to `request`.
+    pub(crate) fn reply(&self, request: &Request, answer: Answer) -> Reply {
+        self.note_not_found(request, &answer);
+        let gone = response::says_gone(request.gone, &answer)
+            || self.names_missing_object(request, &answer);
+        if answer.is_success() && !gone {
+            Reply::Accepted(Box::new(Accepted {
+                answer,
+                call: self.describe(request),
+            }))
+        } else {
+            let failure = self.client.refusal(request, &answer, &self.secrets);
+            let failure = match answer.status {
+                412 => not_the_version(failure, request, &answer),
+                400 | 422 if request.body.is_some() => {
+                    rejected::locate(failure, self.attributes, &answer.body)
+                }
+                428 => failure
+                    .and("The API requires an If-Match header, which the provider does not send.")
+                    .advise(REPORT)
+                    .for_maintainer("set `etag: required` in the mapping."),
+                408 | 500..=599 if answer.late.is_none() => failure.passing(),
+                _ if answer.is_rate_limited() && answer.late.is_none() => failure.passing(),
+                _ => failure,
+            };
+            let failure =
+                match answer.doubtful && answer.status != 412 && !answer.may_have_happened() {
+                    true => failure.and(crate::client::EARLIER),
+                    false => failure,
+                };
+            match gone {
+                true => Reply::Gone(failure),
+                false if answer.status == 409 => Reply::Refused(failure, Refusal::Conflict),
+                false if answer.status == 412 => Reply::Refused(failure, Refusal::Stale),
+                false if answer.may_have_happened() => Reply::Refused(failure, Refusal::Fault),
+                false => Reply::Refused(failure, Refusal::Other),
+            }
+        }
+    }
+
+    /// The object whose one attribute is the answer.
+    fn whole(
+        &self,
+        whole: Whole,
+        accepted: &Accepted,
+        attributes: &[Attribute],
+    ) -> Result<Json, Failure> {
+        let text = whole::text(whole, &accepted.answer.body).map_err(|what| {
+            Failure::new(format!("The response to {} {what}.", accepted.call)).or_advise(REPORT)
+        })?;
+        let mut json = Json::object();
+        let mut attributes = attributes.iter();
+        if let Some(attribute) = attributes.find(|one| one.name == whole.attribute()) {
+            json.insert(
+                &crate::value::pointer::of_attribute(attribute),
+                Json::String(text),
+            );
+        }
+        Ok(json)
+    }
+
+    fn unbroken(&self, accepted: &Accepted) -> Result<(), Failure> {
+        match &accepted.answer.cut_off {
+            None => Ok(()),
+            Some(cause) => Err(Failure::new(format!(
+                "The response to {} was truncated ({cause}).",
+                accepted.call
+            ))
+            .or_advise(RETRY)),
+        }
+    }
+
+    /// The JSON of an answer to `operation`, which has `attributes`; `None` when it is empty.
+    pub(crate) fn json(
+        &self,
+        operation: &Operation,
+        accepted: &Accepted,
+        attributes: &[Attribute],
+    ) -> Result<Option<Json>, Failure> {
+        self.unbroken(accepted)?;
+        if let Some(whole) = operation.answers {
+            return self.whole(whole, accepted, attributes).map(Some);
+        }
+        response::parse(&accepted.answer.body, &self.secrets).map_err(|what| {
+            Failure::new(format!("The response to {} {what}", accepted.call)).or_advise(
+                "Check that the provider's `endpoint` points to the API and not to a web page or \
+                 proxy. If it does, contact the API's operator.",
+            )
+        })
+    }
+
+    /// The object in an answer to `operation`; `None` when the answer is empty.
+    pub(crate) fn object(
+        &self,
+        operation: &Operation,
+        accepted: &Accepted,
+    ) -> Result<Option<Decoded>, Failure> {
+        let Some(json) = self.json(operation, accepted, self.attributes)? else {
+            return Ok(None);
+        };
+        self.object_in(operation, accepted, &json).map(Some)
+    }
+
+    /// The object in `json`, the answer to `operation`.
+    pub(crate) fn object_in(
+        &self,
+        operation: &Operation,
+        accepted: &Accepted,
+        json: &Json,
+    ) -> Result<Decoded, Failure> {
+        match response::unwrap(json, operation.unwraps) {
+            Some(object) if crate::value::projection::is_object(self.attributes, object) => {
+                let base = crate::value::pointer::of(operation.unwraps);
+                // A hook may already unwrap it.
+                match response::undocumented_envelope(self.attributes, object)
+                    .filter(|_| self.hooked.is_none())
+                {
+                    Some((name, inner)) => self.decoded(
+                        self.attributes,
+                        inner,
+                        &(base + &crate::value::pointer::of(name)),
+                    ),
+                    None => self.decoded(self.attributes, object, &base),
+                }
+            }
+            Some(other) => Err(Failure::new(format!(
+                "The response to {} should contain an object{}, but has {}. Check the provider's \
+                 `endpoint`, or report this to the provider's maintainer.",
+                accepted.call,
+                place(operation),
+                other.noun()
+            ))),
+            None => Err(Failure::new(format!(
+                "The response to {} contains no object{}. Check the provider's `endpoint`, or \
+                 report this to the provider's maintainer.",
+                accepted.call,
+                place(operation)
+            ))),
+        }
+    }
+}
+
+fn place(operation: &Operation) -> String {
+    match operation.unwraps {
+        "" => String::new(),
+        unwraps => format!(" at `{unwraps}`"),
+    }
+}

@@ -1,0 +1,127 @@
+//! Asks for an operation of the API until it is done.
+
+use super::judge::{self, Verdict};
+use super::{STANDARD, Trouble, outcome, pending, pending_or, undeclared};
+use crate::declaration::{Operation, Sign, Wait};
+use crate::exchange::{Exchange, Reply};
+use crate::failure::Failure;
+use crate::value::secrets::Shown;
+use crate::wire::response;
+use std::sync::Mutex;
+use std::sync::atomic::{AtomicU32, Ordering};
+use tfsdk::action::Progress;
+use tfsdk::value::json::Json;
+use tfsdk::wait::Poll;
+
+/// How often an operation may be unknown before it is taken for done and forgotten.
+const UNKNOWN: u32 = 3;
+
+/// Asks for one operation until it is done; its last response, or null. `None` when it
+/// never says how it has ended.
+///
+/// `progress` is told of each new state.
+pub(crate) async fn track(
+    exchange: &Exchange<'_>,
+    patience: tfsdk::wait::Wait,
+    wait: &'static Wait,
+    (call, address): (&'static Operation, &str),
+    progress: Option<&Progress>,
+) -> Result<Option<Json>, Trouble> {
+    let unknown = AtomicU32::new(0);
+    let told_last = Mutex::new(String::new());
+    let is_undeclared = std::ptr::eq(wait, &undeclared::TASK);
+    let has_usual_states = is_undeclared
+        || matches!(wait.sign, Sign::Path(_)) && wait.field.is_empty() && wait.error.is_empty();
+    let ask = || async {
+        let accepted = match exchange.follow(call, address).await {
+            // Nobody has promised that these credentials can read it.
+            Err(failure) | Ok(Reply::Refused(failure, _) | Reply::Gone(failure))
+                if is_undeclared && !failure.is_passing() =>
+            {
+                return Ok(Poll::Done(Ok(Some(Json::Null))));
+            }
+            Err(failure) => return pending_or(exchange, failure),
+            Ok(Reply::Refused(failure, _)) => return pending_or(exchange, failure),
+            // Many servers forget an operation soon after its end; the object tells more.
+            Ok(Reply::Gone(_)) if unknown.fetch_add(1, Ordering::Relaxed) >= UNKNOWN => {
+                return Ok(Poll::Done(Ok(None)));
+            }
+            Ok(Reply::Gone(failure)) => return pending(exchange, failure.cause()),
+            Ok(Reply::Accepted(accepted)) => accepted,
+        };
+        unknown.store(0, Ordering::Relaxed);
+        let json = response::parse_quietly(&accepted.answer.body);
+        let verdict = match has_usual_states {
+            // A finished task may redirect to the object, whose status can be `running` for good.
+            true if json
+                .as_ref()
+                .is_some_and(|json| undeclared::is_object(exchange.attributes, json)) =>
+            {
+                Verdict::Done
+            }
+            true => undeclared::judge(accepted.answer.status, json.as_ref()),
+            false => judge::of_operation(wait, accepted.answer.status, json.as_ref()),
+        };
+        match verdict {
+            Verdict::Done => Ok(Poll::Done(Ok(Some(json.unwrap_or(Json::Null))))),
+            Verdict::Pending(state) => {
+                if let Some(progress) = progress {
+                    tell(
+                        progress,
+                        &told_last,
+                        &accepted.call,
+                        exchange.shown_text(&state),
+                    )
+                    .await;
+                }
+                pending(exchange, state)
+            }
+            Verdict::Failed(state, message) => {
+                let message = message
+                    .map(|message| exchange.shown_text(&message))
+                    .or_else(|| exchange.message(&accepted.answer));
+                let said = message.map_or_else(String::new, |said| format!(": {said}"));
+                let failure = Failure::new(format!(
+                    "The asynchronous operation failed: {} reports `{}`{said}",
+                    accepted.call,
+                    exchange.shown_text(&state)
+                ))
+                .or_advise(super::FAILED);
+                Ok(Poll::Done(Err(Trouble::Failed(failure, None))))
+            }
+            // Nobody has said that it would be there.
+            Verdict::Silent if STANDARD.iter().any(|one| std::ptr::eq(one, wait)) => {
+                Ok(Poll::Done(Ok(None)))
+            }
+            Verdict::Silent => Ok(Poll::Done(Err(no_status(&accepted.call, wait)))),
+        }
+    };
+    outcome(
+        exchange.context,
+        patience.until(exchange.context, ask).await,
+    )
+}
+
+fn no_status(call: &str, wait: &Wait) -> Trouble {
+    let failure = Failure::new(format!(
+        "The response to {call} has no operation status at `{}`, so the provider cannot follow \
+         the operation. Check its result in the API, and report this to the provider's maintainer.",
+        wait.field
+    ));
+    Trouble::Fault(failure.for_maintainer("correct `wait` in the mapping."))
+}
+
+/// Says a state once.
+async fn tell(progress: &Progress, last: &Mutex<String>, call: &str, state: Shown) {
+    let text = format!("{call} reports `{state}`");
+    let is_new = match last.lock() {
+        Ok(mut last) if *last != text => {
+            last.clone_from(&text);
+            true
+        }
+        _ => false,
+    };
+    if is_new {
+        progress.send(text).await;
+    }
+}

@@ -1,0 +1,117 @@
+//! Tasks that a 202 links to although no wait is declared. Pure, no IO.
+
+use super::judge::{Verdict, at};
+use crate::declaration::{Attribute, Wait, operation_in_header};
+use crate::wire::location;
+use tfsdk::value::json::Json;
+
+/// Stands for such a task among the waits.
+pub(crate) static TASK: Wait = operation_in_header("Location");
+
+const COLLECTIONS: [&str; 5] = ["task", "job", "operation", "queue", "status"];
+const PENDING: [&str; 14] = [
+    "accepted",
+    "enqueued",
+    "executing",
+    "inprogress",
+    "new",
+    "notstarted",
+    "pending",
+    "processing",
+    "queued",
+    "running",
+    "scheduled",
+    "started",
+    "submitted",
+    "waiting",
+];
+const FAILED: [&str; 8] = [
+    "aborted",
+    "canceled",
+    "cancelled",
+    "error",
+    "errored",
+    "failed",
+    "failure",
+    "timedout",
+];
+
+/// The URL of the task, in the `Location` header or the body. The object's own URL, `item`, is none.
+pub(crate) fn task_url(
+    location: Option<String>,
+    body: Option<&Json>,
+    item: &str,
+) -> Option<String> {
+    let members = body.and_then(Json::as_object).into_iter().flatten();
+    let named = members.filter(|(name, _)| {
+        let name = name.to_lowercase();
+        matches!(name.as_str(), "href" | "location" | "self")
+            || COLLECTIONS.iter().any(|word| name.starts_with(word))
+    });
+    let urls = named.filter_map(|(_, value)| {
+        value
+            .get("href")
+            .or(value.get("url"))
+            .unwrap_or(value)
+            .as_str()
+    });
+    location
+        .into_iter()
+        .chain(urls.map(str::to_owned))
+        .find(|url| {
+            let mut segments = url.trim_end_matches('/').rsplit('/').skip(1).take(2);
+            (url.starts_with('/') || url.starts_with("http"))
+                && segments.any(|segment| {
+                    !item.split('/').any(|own| own == segment)
+                        && COLLECTIONS.iter().any(|word| {
+                            segment == *word || segment.trim_end_matches('s').ends_with(word)
+                        })
+                })
+                && (!location::has_fixed_segment(item)
+                    || location::parameters(item, url).is_empty())
+        })
+}
+
+/// Whether `body` has every attribute of the object, its status among them.
+pub(crate) fn is_object(attributes: &'static [Attribute], body: &Json) -> bool {
+    attributes
+        .iter()
+        .any(|one| matches!(one.name, "status" | "state"))
+        && crate::wire::response::decode(attributes, body, "")
+            .lacks
+            .is_empty()
+}
+
+/// An unknown status counts as done, so that nobody waits for a word that never comes.
+pub(crate) fn judge(status: u16, body: Option<&Json>) -> Verdict {
+    let text = |places: &[&str]| {
+        let found = places
+            .iter()
+            .flat_map(|place| body.map(|body| at(body, place)).unwrap_or_default());
+        found
+            .filter_map(Json::as_str)
+            .find(|text| !text.is_empty())
+            .map(str::to_owned)
+    };
+    let state = text(&[
+        "status",
+        "state",
+        "data.status",
+        "task.status",
+        "job.status",
+    ])
+    .unwrap_or_default();
+    let word = state.to_lowercase().replace(['_', '-', ' '], "");
+    if FAILED.contains(&word.as_str()) {
+        Verdict::Failed(
+            state,
+            text(&["error.message", "error.description", "error", "message"]),
+        )
+    } else if PENDING.contains(&word.as_str()) {
+        Verdict::Pending(state)
+    } else if status == 202 {
+        Verdict::Pending("202 Accepted".to_owned())
+    } else {
+        Verdict::Done
+    }
+}

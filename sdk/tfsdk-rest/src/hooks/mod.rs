@@ -1,0 +1,59 @@
+//! Types for hooks: functions that adjust a resource's plans, requests and responses.
+//!
+//! List the hook points under `hooks` in the mapping. `gen provider` writes a stub for each, once.
+//! A listed hook without a function, or the key of a removed attribute, is a compile error. See
+//! [`Hooks`](crate::declaration::Hooks) for an example.
+
+mod apply;
+pub(crate) mod attempt;
+mod attribute;
+mod known;
+mod outgoing;
+mod planning;
+#[cfg(test)]
+mod tests;
+
+pub(crate) use apply::{Owner, answer, deleted, planned, request};
+pub use attempt::Attempt;
+pub use attribute::AttributePlan;
+pub(crate) use attribute::{plan_attributes, validate_attributes};
+pub use known::{Key, Known, Nested, Object, key};
+pub use outgoing::Outgoing;
+pub use planning::{Change, Planning};
+pub use std::collections::BTreeMap;
+pub use tfsdk::model::{Maybe, Set};
+pub use tfsdk::value::json::Json;
+pub use tfsdk::{Number, Value};
+
+/// The result of a hook. An error stops the operation and is shown to the user, so it must not
+/// contain secrets.
+pub type Outcome = Result<(), String>;
+
+/// Inspects a plan and may change the values that are not configured.
+pub type Plan = fn(&mut Planning<'_>) -> Outcome;
+
+/// Modifies a request before it is sent. On error, the request is not sent.
+///
+/// The hook changes only the request, not Terraform's plan.
+pub type BeforeCall = fn(&mut Outgoing, Known<'_>) -> Outcome;
+
+/// Inspects and modifies each attempt of each request of the provider, for example to sign it. On error, the
+/// attempt is not sent or retried.
+pub type BeforeRequest = fn(&mut Attempt<'_>) -> Outcome;
+
+/// Modifies an object in a response before it is decoded into attributes. [`Known`] holds the
+/// values from before the response; for a data source, only its arguments.
+pub type AfterRead = fn(&mut Json, Known<'_>) -> Outcome;
+
+/// Runs after an object is deleted. An error becomes a warning, because the deletion cannot be
+/// undone.
+pub type AfterDelete = fn(Known<'_>) -> Outcome;
+
+/// Converts the value of one attribute, if it is present.
+pub type Convert = fn(&mut Json) -> Outcome;
+
+/// Checks one configured value, which is known and not null, beside the configuration of the whole resource.
+pub type Validate = fn(&Value, Object<'_>) -> Outcome;
+
+/// Adjusts the plan of one attribute for a create or an update, after all other rules and the `plan` hook.
+pub type PlanAttribute = fn(&mut AttributePlan<'_>) -> Outcome;

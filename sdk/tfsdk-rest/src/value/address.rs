@@ -1,0 +1,109 @@
+//! Finds and sets the parts of a value by name, or by a dotted address such as `metadata.name`.
+
+use crate::declaration::{Attribute, Kind};
+use tfsdk::Value;
+
+/// The declaration of `name`, which may lead into objects.
+pub(crate) fn declared(attributes: &'static [Attribute], name: &str) -> Option<&'static Attribute> {
+    let (first, rest) = match name.split_once('.') {
+        Some((first, rest)) => (first, Some(rest)),
+        None => (name, None),
+    };
+    let found = attributes
+        .iter()
+        .find(|attribute| attribute.name == first)?;
+    match (rest, &found.kind) {
+        (None, _) => Some(found),
+        (Some(rest), Kind::Object(members)) => declared(members, rest),
+        (Some(_), _) => None,
+    }
+}
+
+/// The value of `name`, which may lead into objects: `metadata.name`.
+pub(crate) fn look_up<'a>(value: &'a Value, name: &str) -> Option<&'a Value> {
+    name.split('.')
+        .try_fold(value, |value, name| value.attribute(name))
+}
+
+/// Like [`look_up`], with null for a missing value.
+pub(crate) fn at<'a>(object: &'a Value, address: &str) -> &'a Value {
+    look_up(object, address).unwrap_or(&Value::Null)
+}
+
+/// The member of an object or a map; null if there is none.
+pub(crate) fn member<'a>(value: &'a Value, name: &str) -> &'a Value {
+    match value.undynamic() {
+        Value::Object(members) | Value::Map(members) => members.get(name).unwrap_or(&Value::Null),
+        _ => &Value::Null,
+    }
+}
+
+pub(crate) fn elements(value: &Value) -> &[Value] {
+    value.as_elements().unwrap_or_default()
+}
+
+pub(crate) fn collection(kind: &Kind, elements: Vec<Value>) -> Value {
+    match kind {
+        Kind::Set(_) => Value::set(elements),
+        _ => Value::List(elements),
+    }
+}
+
+/// An object of which nothing is known.
+pub(crate) fn nothing(attributes: &'static [Attribute]) -> Value {
+    let shown = attributes.iter().filter(|attribute| attribute.is_shown());
+    Value::object(shown.map(|attribute| (attribute.name, Value::Null)))
+}
+
+/// Puts `value` at `name`, which may lead into objects; those that do not exist are made.
+pub(crate) fn put_into(
+    attributes: &'static [Attribute],
+    object: &mut Value,
+    name: &str,
+    value: Value,
+) {
+    let Some((first, rest)) = name.split_once('.') else {
+        return put(object, name, value);
+    };
+    let mut known = attributes.iter();
+    let Some(Kind::Object(inner)) = known.find(|one| one.name == first).map(|one| &one.kind) else {
+        return;
+    };
+    let Some(members) = object.as_object_mut() else {
+        return;
+    };
+    let member = members.entry(first.to_owned()).or_default();
+    if member.as_object().is_none() {
+        *member = nothing(inner);
+    }
+    put_into(inner, member, rest, value);
+}
+
+/// Puts `value` at `name`, which may lead into objects that exist.
+pub(crate) fn put(object: &mut Value, name: &str, value: Value) {
+    let (first, rest) = match name.split_once('.') {
+        Some((first, rest)) => (first, Some(rest)),
+        None => (name, None),
+    };
+    let Some(members) = object.as_object_mut() else {
+        return;
+    };
+    match (rest, members.get_mut(first)) {
+        (Some(rest), Some(member)) => put(member, rest, value),
+        (Some(_), None) => {}
+        (None, _) => {
+            members.insert(first.to_owned(), value);
+        }
+    }
+}
+
+/// Copies the attributes `names` from `known` where `object` has none. Answers need not repeat
+/// by what they were asked.
+pub(crate) fn fill(object: &mut Value, names: &[&'static str], known: &Value) {
+    for name in names {
+        let absent = look_up(object, name).is_none_or(Value::is_null);
+        if let Some(value) = look_up(known, name).filter(|value| !value.is_unknown() && absent) {
+            put(object, name, value.clone());
+        }
+    }
+}

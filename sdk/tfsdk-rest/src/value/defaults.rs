@@ -1,0 +1,108 @@
+//! Literals of declarations as values.
+
+use super::decode_value;
+use crate::declaration::{Attribute, Kind, Literal};
+use std::borrow::Cow;
+use tfsdk::value::json::Json;
+use tfsdk::{AttributePath, Number, Value};
+
+/// The value of `literal` for an attribute of `kind`; `None` when it does not fit, which a
+/// generated declaration never has.
+pub(crate) fn literal_value(kind: &Kind, literal: &Literal) -> Option<Value> {
+    let json = match literal {
+        Literal::Text(text) => Json::String((*text).to_owned()),
+        Literal::Number(digits) => Json::Number(Number::parse(digits).ok()?),
+        Literal::Boolean(value) => Json::Bool(*value),
+        Literal::Json(text) => Json::parse(text).ok()?,
+    };
+    match (kind, literal) {
+        // Text for a JSON attribute is JSON already.
+        (Kind::Json, Literal::Text(text)) => return Some(Value::string(*text)),
+        // Null, too: it is sent, and says something else than nothing.
+        (Kind::Json, Literal::Json(_)) => return Some(Value::string(json.to_string())),
+        _ => {}
+    }
+    let mut misfits = Vec::new();
+    let value = decode_value(kind, &json, &AttributePath::root(), "", &mut misfits);
+    misfits.is_empty().then_some(value)
+}
+
+/// What the practitioner has decided about `attribute`: the configuration, or the default.
+///
+/// What the configuration leaves to the API is null here, whatever the plan keeps of it.
+pub(crate) fn configured<'a>(attribute: &Attribute, config: &'a Value) -> Cow<'a, Value> {
+    let value = config.attribute(attribute.name).unwrap_or(&Value::Null);
+    match attribute.provider_default() {
+        Some(literal) if value.is_null() => {
+            Cow::Owned(literal_value(&attribute.kind, literal).unwrap_or_default())
+        }
+        _ => Cow::Borrowed(value),
+    }
+}
+
+/// The arguments with their defaults where nothing is given.
+pub(crate) fn with_defaults(arguments: &'static [Attribute], config: &Value) -> Value {
+    let mut given = config.clone();
+    for argument in arguments {
+        let value = configured(argument, config).into_owned();
+        if let Some(members) = given.as_object_mut() {
+            members.insert(argument.name.to_owned(), value);
+        }
+    }
+    given
+}
+
+impl Attribute {
+    pub(crate) fn server_default(&self) -> Option<Value> {
+        literal_value(
+            &self.kind,
+            self.default.filter(|_| self.provider_default().is_none())?,
+        )
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::declaration::{
+        Attribute, STRING, boolean_value, json_value, number_value, string, text,
+    };
+
+    static MEMBERS: &[Attribute] = &[string("name").wire("Name"), string("note")];
+
+    #[test]
+    fn literals_become_values() {
+        for (kind, literal, expected) in [
+            (Kind::String, text("a"), Value::string("a")),
+            (Kind::Boolean, boolean_value(true), Value::Bool(true)),
+            (Kind::Integer, number_value("12"), Value::from(12)),
+            (Kind::Json, text("{}"), Value::string("{}")),
+            (Kind::Json, json_value("null"), Value::string("null")),
+            (
+                Kind::Json,
+                json_value("{\"a\": 1}"),
+                Value::string("{\"a\":1}"),
+            ),
+            (Kind::List(&STRING), json_value("[]"), Value::list([])),
+            (
+                Kind::Set(&STRING),
+                json_value("[\"b\",\"a\"]"),
+                Value::set(["a".into(), "b".into()]),
+            ),
+            (
+                Kind::Object(MEMBERS),
+                json_value("{\"Name\": \"x\"}"),
+                Value::object([("name", "x".into()), ("note", Value::Null)]),
+            ),
+        ] {
+            assert_eq!(literal_value(&kind, &literal), Some(expected));
+        }
+    }
+
+    #[test]
+    fn misfits_are_no_default() {
+        assert_eq!(literal_value(&Kind::Integer, &text("many")), None);
+        assert_eq!(literal_value(&Kind::Integer, &number_value("1.5")), None);
+        assert_eq!(literal_value(&Kind::Boolean, &json_value("{")), None);
+    }
+}

@@ -1,0 +1,58 @@
+//! The entries of a map as the elements of a list, and back. Pure, no IO.
+
+use super::pointer;
+use crate::declaration::Operation;
+use tfsdk::value::json::Json;
+
+/// Turns the map in the answer to `read` into a list, if it is declared to have one.
+pub(crate) fn as_list(answer: &mut Json, read: &Operation) {
+    if let (Some(place), [(property, _)]) = (read.entries, read.among)
+        && let Some(map) = answer.pointer_mut(&pointer::of(read.unwraps))
+        && let Json::Object(members) = map
+    {
+        let entries = std::mem::take(members).into_iter();
+        let elements = entries
+            .filter(|(_, value)| !value.is_null())
+            .map(|(key, value)| {
+                let mut element = element(value, place);
+                element.insert(&pointer::of(property), Json::String(key));
+                element
+            });
+        *map = Json::Array(elements.collect());
+    }
+}
+
+/// An element that has `value` at `place`.
+pub(crate) fn element(value: Json, place: &str) -> Json {
+    let mut element = Json::Null;
+    element.insert(&pointer::of(place), value);
+    element
+}
+
+/// Adds null for each member that was there `before` and is no more: a merge patch leaves alone what
+/// it does not name.
+pub(crate) fn mark_removed(now: &mut Json, before: &Json) {
+    if let (Json::Object(now), Json::Object(before)) = (now, before) {
+        for (name, member) in before {
+            mark_removed(now.entry(name.clone()).or_default(), member);
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::declaration::get;
+
+    #[test]
+    fn entries_become_elements() {
+        for (place, map, list) in [
+            ("", r#"{"a/b":{"n":1},"c":null}"#, r#"[{"n":1,"k":"a/b"}]"#),
+            ("v", r#"{"a":1}"#, r#"[{"v":1,"k":"a"}]"#),
+        ] {
+            let mut json = Json::parse(map).unwrap();
+            as_list(&mut json, &get("/").among(&[("k", "k")]).entries(place));
+            assert_eq!(json.to_string(), list);
+        }
+    }
+}

@@ -1,0 +1,35 @@
+//! Terraform values as their attributes declare them: access, decoding from JSON, equality and secrets. Pure.
+
+mod address;
+pub(crate) mod changes;
+mod computed;
+pub(crate) mod decode;
+mod defaults;
+pub(crate) mod digest;
+pub(crate) mod entries;
+pub(crate) mod equality;
+pub(crate) mod format;
+mod pairing;
+mod parse;
+pub(crate) mod plain_text;
+pub(crate) mod pointer;
+pub(crate) mod projection;
+pub(crate) mod secrets;
+pub(crate) mod time;
+pub(crate) mod untyped;
+pub(crate) mod variant;
+
+pub(crate) use address::{
+    at, collection, declared, elements, fill, look_up, member, nothing, put, put_into,
+};
+pub(crate) use changes::changed;
+pub(crate) use computed::computed_object;
+pub(crate) use decode::{Misfit, Weight, from_text, value as decode_value};
+pub(crate) use defaults::{configured, literal_value, with_defaults};
+pub(crate) use equality::{
+    View, canonical, enum_members, equal, identifying, is_empty, is_zero, of_elements,
+};
+pub(crate) use pairing::{pair, unpaired};
+pub(crate) use parse::typed;
+pub(crate) use secrets::holds_secrets;
+pub(crate) use variant::chosen;

@@ -1,0 +1,87 @@
+//! Places in JSON documents: properties by name, or JSON pointers (RFC 6901).
+
+use crate::declaration::{Attribute, Wire};
+use tfsdk::value::json::Json;
+
+/// The pointer that `wire` stands for: itself, or the property of that name; empty for the whole.
+pub(crate) fn of(wire: &str) -> String {
+    if wire.is_empty() || wire.starts_with('/') {
+        wire.to_owned()
+    } else {
+        format!("/{}", escape(wire))
+    }
+}
+
+/// A property name as one token of a pointer.
+pub(crate) fn escape(name: &str) -> String {
+    name.replace('~', "~0").replace('/', "~1")
+}
+
+pub(crate) fn unescape(token: &str) -> String {
+    token.replace("~1", "/").replace("~0", "~")
+}
+
+/// The pointer to `attribute` from the object that has it; to that object for one of its forms.
+pub(crate) fn of_attribute(attribute: &Attribute) -> String {
+    if attribute.inline {
+        return String::new();
+    }
+    of(match attribute.wire.in_response() {
+        "" => attribute.name,
+        wire => wire,
+    })
+}
+
+/// A document that has nothing but `json`, at `wire`. In a pointer, `0` is the only element of a list.
+pub(crate) fn wrap(wire: &str, json: Json) -> Json {
+    let pointer = of(wire);
+    let steps: Vec<_> = pointer.split('/').skip(1).collect();
+    steps.into_iter().rfold(json, |inner, step| {
+        if step == "0" && wire.starts_with('/') {
+            return Json::Array(vec![inner]);
+        }
+        let mut outer = Json::object();
+        outer.insert(&format!("/{step}"), inner);
+        outer
+    })
+}
+
+/// Where a request body has `attribute`, in the shape of [`crate::value::projection::written`].
+pub(crate) fn in_request(attribute: &Attribute) -> String {
+    match attribute.wire {
+        Wire::Same(place) if attribute.inline || place.is_empty() => of_attribute(attribute),
+        Wire::Same(place) | Wire::Different(&[_, place]) => {
+            of(crate::value::projection::split(place).0)
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::declaration::string;
+
+    #[test]
+    fn objects_and_lists_of_one_are_put_around_a_body() {
+        for (wire, wrapped) in [
+            ("", "true"),
+            ("a/b", r#"{"a/b":true}"#),
+            ("0", r#"{"0":true}"#),
+            ("/0", "[true]"),
+            ("/sets/0/set", r#"{"sets":[{"set":true}]}"#),
+        ] {
+            assert_eq!(wrap(wire, Json::Bool(true)).to_string(), wrapped);
+        }
+    }
+
+    #[test]
+    fn names_become_pointers() {
+        assert_eq!(of(""), "");
+        assert_eq!(of("name"), "/name");
+        assert_eq!(of("os.version"), "/os.version");
+        assert_eq!(of("a~b"), "/a~0b");
+        assert_eq!(of("/metadata/name"), "/metadata/name");
+        assert_eq!(of_attribute(&string("name")), "/name");
+        assert_eq!(of_attribute(&string("name").wire("Name")), "/Name");
+    }
+}

@@ -1,0 +1,27 @@
+//! The attributes that address an object.
+
+use super::request::{parameter_attribute, path};
+use crate::declaration::Resource;
+
+/// The attributes in the path of the read operation, or else of update or delete; and those that tell
+/// the object from the others of a list, where it is read in one.
+pub(crate) fn identity(resource: &Resource) -> Vec<&'static str> {
+    let binding = resource.binding;
+    let operation = binding
+        .read
+        .as_ref()
+        .or(binding.update.as_ref())
+        .or(binding.delete.as_ref());
+    let Some(operation) = operation else {
+        return Vec::new();
+    };
+    let attributes = resource.attributes;
+    let named = |parameter| parameter_attribute(parameter, attributes, binding.path_parameters);
+    let mut identity: Vec<_> = path::parameters(operation.path).filter_map(named).collect();
+    for (_, name) in operation.among {
+        if !identity.contains(name) {
+            identity.push(name);
+        }
+    }
+    identity
+}

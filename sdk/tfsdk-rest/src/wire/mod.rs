@@ -1,0 +1,10 @@
+//! HTTP messages as data: builds requests from values, and interprets responses and their pages. Pure.
+
+mod identity;
+pub(crate) mod location;
+pub(crate) mod message;
+pub(crate) mod redaction;
+pub(crate) mod request;
+pub(crate) mod response;
+
+pub(crate) use identity::identity;

@@ -1,0 +1,190 @@
+//! Answers that say that an object does not exist, or not any more.
+
+use super::Answer;
+use crate::declaration::{Gone, SoftDelete};
+use tfsdk::value::json::Json;
+
+/// Whether `answer` says so: by one of the `known` answers, or by 404 and 410 when there are none.
+pub(crate) fn says_gone(known: &[Gone], answer: &Answer) -> bool {
+    if known.is_empty() {
+        return answer.is_gone();
+    }
+    !answer.is_rate_limited()
+        && known.iter().any(|gone| {
+            gone.status == answer.status && (gone.body.is_empty() || body_has(gone.body, answer))
+        })
+}
+
+fn body_has(wanted: &str, answer: &Answer) -> bool {
+    match (Json::parse(wanted), Json::parse_bytes(&answer.body)) {
+        (Ok(Json::String(part)), body) if !part.trim().is_empty() => match body {
+            // An object that exists may have the same words in its description.
+            Ok(body) if answer.is_success() && !super::reports_error(&body) => {
+                body.as_str() == Some(&part)
+            }
+            Ok(body) => mentions(&body, &part),
+            Err(_) => String::from_utf8_lossy(&answer.body).contains(&part),
+        },
+        (Ok(wanted), Ok(body)) => has(&body, &wanted),
+        _ => false,
+    }
+}
+
+/// Whether a string at any depth contains `part`.
+fn mentions(json: &Json, part: &str) -> bool {
+    match json {
+        Json::String(text) => text.contains(part),
+        Json::Array(elements) => elements.iter().any(|one| mentions(one, part)),
+        Json::Object(members) => members.values().any(|one| mentions(one, part)),
+        _ => false,
+    }
+}
+
+/// Whether `json` has all that `wanted` has. Only an empty object has what an empty one has:
+/// anything would.
+fn has(json: &Json, wanted: &Json) -> bool {
+    match (json, wanted) {
+        (Json::Object(json), Json::Object(wanted)) if wanted.is_empty() => json.is_empty(),
+        (Json::Object(json), Json::Object(wanted)) => wanted
+            .iter()
+            .all(|(name, wanted)| json.get(name).is_some_and(|found| has(found, wanted))),
+        (Json::Array(json), Json::Array(wanted)) if !wanted.is_empty() => wanted
+            .iter()
+            .all(|wanted| json.iter().any(|found| has(found, wanted))),
+        (json, wanted) => json == wanted,
+    }
+}
+
+/// Whether the object shows that it was deleted.
+pub(crate) fn is_deleted(sign: &SoftDelete, object: &Json) -> bool {
+    let Some(found) = object.pointer(&crate::value::pointer::of(sign.field)) else {
+        return false;
+    };
+    if sign.values.is_empty() {
+        return !is_unset(found);
+    }
+    let text = match found {
+        Json::String(text) => text.clone(),
+        Json::Bool(_) | Json::Number(_) => found.to_string(),
+        _ => return false,
+    };
+    sign.values.contains(&text.as_str())
+}
+
+/// Go, .NET and MySQL write a zero time where others write null.
+fn is_unset(value: &Json) -> bool {
+    const ZERO_TIMES: [&str; 4] = [
+        "0001-01-01",
+        "0000-00-00",
+        "1970-01-01T00:00:00",
+        "1970-01-01 00:00:00",
+    ];
+    let text = value.scalar_text();
+    matches!(value, Json::Null | Json::Bool(false))
+        || text.is_some_and(|text| {
+            matches!(&*text, "" | "0") || ZERO_TIMES.iter().any(|zero| text.starts_with(zero))
+        })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::declaration::{deleted_at, deleted_once_set, gone, gone_with};
+
+    #[test]
+    fn a_zero_time_is_no_deletion() {
+        let is_deleted = |value: &str| {
+            let object = Json::parse(&format!(r#"{{"deleted_at": {value}}}"#)).unwrap();
+            is_deleted(&deleted_once_set("deleted_at"), &object)
+        };
+        assert!(!is_deleted("0") && !is_deleted(r#""0001-01-01T00:00:00Z""#));
+        assert!(is_deleted("1700000000") && is_deleted(r#""2001-01-01T00:00:00Z""#));
+    }
+
+    fn answer(status: u16, body: &str) -> Answer {
+        Answer {
+            status,
+            body: body.as_bytes().to_vec(),
+            ..Answer::default()
+        }
+    }
+
+    #[test]
+    fn a_string_matches_part_of_an_error_text() {
+        for (status, body, expected) in [
+            (400, r#"{"errors": ["found no mount at kv/"]}"#, true),
+            (400, r#"{"error": {"text": "no\u0020mount"}}"#, true),
+            (500, "error: no mount at kv/", true),
+            (400, r#"{"errors": ["permission denied"]}"#, false),
+            (200, r#"{"error": "no mount at kv/"}"#, true),
+            (200, r#"{"description": "has no mount yet"}"#, false),
+        ] {
+            let response = answer(status, body);
+            assert_eq!(
+                says_gone(&[gone_with(status, r#""no mount""#)], &response),
+                expected,
+                "{body}"
+            );
+            assert!(!says_gone(&[gone_with(status, r#""""#)], &response));
+            assert!(!says_gone(
+                &[gone_with(status, r#"{"error": "no mount"}"#)],
+                &response
+            ));
+        }
+    }
+
+    #[test]
+    fn a_rate_limit_never_means_gone() {
+        let mut response = answer(403, "");
+        assert!(says_gone(&[gone(403)], &response));
+        response.retry_after = Some("9".to_owned());
+        assert!(!says_gone(&[gone(403)], &response));
+    }
+
+    #[test]
+    fn named_answers_replace_the_usual_ones() {
+        const NAMED: &[Gone] = &[
+            gone(404),
+            gone_with(400, r#"{"error": {"code": "NO_SUCH"}}"#),
+            gone_with(200, "{}"),
+        ];
+        let error = r#"{"error": {"code": "NO_SUCH", "text": "x"}}"#;
+        for (known, status, body, expected) in [
+            (&[][..], 404, "", true),
+            (&[], 410, "", true),
+            (&[], 400, error, false),
+            (NAMED, 404, "", true),
+            (NAMED, 410, "", false),
+            (NAMED, 400, error, true),
+            (NAMED, 400, r#"{"error": {"code": "OTHER"}}"#, false),
+            (NAMED, 400, "no json", false),
+            (NAMED, 200, "{}", true),
+            (NAMED, 200, r#"{"id": 1}"#, false),
+            (NAMED, 200, "", false),
+        ] {
+            let found = says_gone(known, &answer(status, body));
+            assert_eq!(found, expected, "{status} {body}");
+        }
+    }
+
+    #[test]
+    fn deleted_objects_show_it() {
+        let time = deleted_once_set("/deleted_at");
+        let state = deleted_at("/meta/state", &["deleted", "3"]);
+        for (sign, object, expected) in [
+            (&time, r#"{"deleted_at": "2020-01-01"}"#, true),
+            (&time, r#"{"deleted_at": true}"#, true),
+            (&time, r#"{"deleted_at": null}"#, false),
+            (&time, r#"{"deleted_at": false}"#, false),
+            (&time, r#"{"deleted_at": ""}"#, false),
+            (&time, "{}", false),
+            (&state, r#"{"meta": {"state": "deleted"}}"#, true),
+            (&state, r#"{"meta": {"state": 3}}"#, true),
+            (&state, r#"{"meta": {"state": "active"}}"#, false),
+            (&state, r#"{"meta": {}}"#, false),
+        ] {
+            let object = Json::parse(object).unwrap();
+            assert_eq!(is_deleted(sign, &object), expected, "{object}");
+        }
+    }
+}

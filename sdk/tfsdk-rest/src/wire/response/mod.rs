@@ -1,0 +1,209 @@
+//! Answers as Terraform's values, by what the attributes declare. Pure, no IO.
+
+mod gone;
+mod paging;
+pub(crate) mod rate_limit;
+mod received;
+mod walk;
+
+pub(crate) use gone::{is_deleted, says_gone};
+pub(crate) use paging::sign_of_more;
+pub(crate) use received::Answer;
+pub(crate) use walk::{Next, Walk};
+
+use crate::declaration::Attribute;
+use crate::value::secrets::{Secrets, Shown};
+use crate::value::{Misfit, Weight, decode, pointer, projection, variant};
+use tfsdk::value::json::Json;
+use tfsdk::{AttributePath, Value};
+
+/// An object of an answer. Attributes that do not fit are null and listed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Decoded {
+    pub value: Value,
+    pub misfits: Vec<Misfit>,
+    /// Attributes of the read schema that the answer does not have at all.
+    pub lacks: Vec<&'static str>,
+}
+
+/// The JSON of a body; `None` when there is none.
+///
+/// # Errors
+/// Says what is there instead of JSON.
+pub(crate) fn parse(body: &[u8], secrets: &Secrets) -> Result<Option<Json>, Shown> {
+    let text = body.strip_prefix(b"\xef\xbb\xbf").unwrap_or(body);
+    if text.iter().all(u8::is_ascii_whitespace) {
+        return Ok(None);
+    }
+    Json::parse_bytes(body).map(Some).map_err(|error| {
+        // Broken JSON may hold values that must not be shown.
+        if matches!(text.trim_ascii_start().first(), Some(b'{' | b'[' | b'"')) {
+            return secrets.shown(&format!("is {error}"), 300);
+        }
+        let beginning = secrets.shown(&String::from_utf8_lossy(text), 80);
+        secrets.shown(&format!("is {error}; it begins with: {beginning}"), 300)
+    })
+}
+
+/// The JSON of a body; `None` when it has none.
+pub(crate) fn parse_quietly(body: &[u8]) -> Option<Json> {
+    let text = body.strip_prefix(b"\xef\xbb\xbf").unwrap_or(body);
+    Json::parse_bytes(text).ok()
+}
+
+/// Whether a body says that the call has failed, whatever its status.
+pub(crate) fn reports_error(json: &Json) -> bool {
+    let is_set = |said: &Json| match said {
+        Json::Null => false,
+        Json::Bool(value) => *value,
+        Json::Number(number) => !number.is_zero(),
+        Json::String(text) => !text.is_empty(),
+        Json::Array(elements) => !elements.is_empty(),
+        Json::Object(members) => !members.is_empty(),
+    };
+    // `{"code": 500, "msg": "…", "data": null}` and JSend. An object with a status has more members.
+    let text = |name| {
+        json.get(name)
+            .and_then(Json::scalar_text)
+            .unwrap_or_default()
+    };
+    let is_report = json.as_object().is_some_and(|members| {
+        members.iter().all(|(name, value)| {
+            value.is_null()
+                || ["code", "status", "msg", "message", "timestamp"].contains(&name.as_str())
+        })
+    }) && ["msg", "message"]
+        .iter()
+        .any(|name| json.get(name).is_some());
+    is_report
+        && (text("code")
+            .parse::<i64>()
+            .is_ok_and(|code| !(0..400).contains(&code))
+            || matches!(&*text("status"), "error" | "fail"))
+        || ["error", "errors"]
+            .iter()
+            .any(|name| json.get(name).is_some_and(is_set))
+        || ["ok", "success"]
+            .iter()
+            .any(|name| json.get(name) == Some(&Json::Bool(false)))
+}
+
+/// Whether `body` has an error and none of the attributes that were `decoded` from it.
+pub(crate) fn is_disguised(attributes: &[Attribute], decoded: &Decoded, body: &[u8]) -> bool {
+    let mut named = attributes
+        .iter()
+        .filter(|one| one.returned && !one.write_only && one.is_shown() && !one.inline);
+    !decoded.lacks.is_empty()
+        && named.all(|one| decoded.lacks.contains(&one.name))
+        && parse_quietly(body).is_some_and(|json| reports_error(&json))
+}
+
+/// The object at `unwraps`; `None` when there is nothing or null.
+pub(crate) fn unwrap<'a>(json: &'a Json, unwraps: &str) -> Option<&'a Json> {
+    json.pointer(&pointer::of(unwraps))
+        .filter(|json| !json.is_null())
+}
+
+/// The member of `json` that is the object, where the document omits an envelope: the root has none of the
+/// arguments, and exactly one member has more of the attributes than the root and every other member.
+pub(crate) fn undocumented_envelope<'a>(
+    attributes: &[Attribute],
+    json: &'a Json,
+) -> Option<(&'a str, &'a Json)> {
+    let present = |json: &'a Json| {
+        let named = attributes.iter().filter(|one| !one.inline);
+        named.filter(move |one| projection::read(one, json).is_some())
+    };
+    if attributes.iter().any(|one| one.inline) || reports_error(json) {
+        return None;
+    }
+    // The envelope may have the name of an attribute, as in `{"data": {"data": …, "metadata": …}}`.
+    if let [only] = present(json).collect::<Vec<_>>()[..]
+        && let Some((name, inner)) = json
+            .as_object()?
+            .iter()
+            .find(|(name, _)| pointer::of(name) == pointer::of_attribute(only))
+        && json.as_object()?.len() > 2
+        && projection::read(only, inner).is_some()
+        && present(inner).count() > 1
+    {
+        return Some((name, inner));
+    }
+    if present(json).any(Attribute::is_argument) {
+        return None;
+    }
+    let is_attribute = |name: &str| {
+        let token = pointer::escape(name);
+        attributes
+            .iter()
+            .any(|one| pointer::of_attribute(one).split('/').nth(1) == Some(&token))
+    };
+    let members = json
+        .as_object()?
+        .iter()
+        .filter(|(name, _)| !is_attribute(name));
+    let mut counted: Vec<_> = members
+        .map(|(name, one)| (present(one).count(), name.as_str(), one))
+        .collect();
+    counted.sort_by_key(|(count, ..)| *count);
+    let (most, name, object) = counted.pop()?;
+    let is_clear =
+        most > 2 * present(json).count() && counted.last().is_none_or(|(next, ..)| *next < most);
+    (is_clear && present(object).any(Attribute::is_argument)).then_some((name, object))
+}
+
+/// Whether an object is not one that a lookup or a list is about: deleted, or of another form.
+pub(crate) fn is_excluded(
+    attributes: &[Attribute],
+    deleted: Option<&crate::declaration::SoftDelete>,
+    json: &Json,
+) -> bool {
+    let mut constants = attributes
+        .iter()
+        .filter(|one| !one.is_shown() && one.returned);
+    deleted.is_some_and(|sign| is_deleted(sign, json))
+        || constants.any(|constant| differs(constant, json))
+}
+
+fn differs(constant: &Attribute, json: &Json) -> bool {
+    let found = json.pointer(&pointer::of_attribute(constant));
+    found.is_some_and(|found| !found.is_null()) && !variant::has_value(constant, json)
+}
+
+/// The values of all `attributes` in `json`, which stands at the pointer `base` of the body.
+pub(crate) fn decode(attributes: &'static [Attribute], json: &Json, base: &str) -> Decoded {
+    let mut misfits = Vec::new();
+    let root = AttributePath::root();
+    let value = decode::object(attributes, json, &root, base, &mut misfits);
+    if attributes.iter().any(Attribute::is_form) {
+        decode::knows_form(attributes, json, &root, base, &mut misfits);
+    }
+    for constant in attributes
+        .iter()
+        .filter(|one| !one.is_shown() && one.returned)
+    {
+        let pointer = pointer::of_attribute(constant);
+        if differs(constant, json) {
+            misfits.push(Misfit {
+                path: root.clone(),
+                pointer: format!("{base}{pointer}"),
+                what: "has a type that this resource does not manage".to_owned(),
+                weight: Weight::OtherForm,
+            });
+        }
+    }
+    let lacks = attributes
+        .iter()
+        .filter(|a| a.returned && !a.write_only && a.is_shown())
+        .filter(|a| projection::read(a, json).is_none())
+        .map(|a| a.name)
+        .collect();
+    Decoded {
+        value,
+        misfits,
+        lacks,
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,121 @@
+//! What the API answered, read up to a limit.
+
+use super::rate_limit;
+use crate::value::secrets::{Ending, Secrets, Shown};
+use http::HeaderMap;
+use http::header::{self, AsHeaderName};
+use std::time::Duration;
+
+/// An answer of whatever status.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Answer {
+    pub status: u16,
+    pub content_type: String,
+    pub location: Option<String>,
+    pub retry_after: Option<String>,
+    pub links: Vec<String>,
+    /// All of them.
+    pub headers: HeaderMap,
+    pub body: Vec<u8>,
+    /// How many elements a list has elsewhere, too.
+    pub total: Option<String>,
+    /// Why the body ended before its end. Then that of an accepted change is empty.
+    pub cut_off: Option<Shown>,
+    /// Whether an earlier attempt of the same request may have been carried out.
+    pub doubtful: bool,
+    /// Why the request was not sent again although the server says when to, in a sentence.
+    pub late: Option<String>,
+}
+
+impl Answer {
+    /// A response whose body has not been read yet.
+    pub(crate) fn new(status: u16, headers: &HeaderMap) -> Self {
+        Self {
+            status,
+            content_type: text(headers, header::CONTENT_TYPE).unwrap_or_default(),
+            location: text(headers, header::LOCATION),
+            retry_after: text(headers, header::RETRY_AFTER),
+            links: headers
+                .get_all(header::LINK)
+                .iter()
+                .filter_map(|link| link.to_str().ok().map(str::to_owned))
+                .collect(),
+            total: text(headers, "x-total-count"),
+            headers: headers.clone(),
+            ..Self::default()
+        }
+    }
+
+    pub(crate) fn after(mut self, doubtful: bool) -> Self {
+        self.doubtful = doubtful;
+        self
+    }
+
+    pub(crate) fn last(mut self, late: Option<String>) -> Self {
+        self.late = late;
+        self
+    }
+
+    pub(crate) fn is_success(&self) -> bool {
+        (200..300).contains(&self.status)
+    }
+
+    /// Whether the object is not there (any more).
+    pub(crate) fn is_gone(&self) -> bool {
+        matches!(self.status, 404 | 410)
+    }
+
+    /// The text of a header.
+    pub(crate) fn header(&self, name: &str) -> Option<String> {
+        text(&self.headers, name)
+    }
+
+    /// When the server wants to be asked again.
+    pub(crate) fn asked_pause(&self) -> Option<Duration> {
+        rate_limit::retry_after(
+            self.retry_after.as_deref()?,
+            rate_limit::server_time(&self.headers),
+        )
+    }
+
+    /// The time until an exhausted rate limit resets.
+    pub(crate) fn reset(&self) -> Option<Duration> {
+        rate_limit::reset(self.status, &self.headers)
+    }
+
+    /// Whether a rate limit rejected the request. Some APIs use 403 for that.
+    pub(crate) fn is_rate_limited(&self) -> bool {
+        self.status == 429
+            || self.status == 403 && (self.retry_after.is_some() || self.reset().is_some())
+    }
+
+    /// `404 Not Found`
+    pub(crate) fn status_text(&self) -> String {
+        let reason = http::StatusCode::from_u16(self.status)
+            .ok()
+            .and_then(|status| status.canonical_reason());
+        match reason {
+            Some(reason) => format!("{} {reason}", self.status),
+            None => self.status.to_string(),
+        }
+    }
+
+    /// What the server itself says about a refusal.
+    pub(crate) fn message(&self, secrets: &Secrets) -> Option<Shown> {
+        let ending = match self.cut_off {
+            Some(_) => Ending::Cut,
+            None => Ending::Whole,
+        };
+        crate::wire::message::of_server(&self.content_type, &self.body, ending, secrets)
+    }
+
+    /// Whether a change may have happened although it was refused: the server failed on the way.
+    pub(crate) fn may_have_happened(&self) -> bool {
+        let turned_away = self.status == 503 && self.retry_after.is_some();
+        self.status >= 500 && self.status != 501 && !turned_away
+    }
+}
+
+fn text(headers: &HeaderMap, name: impl AsHeaderName) -> Option<String> {
+    headers.get(name)?.to_str().ok().map(str::to_owned)
+}
