@@ -143,7 +143,7 @@ pub(crate) async fn client_that_waits(
         longest_asked: Duration::from_secs(2),
         grace: Duration::from_millis(600),
         request: patience,
-        answer_bytes: 8 << 20,
+        response_bytes: 8 << 20,
         ..Limits::default()
     };
     let config = Value::object([("endpoint", address.into()), ("token", token.into())]);

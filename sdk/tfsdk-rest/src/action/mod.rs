@@ -6,7 +6,7 @@ mod tests;
 
 use crate::client::{Client, parameters};
 use crate::declaration::{self, Attribute};
-use crate::exchange::poll::{STANDARD, Trouble, addresses, patience, track};
+use crate::exchange::poll::{STANDARD, WaitFailure, addresses, track, waiter};
 use crate::exchange::{Accepted, Exchange, Reply};
 use crate::failure::Failure;
 use crate::schema;
@@ -151,14 +151,14 @@ impl RestAction {
         arguments: &Value,
         progress: &Progress,
     ) -> Result<(), Failure> {
-        let json = response::parse_quietly(&accepted.answer.body);
-        let header = |name: &str| accepted.answer.header(name);
+        let json = response::parse_quietly(&accepted.response.body);
+        let header = |name: &str| accepted.response.header(name);
         let declared = self.declaration.waits.iter().flat_map(|wait| {
             let found = addresses(wait, header, json.as_ref(), arguments);
             found.into_iter().map(move |address| (wait, address))
         });
         let mut operations: Vec<_> = declared.collect();
-        if operations.is_empty() && accepted.answer.status == 202 {
+        if operations.is_empty() && accepted.response.status == 202 {
             operations.extend(STANDARD.iter().find_map(|wait| {
                 let found = addresses(wait, header, None, arguments);
                 Some((wait, found.into_iter().next()?))
@@ -170,15 +170,15 @@ impl RestAction {
                 "the operation of {} to complete",
                 self.declaration.type_name
             );
-            let patience = patience(what, wait, exchange, asked.take());
+            let waiter = waiter(what, wait, exchange, asked.take());
             let call = (&self.declaration.call, address.as_str());
-            let tracked = track(exchange, patience, wait, call, Some(progress)).await;
-            tracked.map_err(|trouble| match trouble {
-                Trouble::Stopped => Failure::new(
+            let tracked = track(exchange, waiter, wait, call, Some(progress)).await;
+            tracked.map_err(|error| match error {
+                WaitFailure::Stopped => Failure::new(
                     "Terraform was interrupted, so the provider stopped waiting. The operation \
                      continues in the API.",
                 ),
-                trouble => trouble.failure(),
+                error => error.failure(),
             })?;
         }
         Ok(())

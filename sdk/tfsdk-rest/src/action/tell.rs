@@ -7,13 +7,13 @@ use tfsdk::value::json::Json;
 
 /// One line: the call, what the answer has at `places`, and what the server says itself.
 pub(super) fn answer(places: &[&str], exchange: &Exchange<'_>, accepted: &Accepted) -> String {
-    let json = response::parse_quietly(&accepted.answer.body);
+    let json = response::parse_quietly(&accepted.response.body);
     let found = told(places, json.as_ref());
     let parts: Vec<String> = found
         .iter()
         .map(|(place, text)| format!("{place} = {}", exchange.shown_text(text)))
         .collect();
-    let status = accepted.answer.status_text();
+    let status = accepted.response.status_text();
     match parts.is_empty() {
         true => format!("{} returned {status}", accepted.call),
         false => format!("{} returned {status}: {}", accepted.call, parts.join(", ")),

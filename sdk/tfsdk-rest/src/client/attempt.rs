@@ -42,7 +42,7 @@ impl Sender<'_> {
             built = built.body(body.clone());
         }
         let mut built = built.build().map_err(|error| self.explain(&error))?;
-        let hook = &settings.sign_in.hook;
+        let hook = &settings.authenticator.hook;
         hook.apply(&mut built, request.anonymous, self.secrets)
             .map_err(|failure| {
                 SendError::unsent(failure.unsent(&request.describe(self.secrets)))

@@ -1,4 +1,4 @@
-//! Where the API is: the provider's `endpoint`, checked once.
+//! The API's base URL: the provider's `endpoint`, validated once.
 
 use crate::failure::Failure;
 use crate::wire::request::From;
@@ -135,7 +135,7 @@ impl Endpoint {
         endpoint
     }
 
-    /// Where `address` is that an answer to a call of `path` gave.
+    /// Where `address` is that a response to a request of `path` gave.
     ///
     /// # Errors
     /// The host, when it is another one; nothing, when it is no address.

@@ -6,7 +6,7 @@ use super::authentication::Credentials;
 use crate::value::secrets::Secrets;
 use crate::wire::redaction;
 use crate::wire::request::Request;
-use crate::wire::response::Answer;
+use crate::wire::response::Response;
 use http::header::HeaderMap;
 use std::time::Duration;
 use tfsdk::log::{Level, Logger};
@@ -45,10 +45,10 @@ impl Log<'_> {
     }
 
     /// What came of it.
-    pub(super) fn done(&self, result: &Result<Answer, SendError>, took: Duration) {
+    pub(super) fn done(&self, result: &Result<Response, SendError>, took: Duration) {
         let milliseconds = u64::try_from(took.as_millis()).unwrap_or(u64::MAX);
-        let answer = match result {
-            Ok(answer) => answer,
+        let response = match result {
+            Ok(response) => response,
             Err(error) => {
                 return self
                     .entry(Level::Warn)
@@ -58,22 +58,22 @@ impl Log<'_> {
             }
         };
         self.entry(Level::Debug)
-            .field("http_status", answer.status)
+            .field("http_status", response.status)
             .field("http_ms", milliseconds)
             .emit("received HTTP response");
         self.entry(Level::Trace)
-            .field("http_status", answer.status)
+            .field("http_status", response.status)
             .field_with("http_content_type", || {
-                self.secrets.mask(&answer.content_type).into()
+                self.secrets.mask(&response.content_type).into()
             })
             .field_with("http_body", || {
-                redaction::body(&answer.body, self.secrets).into()
+                redaction::body(&response.body, self.secrets).into()
             })
             .emit("HTTP response body");
     }
 
     /// That the request is sent once more.
-    pub(super) fn repeating(&self, repetition: u32, wait: Duration) {
+    pub(super) fn retry(&self, repetition: u32, wait: Duration) {
         self.entry(Level::Info)
             .field("http_repetition", repetition)
             .field_with("http_wait_ms", || {

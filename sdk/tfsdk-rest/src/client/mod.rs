@@ -1,4 +1,4 @@
-//! The API's client: sends requests and brings back answers.
+//! The HTTP client: sends a request with authentication, retries, rate limits and redirects.
 
 mod attempt;
 pub(crate) mod authentication;
@@ -22,9 +22,9 @@ mod signing;
 pub(crate) mod transport;
 
 pub(crate) use limit::Limit;
-pub(crate) use retry::Repeating;
+pub(crate) use retry::RetryPolicy;
 
-use crate::client::authentication::{Choice, Credentials, SignIn};
+use crate::client::authentication::{Authenticator, Choice, Credentials};
 use crate::client::connection::Connections;
 use crate::client::endpoint::Endpoint;
 use crate::client::parameters::Parameters;
@@ -32,7 +32,7 @@ use crate::declaration::Method;
 use crate::failure::{Failure, RUN_AGAIN};
 use crate::value::secrets::Secrets;
 use crate::wire::request::{From, Request};
-use crate::wire::response::Answer;
+use crate::wire::response::Response;
 use http::header::{self, HeaderMap, HeaderValue};
 use log::Log;
 use redirect::{follow, is_see_other, redirection, sign_again};
@@ -58,8 +58,8 @@ pub(crate) struct Limits {
     pub longest_pause: Duration,
     /// The longest pause that a server may ask for where the operation has no limit of its own.
     pub longest_asked: Duration,
-    pub answer_bytes: usize,
-    pub repeating: Repeating,
+    pub response_bytes: usize,
+    pub retry: RetryPolicy,
 }
 
 impl Default for Limits {
@@ -71,8 +71,8 @@ impl Default for Limits {
             pause: Duration::from_millis(500),
             longest_pause: Duration::from_secs(60),
             longest_asked: Duration::from_secs(300),
-            answer_bytes: 64 << 20,
-            repeating: Repeating::default(),
+            response_bytes: 64 << 20,
+            retry: RetryPolicy::default(),
         }
     }
 }
@@ -83,7 +83,7 @@ pub(crate) struct Settings {
     pub endpoint: Result<Endpoint, Failure>,
     /// Other places that calls go to, by the attribute that says where.
     pub servers: BTreeMap<&'static str, Result<Endpoint, Failure>>,
-    pub sign_in: SignIn,
+    pub authenticator: Authenticator,
     pub headers: HeaderMap,
     /// Parts of paths that are given for all.
     pub parameters: Parameters,
@@ -136,7 +136,7 @@ impl Client {
     /// The provider's own secrets and those of one call.
     pub(crate) fn secrets(&self, of_call: &Secrets) -> Secrets {
         let mut secrets = of_call.clone();
-        secrets.extend(&self.settings.sign_in.secrets());
+        secrets.extend(&self.settings.authenticator.secrets());
         if let Ok(connections) = &self.settings.connections {
             secrets.extend(&connections.secrets);
         }
@@ -150,7 +150,7 @@ impl Client {
         context: &Context,
         request: &Request,
         secrets: &Secrets,
-    ) -> Result<Answer, Failure> {
+    ) -> Result<Response, Failure> {
         let limits = &self.settings.limits;
         let mut pause = limits.pause;
         let choice = self.choice(request)?;
@@ -162,19 +162,13 @@ impl Client {
             if self.lost_to_others(&result, &mut successes) {
                 (repetition, pause) = (0, limits.pause);
             }
-            let next = retry::next(
-                limits.repeating,
-                request.repeatable,
-                &result,
-                repetition,
-                pause,
-            );
+            let next = retry::next(limits.retry, request.repeatable, &result, repetition, pause);
             let wait = match next.map(|next| next.within(context.time_left(), limits)) {
                 Some(Ok(wait)) => wait,
                 beyond => break (result, beyond.and_then(Result::err).flatten()),
             };
             repetition += 1;
-            log(context, request, secrets).repeating(repetition, wait);
+            log(context, request, secrets).retry(repetition, wait);
             self.pause_for(context, wait).await;
             if context.is_cancelled() {
                 break (result, None);
@@ -182,11 +176,11 @@ impl Client {
             doubtful |= request.method != Method::Get
                 && result
                     .as_ref()
-                    .map_or_else(|error| !error.unsent, Answer::may_have_happened);
+                    .map_or_else(|error| !error.unsent, Response::may_have_happened);
             pause = pause.saturating_mul(2);
         };
         match result {
-            Ok(answer) => Ok(answer.after(doubtful).last(late)),
+            Ok(response) => Ok(response.after(doubtful).last(late)),
             Err(error) if doubtful && error.unsent => Err(error.into_failure().and(EARLIER)),
             Err(error) => Err(error.into_failure()),
         }
@@ -194,12 +188,12 @@ impl Client {
 
     /// Whether parallel requests have used up the rate limit since `successes` were counted. The run
     /// is then making progress, and must not fail because one request keeps losing the race.
-    fn lost_to_others(&self, result: &Result<Answer, SendError>, successes: &mut u64) -> bool {
-        let Ok(answer) = result else { return false };
+    fn lost_to_others(&self, result: &Result<Response, SendError>, successes: &mut u64) -> bool {
+        let Ok(response) = result else { return false };
         let now = self
             .successes
-            .fetch_add(answer.is_success().into(), Ordering::Relaxed);
-        std::mem::replace(successes, now) != now && answer.is_rate_limited()
+            .fetch_add(response.is_success().into(), Ordering::Relaxed);
+        std::mem::replace(successes, now) != now && response.is_rate_limited()
     }
 
     /// One attempt, and another with a new token when the API refuses the first.
@@ -209,7 +203,7 @@ impl Client {
         request: &Request,
         secrets: &Secrets,
         choice: &Choice,
-    ) -> Result<Answer, SendError> {
+    ) -> Result<Response, SendError> {
         let mut renewed = false;
         loop {
             let signed = self.signed(context, request, secrets, choice).await;
@@ -274,7 +268,7 @@ impl Client {
         request: &Request,
         secrets: &Secrets,
         credentials: &Credentials,
-    ) -> Result<Answer, SendError> {
+    ) -> Result<Response, SendError> {
         let started = Instant::now();
         let log = log(context, request, secrets);
         let exchange = async {
@@ -313,7 +307,7 @@ impl Client {
         secrets: &Secrets,
         credentials: &Credentials,
         log: Log<'_>,
-    ) -> Result<Answer, SendError> {
+    ) -> Result<Response, SendError> {
         let endpoint = self.endpoint(request).map_err(SendError::lasting)?;
         let http = self.http.get(request.server).or(self.http.get(""));
         let http = http
@@ -340,9 +334,9 @@ impl Client {
         for _ in 0..=MOST_REDIRECTS {
             let response = sender.send(&url, credentials).await?;
             match redirection(&url, &response) {
-                None => return Answer::read(response, request, secrets, &self.settings).await,
+                None => return Response::read(response, request, secrets, &self.settings).await,
                 Some(Ok(target)) if is_see_other(request, &url, response.status(), &target) => {
-                    return Ok(Answer::see_other(&response));
+                    return Ok(Response::see_other(&response));
                 }
                 Some(target) => {
                     url = follow(request, &url, response.status(), &target, secrets)?;

@@ -14,7 +14,7 @@ impl Client {
         let Some((path, query)) = address.split_once('?') else {
             return address.to_owned();
         };
-        let choice = self.settings.sign_in.choose(signing);
+        let choice = self.settings.authenticator.choose(signing);
         let own = choice.map_or_else(|_| Vec::new(), |choice| choice.parameters());
         let signs = |pair: &&str| {
             let name = pair.split('=').next().unwrap_or_default();

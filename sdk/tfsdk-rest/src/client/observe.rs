@@ -5,7 +5,7 @@ use crate::declaration::{Method, Signing};
 use crate::failure::Failure;
 use crate::value::secrets::Secrets;
 use crate::wire::request::{From, Request};
-use crate::wire::response::Answer;
+use crate::wire::response::Response;
 use async_trait::async_trait;
 use http::header::{HeaderName, HeaderValue};
 use std::sync::Arc;
@@ -64,11 +64,11 @@ pub fn is_secret_name(name: &str) -> bool {
     crate::wire::redaction::is_telling(name)
 }
 
-fn response(answer: &Answer) -> HttpResponse {
+fn observed(response: &Response) -> HttpResponse {
     HttpResponse {
-        status: answer.status,
-        headers: answer.headers.clone(),
-        body: answer.body.clone(),
+        status: response.status,
+        headers: response.headers.clone(),
+        body: response.body.clone(),
     }
 }
 
@@ -103,9 +103,9 @@ impl Client {
         };
         let secrets = self.secrets(&Secrets::default());
         let context = Context::default();
-        let answer = self.send_with_retries(&context, &request, &secrets).await;
-        answer
-            .map(|answer| response(&answer))
+        let response = self.send_with_retries(&context, &request, &secrets).await;
+        response
+            .map(|response| observed(&response))
             .map_err(|failure| failure.to_string())
     }
 
@@ -127,12 +127,12 @@ impl Client {
         context: &Context,
         request: &Request,
         secrets: &Secrets,
-    ) -> Result<Answer, Failure> {
+    ) -> Result<Response, Failure> {
         let seen = self.describe_request(request);
         observer.before(&seen).await.map_err(Failure::new)?;
         let result = self.send_with_retries(context, request, secrets).await;
         match &result {
-            Ok(answer) => observer.after(&seen, Ok(&response(answer))),
+            Ok(response) => observer.after(&seen, Ok(&observed(response))),
             Err(failure) => observer.after(&seen, Err(&failure.to_string())),
         }
         result

@@ -5,7 +5,7 @@ use super::observe::Observer;
 use crate::failure::Failure;
 use crate::value::secrets::Secrets;
 use crate::wire::request::Request;
-use crate::wire::response::Answer;
+use crate::wire::response::Response;
 use std::sync::Arc;
 use tfsdk::Context;
 
@@ -25,7 +25,7 @@ impl Client {
         context: &Context,
         request: &Request,
         secrets: &Secrets,
-    ) -> Result<Answer, Failure> {
+    ) -> Result<Response, Failure> {
         match self.observer.as_deref() {
             Some(observer) => {
                 Box::pin(self.send_observed(observer, context, request, secrets)).await

@@ -1,4 +1,4 @@
-//! Parts of paths that the provider block or the environment gives where nothing else does.
+//! Defaults for path parameters, from the provider block or the environment.
 
 use super::Client;
 use super::authentication::Environment;

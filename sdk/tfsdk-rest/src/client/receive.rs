@@ -5,72 +5,72 @@ use crate::declaration::Method;
 use crate::failure::Failure;
 use crate::value::secrets::Secrets;
 use crate::wire::request::Request;
-use crate::wire::response::Answer;
+use crate::wire::response::Response;
 
-/// All of a refusal is searched for secrets, and one line of it is shown.
+/// All of an error response is searched for secrets, and one line of it is shown.
 const REFUSAL_BYTES: usize = 1 << 20;
 
-impl Answer {
+impl Response {
     pub(super) async fn read(
-        mut response: reqwest::Response,
+        mut incoming: reqwest::Response,
         request: &Request,
         secrets: &Secrets,
         settings: &Settings,
     ) -> Result<Self, SendError> {
-        let mut answer = Self::new(response.status().as_u16(), response.headers());
+        let mut response = Self::new(incoming.status().as_u16(), incoming.headers());
         loop {
-            let chunk = match response.chunk().await {
+            let chunk = match incoming.chunk().await {
                 Ok(chunk) => chunk,
-                // The status alone says that a refusal is one.
-                Err(error) if !answer.is_success() => {
-                    answer.cut_off = Some(transport::cause(&error, secrets));
-                    return Ok(answer);
+                // The status alone says that an error response is one.
+                Err(error) if !response.is_success() => {
+                    response.cut_off = Some(transport::cause(&error, secrets));
+                    return Ok(response);
                 }
-                // A look can be repeated. A change has happened, and its answer may say elsewhere
+                // A read can be repeated. A write has happened, and its headers may still say
                 // where the object is.
                 Err(error) if request.method == Method::Get => {
-                    let status = answer.status_text();
+                    let status = response.status_text();
                     return Err(transport::cut_off(&error, &status, request, secrets));
                 }
                 Err(error) => {
-                    answer.body.clear();
-                    answer.cut_off = Some(transport::cause(&error, secrets));
-                    return Ok(answer);
+                    response.body.clear();
+                    response.cut_off = Some(transport::cause(&error, secrets));
+                    return Ok(response);
                 }
             };
             let Some(chunk) = chunk else {
-                return Ok(answer);
+                return Ok(response);
             };
-            let most = match answer.is_success() {
-                true => settings.limits.answer_bytes,
-                false => settings.limits.answer_bytes.min(REFUSAL_BYTES),
+            let most = match response.is_success() {
+                true => settings.limits.response_bytes,
+                false => settings.limits.response_bytes.min(REFUSAL_BYTES),
             };
-            if answer.body.len() + chunk.len() > most {
+            if response.body.len() + chunk.len() > most {
                 let most = most >> 20;
-                if answer.is_success() && request.method == Method::Get {
+                if response.is_success() && request.method == Method::Get {
                     return Err(SendError::lasting(Failure::new(format!(
                         "{} returned more than {most} MiB, which exceeds the provider's limit. \
                          Narrow the request, or report this to the provider's maintainer.",
                         request.describe(secrets),
                     ))));
                 }
-                if answer.is_success() {
-                    answer.body.clear();
+                if response.is_success() {
+                    response.body.clear();
                 }
                 let cause = format!("it exceeds the limit of {most} MiB");
-                answer.cut_off = Some(secrets.shown(&cause, 200));
-                return Ok(answer);
+                response.cut_off = Some(secrets.shown(&cause, 200));
+                return Ok(response);
             }
-            answer.body.extend_from_slice(&chunk);
+            response.body.extend_from_slice(&chunk);
         }
     }
 
     /// A `303 See Other` without its body, which is only a note for browsers.
-    pub(super) fn see_other(response: &reqwest::Response) -> Self {
+    pub(super) fn see_other(incoming: &reqwest::Response) -> Self {
         Self {
             status: 303,
-            location: Self::new(303, response.headers()).location,
-            headers: response.headers().clone(),
+            location: Self::new(303, incoming.headers()).location,
+            headers: incoming.headers().clone(),
             ..Self::default()
         }
     }

@@ -5,38 +5,43 @@ use crate::declaration::Method;
 use crate::failure::{Failure, RETRY};
 use crate::value::secrets::Secrets;
 use crate::wire::request::Request;
-use crate::wire::response::Answer;
+use crate::wire::response::Response;
 
 impl Client {
     /// The failure of `request`, to which the API returned an error status.
-    pub(crate) fn refusal(&self, request: &Request, answer: &Answer, secrets: &Secrets) -> Failure {
-        let status = answer.status_text();
-        let message = answer
+    pub(crate) fn refusal(
+        &self,
+        request: &Request,
+        response: &Response,
+        secrets: &Secrets,
+    ) -> Failure {
+        let status = response.status_text();
+        let message = response
             .message(secrets)
             .filter(|said| !status.ends_with(said.as_str()) && said.as_str() != "{}")
             .map_or_else(|| ".".to_owned(), |said| format!(": {said}"));
         let call = request.describe(secrets);
         let mut failure = Failure::new(format!("{call} returned {status}{message}"))
-            .with_status(answer.status)
-            .or_advise(&advice(request, answer));
-        if let Some(late) = &answer.late {
+            .with_status(response.status)
+            .or_advise(&advice(request, response));
+        if let Some(late) = &response.late {
             failure = failure.advise(late);
         }
-        if let Some(reset) = answer.reset() {
+        if let Some(reset) = response.reset() {
             failure = failure.and(&format!("The rate limit resets in {} s.", reset.as_secs()));
         }
-        if matches!(answer.status, 401 | 403) && !answer.is_rate_limited() {
-            failure = self.explained(failure, request, answer);
+        if matches!(response.status, 401 | 403) && !response.is_rate_limited() {
+            failure = self.explained(failure, request, response);
         }
         failure
     }
 }
 
-fn advice(request: &Request, answer: &Answer) -> String {
+fn advice(request: &Request, response: &Response) -> String {
     const OTHERWISE: &str = "report this to the provider's maintainer";
     let endpoint = request.address();
-    match (answer.status, request.method) {
-        _ if answer.is_rate_limited() => {
+    match (response.status, request.method) {
+        _ if response.is_rate_limited() => {
             "The API's rate limit is exceeded. Run Terraform again later, or send fewer requests \
              at a time with `-parallelism`."
                 .into()

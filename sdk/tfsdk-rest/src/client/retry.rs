@@ -1,18 +1,18 @@
 //! When a request is sent again.
 
 use super::{Limits, SendError};
-use crate::wire::response::Answer;
+use crate::wire::response::Response;
 use ring::rand::{SecureRandom, SystemRandom};
 use std::time::Duration;
 
 /// How often, and after which answers.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Repeating {
+pub(crate) struct RetryPolicy {
     pub most: u32,
     pub codes: &'static [u16],
 }
 
-impl Default for Repeating {
+impl Default for RetryPolicy {
     fn default() -> Self {
         Self {
             most: 3,
@@ -40,25 +40,25 @@ pub(super) enum Next {
 /// not, for one that broke off may have made an object. It is repeated only when no connection was
 /// found or the answer says that it was turned away.
 pub(super) fn next(
-    repeating: Repeating,
+    retry: RetryPolicy,
     repeatable: bool,
-    result: &Result<Answer, SendError>,
+    result: &Result<Response, SendError>,
     repetition: u32,
     pause: Duration,
 ) -> Option<Next> {
-    if repetition >= repeating.most {
+    if repetition >= retry.most {
         return None;
     }
     match result {
-        Ok(answer) => {
-            let is_limited = answer.is_rate_limited();
-            let is_listed = repeating.codes.contains(&answer.status)
-                || is_limited && repeating.codes.contains(&429);
+        Ok(response) => {
+            let is_limited = response.is_rate_limited();
+            let is_listed =
+                retry.codes.contains(&response.status) || is_limited && retry.codes.contains(&429);
             let turned_away = is_limited
-                || answer.status == 408
-                || answer.status == 503 && answer.retry_after.is_some();
+                || response.status == 408
+                || response.status == 503 && response.retry_after.is_some();
             (is_listed && (turned_away || repeatable)).then(|| {
-                match (answer.asked_pause(), answer.reset()) {
+                match (response.asked_pause(), response.reset()) {
                     (Some(asked), _) => Next::Asked(asked),
                     (None, Some(reset)) => Next::Reset {
                         reset,
@@ -132,11 +132,11 @@ mod tests {
 
     const PAUSE: Duration = Duration::from_millis(5);
 
-    fn answered(status: u16, retry_after: Option<&str>) -> Result<Answer, SendError> {
-        Ok(Answer {
+    fn answered(status: u16, retry_after: Option<&str>) -> Result<Response, SendError> {
+        Ok(Response {
             status,
             retry_after: retry_after.map(str::to_owned),
-            ..Answer::default()
+            ..Response::default()
         })
     }
 
@@ -144,7 +144,7 @@ mod tests {
     fn only_repeatable_requests_are_repeated() {
         let failed = answered(503, None);
         for repeatable in [true, false] {
-            let waits = next(Repeating::default(), repeatable, &failed, 0, PAUSE).is_some();
+            let waits = next(RetryPolicy::default(), repeatable, &failed, 0, PAUSE).is_some();
             assert_eq!(waits, repeatable);
         }
     }
@@ -153,7 +153,7 @@ mod tests {
     fn what_was_turned_away_is_sent_again() {
         let wait = |status, asked| {
             next(
-                Repeating::default(),
+                RetryPolicy::default(),
                 false,
                 &answered(status, asked),
                 0,
@@ -180,7 +180,7 @@ mod tests {
             (200, false),
         ] {
             let waits = next(
-                Repeating::default(),
+                RetryPolicy::default(),
                 true,
                 &answered(status, None),
                 0,
@@ -191,11 +191,11 @@ mod tests {
         }
         let broken = Err(SendError::passing(Failure::new("")));
         assert_eq!(
-            next(Repeating::default(), true, &broken, 2, PAUSE),
+            next(RetryPolicy::default(), true, &broken, 2, PAUSE),
             Some(Next::After(PAUSE))
         );
-        assert_eq!(next(Repeating::default(), true, &broken, 3, PAUSE), None);
-        let post = |result: &_| next(Repeating::default(), false, result, 0, PAUSE);
+        assert_eq!(next(RetryPolicy::default(), true, &broken, 3, PAUSE), None);
+        let post = |result: &_| next(RetryPolicy::default(), false, result, 0, PAUSE);
         assert_eq!(post(&broken), None);
         let unsent = Err(SendError {
             unsent: true,
@@ -207,14 +207,17 @@ mod tests {
             "it has not arrived"
         );
         let hopeless = Err(SendError::lasting(Failure::new("")));
-        assert_eq!(next(Repeating::default(), true, &hopeless, 0, PAUSE), None);
+        assert_eq!(
+            next(RetryPolicy::default(), true, &hopeless, 0, PAUSE),
+            None
+        );
     }
 
     #[test]
     fn the_server_may_name_the_wait() {
         let wait = |text| {
             next(
-                Repeating::default(),
+                RetryPolicy::default(),
                 true,
                 &answered(429, Some(text)),
                 0,
@@ -237,7 +240,7 @@ mod tests {
         for (reset, expected) in [(30, 30), (3_600, 0)] {
             let mut limited = answered(429, None).unwrap();
             limited.headers.insert("ratelimit-reset", reset.into());
-            let next = next(Repeating::default(), false, &Ok(limited), 0, PAUSE).unwrap();
+            let next = next(RetryPolicy::default(), false, &Ok(limited), 0, PAUSE).unwrap();
             assert_eq!(
                 next.within(None, &Limits::default()).unwrap().as_secs(),
                 expected

@@ -7,7 +7,7 @@ use crate::declaration::Method;
 use crate::failure::Failure;
 use crate::value::secrets::Secrets;
 use crate::wire::request::Request;
-use crate::wire::response::{Answer, parse_quietly, reports_error};
+use crate::wire::response::{Response, parse_quietly, reports_error};
 use http::header::{ETAG, IF_MATCH};
 
 const LOGIN_PAGES: &[&str] = &[
@@ -25,10 +25,10 @@ impl Client {
     pub(super) async fn see_other(
         &self,
         write: &Request,
-        response: Answer,
+        response: Response,
         credentials: &Credentials,
         log: Log<'_>,
-    ) -> Result<Answer, SendError> {
+    ) -> Result<Response, SendError> {
         let (303, Some(location)) = (response.status, &response.location) else {
             return Ok(response);
         };
@@ -38,7 +38,7 @@ impl Client {
             .next(write, location, log.secrets)
             .map_err(|_| unconfirmed())?;
         if let Some(status) = implied_status(write, &read) {
-            return Ok(Answer { status, ..response });
+            return Ok(Response { status, ..response });
         }
         let is_same = path(&read) == path(write);
         if !is_same && LOGIN_PAGES.contains(&split(&read).1) {
@@ -74,7 +74,7 @@ fn implied_status(write: &Request, target: &Request) -> Option<u16> {
     (write.from == target.from && !found.is_empty() && found == expected).then_some(status)
 }
 
-fn is_api_success(response: &Answer) -> bool {
+fn is_api_success(response: &Response) -> bool {
     let has_result = || parse_quietly(&response.body).is_some_and(|json| !reports_error(&json));
     response.status == 204 || response.is_success() && has_result()
 }

@@ -6,7 +6,7 @@ use super::{Client, SendError, why};
 use crate::failure::Failure;
 use crate::value::secrets::Secrets;
 use crate::wire::request::Request;
-use crate::wire::response::Answer;
+use crate::wire::response::Response;
 use std::sync::Arc;
 use tfsdk::Context;
 
@@ -23,8 +23,8 @@ impl Signed {
     }
 
     /// Whether the API has refused a token that can be got anew.
-    pub(super) fn is_refused(&self, result: &Result<Answer, SendError>) -> bool {
-        let refused = matches!(result, Ok(answer) if answer.status == 401);
+    pub(super) fn is_refused(&self, result: &Result<Response, SendError>) -> bool {
+        let refused = matches!(result, Ok(response) if response.status == 401);
         if refused {
             for (source, token) in &self.tokens {
                 source.refuse(token);
@@ -43,9 +43,9 @@ impl Client {
         match settings.servers.get(request.server) {
             _ if request.anonymous => Ok(Choice::default()),
             Some(server) if origin(server) != origin(&settings.endpoint) => {
-                settings.sign_in.choose_elsewhere(request.signing)
+                settings.authenticator.choose_elsewhere(request.signing)
             }
-            _ => settings.sign_in.choose(request.signing),
+            _ => settings.authenticator.choose(request.signing),
         }
     }
 
@@ -83,10 +83,10 @@ impl Client {
         &self,
         failure: Failure,
         request: &Request,
-        answer: &Answer,
+        response: &Response,
     ) -> Failure {
-        let sign_in = &self.settings.sign_in;
-        let choice = match sign_in.choose(request.signing) {
+        let authenticator = &self.settings.authenticator;
+        let choice = match authenticator.choose(request.signing) {
             Ok(choice) if !request.anonymous => choice,
             _ => return failure,
         };
@@ -96,11 +96,15 @@ impl Client {
                 choice.lacking
             ));
         }
-        if answer.status != 401 {
+        if response.status != 401 {
             return failure;
         }
-        let ways = sign_in.ways();
-        let origins = choice.origins.iter().cloned().chain(sign_in.hook.origins());
+        let ways = authenticator.ways();
+        let origins = choice
+            .origins
+            .iter()
+            .cloned()
+            .chain(authenticator.hook.origins());
         let origins = Vec::from_iter(origins).join(" and ");
         match (origins.is_empty(), choice.tokens.is_empty()) {
             (true, _) if ways.is_empty() => failure,

@@ -24,7 +24,7 @@ fn client_of(address: &str) -> Client {
     Client::new(Settings {
         endpoint: Endpoint::parse("endpoint", address, "The test"),
         servers: BTreeMap::new(),
-        sign_in: signing_in(SCHEMES, &config, &|_| None),
+        authenticator: signing_in(SCHEMES, &config, &|_| None),
         parameters: Default::default(),
         headers: HeaderMap::new(),
         connections: Ok(crate::client::connection::Connections::default()),
@@ -142,7 +142,7 @@ async fn another_host_never_gets_the_usual_credentials_in_the_place_of_its_own()
     let home = Mock::start(|_| answer(200, "")).await;
     let parks = Mock::start(|_| answer(200, "")).await;
     let mut settings = client(&home).settings;
-    settings.sign_in = signing_in(SCHEMES, &Value::object([("key", "k".into())]), &|_| None);
+    settings.authenticator = signing_in(SCHEMES, &Value::object([("key", "k".into())]), &|_| None);
     settings.servers.insert(
         "parks",
         Endpoint::parse("parks", &parks.address, "The test"),
@@ -191,7 +191,7 @@ fn with_tokens(api: &Mock, tokens: &Mock) -> Client {
         ("token_url", tokens.address.as_str().into()),
     ]);
     let mut settings = client(api).settings;
-    settings.sign_in = signing_in(SCHEMES, &config, &|_| None);
+    settings.authenticator = signing_in(SCHEMES, &config, &|_| None);
     settings
         .headers
         .insert("x-gate", HeaderValue::from_static("open"));

@@ -1,7 +1,7 @@
 //! Makes the state of an imported object a valid configuration, which `-generate-config-out` copies.
 
 use super::memory::{Fact, Memory};
-use super::variants::is_of_another;
+use super::variants::is_of_another_variant;
 use super::visit::{Beside, attribute_key, visit};
 use crate::declaration::{Attribute, Kind, Presence, Resource, Validator};
 use crate::schema::is_valid;
@@ -214,7 +214,7 @@ fn excluded_members<'a>(
         let lacks_companion = one.validators.iter().any(|rule| {
             matches!(rule, Validator::Requires(names) if is_zero(own) && names.iter().any(|name| member(object, name).is_null()))
         });
-        is_of_another(one, object) || lacks_companion
+        is_of_another_variant(one, object) || lacks_companion
             || rivals.any(|other| !member(object, other.name).is_null() && rank(other) < rank(one))
     });
     excluded.map(move |one| attribute_key(key, one))

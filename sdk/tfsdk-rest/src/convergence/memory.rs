@@ -161,7 +161,7 @@ impl Memory {
             true => Equality::Unordered,
             false => Equality::Exact,
         };
-        canonical(kind, equality, value, View::Answered)
+        canonical(kind, equality, value, View::Returned)
     }
 
     fn pair_text(&self, key: &str, kind: &Kind, pair: [&Value; 2]) -> String {

@@ -1,14 +1,14 @@
-//! What a plan says of attributes that belong to another form of the object.
+//! Removes from a plan the attributes of the variants that the object does not have.
 
 use crate::declaration::{Attribute, Kind, Validator};
 use tfsdk::Value;
 
-/// Takes away, in `plan`, what the configuration leaves out and the planned form does not have: it
-/// would be kept from the form before, and sent.
-pub(crate) fn leave_others(attributes: &[Attribute], config: &Value, plan: &mut Value) {
+/// Takes away, in `plan`, what the configuration leaves out and the planned variant does not have: it
+/// would be kept from the variant before, and sent.
+pub(crate) fn drop_other_variants(attributes: &[Attribute], config: &Value, plan: &mut Value) {
     let others: Vec<&str> = attributes
         .iter()
-        .filter(|attribute| is_of_another(attribute, plan))
+        .filter(|attribute| is_of_another_variant(attribute, plan))
         .map(|attribute| attribute.name)
         .collect();
     let Some(members) = plan.as_object_mut() else {
@@ -30,7 +30,7 @@ pub(crate) fn leave_others(attributes: &[Attribute], config: &Value, plan: &mut 
 fn inside(kind: &Kind, config: &Value, plan: &mut Value) {
     match (kind, config, plan) {
         (Kind::Object(attributes), config @ Value::Object(_), plan @ Value::Object(_)) => {
-            leave_others(attributes, config, plan);
+            drop_other_variants(attributes, config, plan);
         }
         (Kind::List(element), Value::List(configs), Value::List(plans)) => {
             for (config, plan) in configs.iter().zip(plans) {
@@ -47,7 +47,7 @@ fn inside(kind: &Kind, config: &Value, plan: &mut Value) {
 }
 
 /// Whether what the object is planned to be excludes `attribute`.
-pub(crate) fn is_of_another(attribute: &Attribute, plan: &Value) -> bool {
+pub(crate) fn is_of_another_variant(attribute: &Attribute, plan: &Value) -> bool {
     attribute.validators.iter().any(|validator| {
         let Validator::OnlyWith(name, values) = validator else {
             return false;

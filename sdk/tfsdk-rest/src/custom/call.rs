@@ -149,7 +149,7 @@ impl Call {
     }
 
     fn request(&self) -> Result<Request, Failure> {
-        let mut request = Request::look(&self.operation);
+        let mut request = Request::get(&self.operation);
         request.method = self.operation.method;
         request.repeatable = self.operation.method != crate::declaration::Method::Post;
         (request.path, request.fixed_query) = path::expand(self.operation.path, |name| {

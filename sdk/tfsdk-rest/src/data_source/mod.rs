@@ -1,4 +1,4 @@
-//! Data sources: one object looked up, or all of a collection.
+//! Data sources: look up one object, or list a collection.
 
 use crate::client::{Client, parameters};
 use crate::declaration::{self, Attribute, Lookup, Operation, Presence};
@@ -77,7 +77,7 @@ impl DataSourceType<Client> for RestDataSourceType {
         for argument in declaration.arguments {
             let mut attribute = schema::attribute(argument, Sets::AsDeclared);
             attribute.plan_rules.clear();
-            // What is not given is answered, where the object has an attribute of that name.
+            // An omitted argument is computed, if the object has an attribute of that name.
             let is_open = matches!(argument.presence, Presence::Optional | Presence::Unstated);
             let mut provided = declaration.from_provider.iter();
             let provided = provided.any(|(name, _)| *name == argument.name);
@@ -143,7 +143,7 @@ impl RestDataSource {
             declaration.path_parameters,
             &[&arguments],
         )
-        .answered_with(declaration.attributes)
+        .returning(declaration.attributes)
         .hooked(
             Owner::DataSource(declaration),
             Known::nothing().config(&arguments),
@@ -251,7 +251,7 @@ impl RestDataSource {
             Some(object) if crate::value::projection::is_object(declaration.attributes, object) => {
                 let base = pointer::of(read.unwraps);
                 let mut decoded = exchange.decoded(declaration.attributes, object, &base)?;
-                if is_disguised(declaration.attributes, &decoded, &accepted.answer.body) {
+                if is_disguised(declaration.attributes, &decoded, &accepted.response.body) {
                     return Err(exchange.disguised(&accepted, "the object"));
                 }
                 if let Some(resource) = self.resource {
@@ -293,7 +293,7 @@ impl RestDataSource {
             let single = self.declaration.single_value();
             let kind = single.map_or(declaration::Kind::Object(attributes), |value| value.kind);
             let value = decode_value(&kind, &element.json, &path, &element.at, &mut misfits);
-            misfits.retain(|misfit| misfit.weight != Weight::OtherForm);
+            misfits.retain(|misfit| misfit.weight != Weight::OtherVariant);
             if let Some(misfit) = misfits.first() {
                 return Err(exchange.misfit(misfit));
             }
@@ -313,7 +313,7 @@ mod search;
 #[cfg(test)]
 mod tests;
 
-/// What was found, under what was asked for: that keeps the practitioner's spelling.
+/// What was found, under what was asked for: that keeps the user's spelling.
 pub(crate) fn merged(
     given: Value,
     mut found: BTreeMap<String, Value>,

@@ -4,7 +4,7 @@ use super::{Exchange, Reply, tag};
 use crate::declaration::{IfMatch, Operation};
 use crate::failure::Failure;
 use crate::wire::request::Request;
-use crate::wire::response::Answer;
+use crate::wire::response::Response;
 use http::header::{ACCEPT_ENCODING, HeaderValue, IF_MATCH};
 
 impl Exchange<'_> {
@@ -40,14 +40,14 @@ impl Exchange<'_> {
         };
         let reply = self.reply(&request, response);
         if let Reply::Accepted(accepted) = &reply {
-            tag.learn(binding, operation, &accepted.answer);
+            tag.learn(binding, operation, &accepted.response);
         }
         Ok(reply)
     }
 }
 
 /// Whether a request was rejected for lacking `If-Match`.
-fn demands_condition(response: &Answer) -> bool {
+fn demands_condition(response: &Response) -> bool {
     match response.status {
         412 | 428 => true,
         400..500 => {
@@ -59,9 +59,9 @@ fn demands_condition(response: &Answer) -> bool {
 }
 
 /// Explains a 412 response to a conditional request.
-pub(super) fn not_the_version(failure: Failure, request: &Request, answer: &Answer) -> Failure {
+pub(super) fn not_the_version(failure: Failure, request: &Request, response: &Response) -> Failure {
     let is_conditional = request.headers.iter().any(|(name, _)| name == IF_MATCH);
-    match (is_conditional, answer.doubtful) {
+    match (is_conditional, response.doubtful) {
         (false, _) => failure,
         (true, false) => failure.advise(tag::CHANGED),
         (true, true) => failure.advise(

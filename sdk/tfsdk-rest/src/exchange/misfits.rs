@@ -28,7 +28,7 @@ impl Exchange<'_> {
     pub(crate) fn warn_of(&self, misfit: &Misfit, diagnostics: &mut Diagnostics) {
         let text = misfit.describe(&self.secrets);
         match misfit.weight {
-            Weight::OtherForm => diagnostics.warning(
+            Weight::OtherVariant => diagnostics.warning(
                 "Unknown variant in the response",
                 format!(
                     "{text} The provider reads the value as null, and applying the configuration \
@@ -72,7 +72,7 @@ pub(crate) fn other_forms(
     decoded: &Decoded,
     diagnostics: &mut Diagnostics,
 ) {
-    for misfit in of(decoded, Weight::OtherForm).chain(of(decoded, Weight::Computed)) {
+    for misfit in of(decoded, Weight::OtherVariant).chain(of(decoded, Weight::Computed)) {
         exchange.warn_of(misfit, diagnostics);
     }
 }

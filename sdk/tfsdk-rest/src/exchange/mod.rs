@@ -1,4 +1,4 @@
-//! One call of an operation and the object in its answer.
+//! The requests of one RPC for one object: builds each, runs its hooks, sends it and classifies the response.
 
 mod conditional;
 pub(crate) mod elements;
@@ -21,7 +21,7 @@ use crate::hooks::{self, Known, Owner};
 use crate::value::Misfit;
 use crate::value::secrets::{Secrets, Shown};
 use crate::wire::request::{Content, Request, Source, whole};
-use crate::wire::response::{self, Answer, Decoded};
+use crate::wire::response::{self, Decoded, Response};
 use conditional::not_the_version;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
@@ -29,7 +29,7 @@ use std::time::Duration;
 use tfsdk::value::json::Json;
 use tfsdk::{Context, Value};
 
-/// What all calls for one object share.
+/// What all requests for one object share.
 #[derive(Clone, Debug)]
 pub(crate) struct Exchange<'a> {
     pub client: &'a Client,
@@ -37,13 +37,13 @@ pub(crate) struct Exchange<'a> {
     pub attributes: &'static [Attribute],
     pub path_parameters: &'static [(&'static str, &'static str)],
     secrets: Secrets,
-    /// Whose hooks step in, and what they know when an answer comes.
+    /// Whose hooks step in, and what they know when a response comes.
     hooked: Option<(Owner, Known<'a>)>,
-    /// The pause that the last answer asked for, in milliseconds; 0 for none.
+    /// The pause that the last response asked for, in milliseconds; 0 for none.
     asked: Arc<AtomicU64>,
     /// Whether an earlier attempt of the last request may have been applied.
     doubtful: Arc<AtomicBool>,
-    not_found: Arc<Mutex<Option<(Request, Answer)>>>,
+    not_found: Arc<Mutex<Option<(Request, Response)>>>,
     /// The values of the last decoded object that do not match the schema.
     misfits: Arc<Mutex<Vec<Misfit>>>,
     /// The object's version, where calls may name it.
@@ -85,7 +85,7 @@ impl<'a> Exchange<'a> {
     }
 
     /// Lets hooks step in before a request is sent.
-    fn step_in(
+    fn run_hooks(
         &self,
         operation: &Operation,
         arguments: &Value,
@@ -104,7 +104,7 @@ impl<'a> Exchange<'a> {
         hooks::request(owner, self.attributes, operation, known, request)
     }
 
-    /// The attributes of `object`, which stands at `base` in an answer.
+    /// The attributes of `object`, which stands at `base` in a response.
     ///
     /// # Errors
     /// A hook cannot understand it.
@@ -122,17 +122,17 @@ impl<'a> Exchange<'a> {
         Ok(decoded)
     }
 
-    /// An object of an answer as hooks have changed it; `None` when there are none.
+    /// An object of a response as hooks have changed it; `None` when there are none.
     pub(crate) fn understood(&self, object: &Json) -> Result<Option<Json>, Failure> {
         let Some((owner, known)) = self.hooked else {
             return Ok(None);
         };
         let mut object = object.clone();
-        hooks::answer(owner, known, &mut object)?;
+        hooks::response(owner, known, &mut object)?;
         Ok(Some(object))
     }
 
-    /// The pause that the last answer asked for, unless a wait would sleep through all its time.
+    /// The pause that the last response asked for, unless a wait would sleep through all its time.
     pub(crate) fn asked_pause(&self) -> Option<Duration> {
         let asked = Duration::from_millis(self.asked.load(Ordering::Relaxed));
         let left = self
@@ -145,12 +145,12 @@ impl<'a> Exchange<'a> {
     /// That a success has an error in the place of what was `wanted`.
     pub(crate) fn disguised(&self, accepted: &Accepted, wanted: &str) -> Failure {
         let said = self
-            .message(&accepted.answer)
+            .message(&accepted.response)
             .map_or_else(|| ".".to_owned(), |said| format!(": {said}"));
         Failure::new(format!(
             "{} returned {}, but not {wanted}{said}",
             accepted.call,
-            accepted.answer.status_text()
+            accepted.response.status_text()
         ))
         .or_advise(
             "Check the provider's `endpoint` and credentials. If they are correct, contact the \
@@ -158,23 +158,23 @@ impl<'a> Exchange<'a> {
         )
     }
 
-    /// What the server itself says in an answer.
-    pub(crate) fn message(&self, answer: &Answer) -> Option<Shown> {
-        answer.message(&self.secrets)
+    /// What the server itself says in a response.
+    pub(crate) fn message(&self, response: &Response) -> Option<Shown> {
+        response.message(&self.secrets)
     }
 
-    /// Text of an answer, for messages.
+    /// Text of a response, for messages.
     pub(crate) fn shown_text(&self, text: &str) -> Shown {
         self.secrets.shown(text, 200)
     }
 
-    /// A value of an answer, for messages.
+    /// A value of a response, for messages.
     pub(crate) fn shown(&self, value: &Value) -> Shown {
         self.secrets.shown_value(value, 200)
     }
 
-    /// The same for answers that hold other attributes than the arguments.
-    pub(crate) fn answered_with(mut self, attributes: &'static [Attribute]) -> Self {
+    /// The same for responses that hold other attributes than the arguments.
+    pub(crate) fn returning(mut self, attributes: &'static [Attribute]) -> Self {
         self.secrets.add_attributes(attributes);
         self
     }
@@ -189,7 +189,7 @@ impl<'a> Exchange<'a> {
         self.send_about(operation, request).await
     }
 
-    /// The call for an object that the API has as `current`.
+    /// The request for an object that the API has as `current`.
     pub(crate) async fn call_onto(
         &self,
         operation: &'static Operation,
@@ -199,7 +199,7 @@ impl<'a> Exchange<'a> {
     ) -> Result<Reply, Failure> {
         let source = self.source(arguments);
         let mut request = Request::build_onto(operation, source, content, Some(current))?;
-        self.step_in(operation, arguments, content, &mut request)?;
+        self.run_hooks(operation, arguments, content, &mut request)?;
         self.send_about(operation, request).await
     }
 
@@ -217,7 +217,7 @@ impl<'a> Exchange<'a> {
         }
     }
 
-    /// The request of a call.
+    /// The request of a request.
     pub(crate) fn request(
         &self,
         operation: &'static Operation,
@@ -225,11 +225,11 @@ impl<'a> Exchange<'a> {
         content: Option<Content<'_>>,
     ) -> Result<Request, Failure> {
         let mut request = Request::build(operation, self.source(arguments), content)?;
-        self.step_in(operation, arguments, content, &mut request)?;
+        self.run_hooks(operation, arguments, content, &mut request)?;
         Ok(request)
     }
 
-    /// The request for what an answer to `request` says is at `address`.
+    /// The request for what a response to `request` says is at `address`.
     pub(crate) fn next(&self, request: &Request, address: &str) -> Result<Request, Failure> {
         self.client.next(request, address, &self.secrets)
     }
@@ -243,7 +243,7 @@ impl<'a> Exchange<'a> {
     pub(crate) async fn follow(&self, call: &Operation, address: &str) -> Result<Reply, Failure> {
         let request = self
             .client
-            .next(&Request::look(call), address, &self.secrets);
+            .next(&Request::get(call), address, &self.secrets);
         let request = request.map_err(|_| {
             Failure::new(format!(
                 "The API started an asynchronous operation at {}. The provider cannot poll it \
@@ -251,7 +251,7 @@ impl<'a> Exchange<'a> {
                  Check the provider's `{}`; if it is correct, report this to the provider's \
                  maintainer.",
                 self.shown_text(address),
-                Request::look(call).address()
+                Request::get(call).address()
             ))
         })?;
         self.send(&request).await
@@ -267,66 +267,68 @@ impl<'a> Exchange<'a> {
     }
 
     /// Sends `request` and returns the response, whatever its status.
-    pub(crate) async fn response(&self, request: &Request) -> Result<Answer, Failure> {
-        let answer = self
+    pub(crate) async fn response(&self, request: &Request) -> Result<Response, Failure> {
+        let response = self
             .client
             .send(self.context, request, &self.secrets)
             .await?;
-        let asked = answer.asked_pause().unwrap_or_default();
+        let asked = response.asked_pause().unwrap_or_default();
         let milliseconds = u64::try_from(asked.as_millis()).unwrap_or(u64::MAX);
         self.asked.store(milliseconds, Ordering::Relaxed);
-        self.doubtful.store(answer.doubtful, Ordering::Relaxed);
-        Ok(answer)
+        self.doubtful.store(response.doubtful, Ordering::Relaxed);
+        Ok(response)
     }
 
     /// Classifies the response to `request`.
-    pub(crate) fn reply(&self, request: &Request, answer: Answer) -> Reply {
-        self.note_not_found(request, &answer);
-        let gone = response::says_gone(request.gone, &answer)
-            || self.names_missing_object(request, &answer);
-        if answer.is_success() && !gone {
+    pub(crate) fn reply(&self, request: &Request, response: Response) -> Reply {
+        self.note_not_found(request, &response);
+        let gone = response::says_gone(request.gone, &response)
+            || self.names_missing_object(request, &response);
+        if response.is_success() && !gone {
             Reply::Accepted(Box::new(Accepted {
-                answer,
+                response,
                 call: self.describe(request),
             }))
         } else {
-            let failure = self.client.refusal(request, &answer, &self.secrets);
-            let failure = match answer.status {
-                412 => not_the_version(failure, request, &answer),
+            let failure = self.client.refusal(request, &response, &self.secrets);
+            let failure = match response.status {
+                412 => not_the_version(failure, request, &response),
                 400 | 422 if request.body.is_some() => {
-                    rejected::locate(failure, self.attributes, &answer.body)
+                    rejected::locate(failure, self.attributes, &response.body)
                 }
                 428 => failure
                     .and("The API requires an If-Match header, which the provider does not send.")
                     .advise(REPORT)
                     .for_maintainer("set `etag: required` in the mapping."),
-                408 | 500..=599 if answer.late.is_none() => failure.passing(),
-                _ if answer.is_rate_limited() && answer.late.is_none() => failure.passing(),
+                408 | 500..=599 if response.late.is_none() => failure.passing(),
+                _ if response.is_rate_limited() && response.late.is_none() => failure.passing(),
                 _ => failure,
             };
-            let failure =
-                match answer.doubtful && answer.status != 412 && !answer.may_have_happened() {
-                    true => failure.and(crate::client::EARLIER),
-                    false => failure,
-                };
+            let failure = match response.doubtful
+                && response.status != 412
+                && !response.may_have_happened()
+            {
+                true => failure.and(crate::client::EARLIER),
+                false => failure,
+            };
             match gone {
                 true => Reply::Gone(failure),
-                false if answer.status == 409 => Reply::Refused(failure, Refusal::Conflict),
-                false if answer.status == 412 => Reply::Refused(failure, Refusal::Stale),
-                false if answer.may_have_happened() => Reply::Refused(failure, Refusal::Fault),
+                false if response.status == 409 => Reply::Refused(failure, Refusal::Conflict),
+                false if response.status == 412 => Reply::Refused(failure, Refusal::Stale),
+                false if response.may_have_happened() => Reply::Refused(failure, Refusal::Fault),
                 false => Reply::Refused(failure, Refusal::Other),
             }
         }
     }
 
-    /// The object whose one attribute is the answer.
+    /// The object whose one attribute is the response.
     fn whole(
         &self,
         whole: Whole,
         accepted: &Accepted,
         attributes: &[Attribute],
     ) -> Result<Json, Failure> {
-        let text = whole::text(whole, &accepted.answer.body).map_err(|what| {
+        let text = whole::text(whole, &accepted.response.body).map_err(|what| {
             Failure::new(format!("The response to {} {what}.", accepted.call)).or_advise(REPORT)
         })?;
         let mut json = Json::object();
@@ -341,7 +343,7 @@ impl<'a> Exchange<'a> {
     }
 
     fn unbroken(&self, accepted: &Accepted) -> Result<(), Failure> {
-        match &accepted.answer.cut_off {
+        match &accepted.response.cut_off {
             None => Ok(()),
             Some(cause) => Err(Failure::new(format!(
                 "The response to {} was truncated ({cause}).",
@@ -351,7 +353,7 @@ impl<'a> Exchange<'a> {
         }
     }
 
-    /// The JSON of an answer to `operation`, which has `attributes`; `None` when it is empty.
+    /// The JSON of a response to `operation`, which has `attributes`; `None` when it is empty.
     pub(crate) fn json(
         &self,
         operation: &Operation,
@@ -362,7 +364,7 @@ impl<'a> Exchange<'a> {
         if let Some(whole) = operation.answers {
             return self.whole(whole, accepted, attributes).map(Some);
         }
-        response::parse(&accepted.answer.body, &self.secrets).map_err(|what| {
+        response::parse(&accepted.response.body, &self.secrets).map_err(|what| {
             Failure::new(format!("The response to {} {what}", accepted.call)).or_advise(
                 "Check that the provider's `endpoint` points to the API and not to a web page or \
                  proxy. If it does, contact the API's operator.",
@@ -370,7 +372,7 @@ impl<'a> Exchange<'a> {
         })
     }
 
-    /// The object in an answer to `operation`; `None` when the answer is empty.
+    /// The object in a response to `operation`; `None` when the response is empty.
     pub(crate) fn object(
         &self,
         operation: &Operation,
@@ -382,7 +384,7 @@ impl<'a> Exchange<'a> {
         self.object_in(operation, accepted, &json).map(Some)
     }
 
-    /// The object in `json`, the answer to `operation`.
+    /// The object in `json`, the response to `operation`.
     pub(crate) fn object_in(
         &self,
         operation: &Operation,

@@ -4,10 +4,10 @@
 use super::Exchange;
 use crate::declaration::Method;
 use crate::wire::request::Request;
-use crate::wire::response::{Answer, says_gone};
+use crate::wire::response::{Response, says_gone};
 
 impl Exchange<'_> {
-    pub(super) fn note_not_found(&self, request: &Request, response: &Answer) {
+    pub(super) fn note_not_found(&self, request: &Request, response: &Response) {
         let mut by_body = request.gone.iter().filter(|gone| !gone.body.is_empty());
         let is_bare = response.status == 404 && !by_body.any(|gone| says_gone(&[*gone], response));
         if let Ok(mut last) = self.not_found.lock() {
@@ -16,7 +16,7 @@ impl Exchange<'_> {
     }
 
     /// Whether a read was rejected with a message that names its id and says that there is no such thing.
-    pub(super) fn names_missing_object(&self, request: &Request, response: &Answer) -> bool {
+    pub(super) fn names_missing_object(&self, request: &Request, response: &Response) -> bool {
         let read = self
             .object
             .as_ref()
@@ -34,7 +34,7 @@ impl Exchange<'_> {
     }
 
     /// The last request and its response, if that was a 404 whose body the mapping does not identify.
-    pub(crate) fn take_not_found(&self) -> Option<(Request, Answer)> {
+    pub(crate) fn take_not_found(&self) -> Option<(Request, Response)> {
         self.not_found.lock().ok()?.take()
     }
 }

@@ -1,12 +1,12 @@
 //! What an answer means for the call: accepted, gone or refused.
 
 use crate::failure::Failure;
-use crate::wire::response::Answer;
+use crate::wire::response::Response;
 
 /// An answer that is not a refusal.
 #[derive(Debug)]
 pub(crate) struct Accepted {
-    pub answer: Answer,
+    pub response: Response,
     /// `GET /pets/3`, for messages.
     pub call: String,
 }

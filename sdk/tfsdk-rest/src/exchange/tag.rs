@@ -1,7 +1,7 @@
-//! The version of an object, as the API's `ETag` names it.
+//! Tracks an object's `ETag`, for conditional requests.
 
 use crate::declaration::{Binding, IfMatch, Method, Operation};
-use crate::wire::response::Answer;
+use crate::wire::response::Response;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use tfsdk::PrivateState;
 use tfsdk::value::json::Json;
@@ -24,7 +24,7 @@ enum Known {
     #[default]
     Untouched,
     Version(String),
-    /// The object has another version, which no answer has told.
+    /// The object has another version, which no response has told.
     Outdated,
 }
 
@@ -41,8 +41,8 @@ impl Tag {
         }
     }
 
-    /// Takes what an accepted answer to `operation` says.
-    pub(crate) fn learn(&self, binding: &Binding, operation: &Operation, answer: &Answer) {
+    /// Takes what an accepted response to `operation` says.
+    pub(crate) fn learn(&self, binding: &Binding, operation: &Operation, response: &Response) {
         let is_of = |of: &Option<Operation>| {
             of.as_ref()
                 .is_some_and(|of| of.method == operation.method && of.path == operation.path)
@@ -50,7 +50,7 @@ impl Tag {
         let reads = binding.read.as_ref();
         let at_object = reads.is_some_and(|read| read.path == operation.path);
         let is_whole = operation.among.is_empty();
-        let told = answer.header("etag").filter(|text| !text.is_empty());
+        let told = response.header("etag").filter(|text| !text.is_empty());
         let has_object = (at_object || is_of(&binding.create)) && is_whole;
         *self.known() = match told.filter(|_| has_object) {
             Some(version) => Known::Version(version),
@@ -107,7 +107,7 @@ pub(crate) fn is_used(binding: &Binding) -> bool {
         .any(|call: &Operation| call.if_match.is_some_and(|version| version.is_tag()))
 }
 
-/// Whether a call has to name a version that is not known.
+/// Whether a request has to name a version that is not known.
 pub(crate) fn is_missing(operation: &Operation, tag: &Tag) -> bool {
     operation.if_match == Some(IfMatch::Needed) && tag.version().is_none()
 }

@@ -120,7 +120,7 @@ pub(crate) fn request(
 }
 
 /// Lets hooks change the object in an answer.
-pub(crate) fn answer(owner: Owner, known: Known<'_>, object: &mut Json) -> Result<(), Failure> {
+pub(crate) fn response(owner: Owner, known: Known<'_>, object: &mut Json) -> Result<(), Failure> {
     let (Some(hooks), attributes) = (owner.hooks(), owner.attributes()) else {
         return Ok(());
     };

@@ -13,7 +13,7 @@ mod planning;
 #[cfg(test)]
 mod tests;
 
-pub(crate) use apply::{Owner, answer, deleted, planned, request};
+pub(crate) use apply::{Owner, deleted, planned, request, response};
 pub use attempt::Attempt;
 pub use attribute::AttributePlan;
 pub(crate) use attribute::{plan_attributes, validate_attributes};

@@ -73,7 +73,7 @@ impl Outgoing {
             request.body = Some(body.to_string().into());
         }
         for (name, value) in &self.query {
-            request.ask(name, value);
+            request.set_query(name, value);
         }
         for (name, value) in &self.headers {
             let header = HeaderName::try_from(name.as_str()).ok();

@@ -1,11 +1,11 @@
-//! The provider: its block, and what it offers.
+//! The provider: its configuration block, and its resource types, data sources and functions.
 
 mod credentials;
 mod introduction;
 pub(crate) mod serve;
 
 use crate::action::RestActionType;
-use crate::client::authentication::{Environment, SignIn};
+use crate::client::authentication::{Authenticator, Environment};
 use crate::client::connection::{self, connections};
 use crate::client::observe::Observer;
 use crate::client::parameters::Parameters;
@@ -90,9 +90,9 @@ impl RestProvider {
         if let Some(seconds) = connection.timeout {
             limits.request = Duration::from_secs(seconds.into());
         }
-        limits.repeating.most = connection.retries.unwrap_or(limits.repeating.most);
+        limits.retry.most = connection.retries.unwrap_or(limits.retry.most);
         if !connection.retry_codes.is_empty() {
-            limits.repeating.codes = connection.retry_codes;
+            limits.retry.codes = connection.retry_codes;
         }
         let servers = Servers {
             declaration,
@@ -102,7 +102,7 @@ impl RestProvider {
         Settings {
             endpoint: servers.endpoint(),
             servers: servers.others(),
-            sign_in: SignIn::new(declaration, &self.extensions, config, environment),
+            authenticator: Authenticator::new(declaration, &self.extensions, config, environment),
             parameters: Parameters::new(declaration.parameters, config, environment),
             headers: introduction::headers(declaration, terraform),
             connections: connections(&connection, config, environment),
@@ -237,7 +237,7 @@ impl Provider for RestProvider {
         let environment = |name: &str| std::env::var(name).ok();
         let settings = self.settings(request.config, &environment, request.terraform_version);
         // Also what is logged by others, such as the message of a panic, must not show these.
-        let secrets = settings.sign_in.secrets();
+        let secrets = settings.authenticator.secrets();
         let mut secrets = secrets;
         if let Ok(connections) = &settings.connections {
             secrets.extend(&connections.secrets);
@@ -260,7 +260,7 @@ impl Provider for RestProvider {
         if request.config.is_wholly_known() {
             let endpoint = settings.endpoint.as_ref().err().cloned();
             let connections = settings.connections.as_ref().err().cloned();
-            let failures = endpoint.into_iter().chain(settings.sign_in.fault());
+            let failures = endpoint.into_iter().chain(settings.authenticator.fault());
             for failure in failures.chain(connections) {
                 failure.report(NOT_WELL, diagnostics);
             }

@@ -1,4 +1,4 @@
-//! The program that a provider crate is.
+//! The `main` function of a provider crate.
 
 use crate::RestProvider;
 use crate::declaration::{Extensions, Provider};

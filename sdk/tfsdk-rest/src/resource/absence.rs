@@ -8,7 +8,7 @@ use crate::exchange::{Accepted, Exchange};
 use crate::failure::Failure;
 use crate::value::put;
 use crate::wire::request::{Content, Phase, Request, parameter_attribute, path};
-use crate::wire::response::{Answer, Decoded, parse_quietly, reports_error};
+use crate::wire::response::{Decoded, Response, parse_quietly, reports_error};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use ring::digest::{SHA256, digest};
@@ -122,22 +122,22 @@ impl RestResource {
         known: &Value,
     ) -> Result<(), Failure> {
         let is_refused =
-            parse_quietly(&accepted.answer.body).is_some_and(|body| reports_error(&body));
+            parse_quietly(&accepted.response.body).is_some_and(|body| reports_error(&body));
         if !is_refused
-            || accepted.answer.status == 202
+            || accepted.response.status == 202
             || !self.is_keyed()
             || !matches!(self.occupant(exchange, known).await, Ok(Some(_)))
         {
             return Ok(());
         }
         let message = exchange
-            .message(&accepted.answer)
+            .message(&accepted.response)
             .map_or_else(String::new, |message| format!(": {message}"));
         Err(Failure::new(format!(
             "{} returned {} with an error{message}. The object still exists, so it stays in the \
              state. Resolve the cause that the API reports, then apply again.",
             accepted.call,
-            accepted.answer.status_text()
+            accepted.response.status_text()
         )))
     }
 
@@ -145,7 +145,7 @@ impl RestResource {
     fn is_suspect(
         &self,
         exchange: &Exchange<'_>,
-        (request, response): &(Request, Answer),
+        (request, response): &(Request, Response),
         private: &PrivateState,
     ) -> bool {
         // A list without parents is a cheap witness: it cannot be missing because its parent is.
@@ -160,7 +160,7 @@ impl RestResource {
         &self,
         exchange: &Exchange<'_>,
         operation: &Operation,
-        (request, response): &(Request, Answer),
+        (request, response): &(Request, Response),
         known: &Value,
         private: &PrivateState,
     ) -> Result<(), Failure> {
@@ -272,7 +272,7 @@ impl RestResource {
                         .filter(|(name, _)| name != http::header::IF_MATCH)
                         .cloned()
                         .collect(),
-                    ..Request::look(operation)
+                    ..Request::get(operation)
                 });
             }
         }
@@ -317,14 +317,14 @@ fn ancestors(template: &str, path: &str) -> Vec<String> {
 }
 
 /// Whether the API has a route for the path, even one that it refuses.
-fn is_routed(response: &Answer) -> bool {
+fn is_routed(response: &Response) -> bool {
     match response.status {
         200..=299 => !is_html(response),
         status => matches!(status, 400 | 401 | 403 | 405 | 406 | 410 | 415 | 422 | 501),
     }
 }
 
-fn is_html(response: &Answer) -> bool {
+fn is_html(response: &Response) -> bool {
     response.content_type.contains("html") && response.body.trim_ascii_start().starts_with(b"<")
 }
 
@@ -337,7 +337,7 @@ struct Wording {
 }
 
 impl Wording {
-    fn of(exchange: &Exchange<'_>, response: &Answer, paths: &str) -> Self {
+    fn of(exchange: &Exchange<'_>, response: &Response, paths: &str) -> Self {
         let message = exchange
             .message(response)
             .map(|message| message.as_str().to_lowercase());

@@ -4,7 +4,7 @@ use super::RestResource;
 use super::etag::Write;
 use super::then::Main;
 use crate::declaration::{Literal, OnDestroy, Step};
-use crate::exchange::poll::Trouble;
+use crate::exchange::poll::WaitFailure;
 use crate::exchange::{Exchange, Refusal, Reply};
 use crate::failure::Failure;
 use crate::hooks::Known;
@@ -14,13 +14,13 @@ use tfsdk::Value;
 use tfsdk::resource::{DeleteRequest, DeleteResponse};
 
 impl RestResource {
-    pub(super) async fn remove(
+    pub(super) async fn delete_object(
         &self,
         request: DeleteRequest<'_>,
         response: &mut DeleteResponse,
     ) -> Result<(), Failure> {
         self.may_be_destroyed(request.prior)?;
-        let _turns = self.turns(request.context, &[request.prior]).await?;
+        let _locks = self.lock(request.context, &[request.prior]).await?;
         let binding = self.declaration.binding;
         let known = Known::nothing().prior(request.prior);
         match (binding.on_destroy, &binding.delete) {
@@ -147,7 +147,7 @@ impl RestResource {
                     let accepted = reply.carried_out()?;
                     let underway = self.underway(Step::Update, exchange, &accepted, prior);
                     let waited = self.wait(exchange, &underway, prior, prior).await;
-                    waited.map(|_| ()).map_err(Trouble::failure)?;
+                    waited.map(|_| ()).map_err(WaitFailure::failure)?;
                 }
             }
             main = Main::Called;

@@ -37,7 +37,7 @@ impl RestResource {
         };
         let mut request = exchange.request(write, arguments, None)?;
         let parent = format!("{} {}", request.server, request.path);
-        let _turn = lock::take(&parent, exchange.context).await?;
+        let _turn = lock::acquire(&parent, exchange.context).await?;
         let mut tries = 0;
         loop {
             tries += 1;
@@ -78,7 +78,7 @@ impl RestResource {
             if let Some(before) = &before {
                 entries::mark_removed(&mut parent, before);
             }
-            request.write(write, parent, accepted.answer.header("etag"));
+            request.write(write, parent, accepted.response.header("etag"));
             return match exchange.send(&request).await? {
                 Reply::Refused(_, Refusal::Conflict | Refusal::Stale) if tries == 1 => continue,
                 Reply::Refused(failure, Refusal::Conflict | Refusal::Stale) => {

@@ -8,7 +8,7 @@ use crate::exchange::{Accepted, Exchange, Refusal, Reply, fitting, tag};
 use crate::failure::Failure;
 use crate::value::{at, changed, put};
 use crate::wire::request::{Content, Phase, carries};
-use crate::wire::response::Answer;
+use crate::wire::response::Response;
 use std::borrow::Cow;
 use tfsdk::Value;
 
@@ -261,9 +261,9 @@ impl RestResource {
 /// Stands in for the lost response of an applied write.
 fn no_content(operation: &Operation) -> Reply {
     Reply::Accepted(Box::new(Accepted {
-        answer: Answer {
+        response: Response {
             status: 204,
-            ..Answer::default()
+            ..Response::default()
         },
         call: format!("the update of {}", operation.path),
     }))

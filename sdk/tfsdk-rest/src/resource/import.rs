@@ -18,7 +18,7 @@ use tfsdk::{PrivateState, Value};
 impl RestResource {
     /// Starts the state from the id. Where there is a single object any text stands for it, and
     /// the object itself is the start, because nothing else would tell it from none.
-    pub(super) async fn adopt(
+    pub(super) async fn import_object(
         &self,
         request: ImportRequest<'_>,
         response: &mut ImportResponse,

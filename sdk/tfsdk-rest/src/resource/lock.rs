@@ -1,5 +1,5 @@
-//! Taking turns at what several resources change: one after the other within this process, whichever
-//! provider block they belong to.
+//! Locks that serialise the writes of resources that share a parent. They hold within this process, across
+//! provider blocks.
 
 use super::RestResource;
 use crate::client::why;
@@ -10,26 +10,26 @@ use crate::wire::request::path::next_parameter;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, PoisonError, Weak};
 use tfsdk::{Context, Value};
-use tokio::sync::{Mutex as Turns, OwnedMutexGuard};
+use tokio::sync::{Mutex as AsyncMutex, OwnedMutexGuard};
 
-static ALL: Mutex<BTreeMap<String, Weak<Turns<()>>>> = Mutex::new(BTreeMap::new());
+static ALL: Mutex<BTreeMap<String, Weak<AsyncMutex<()>>>> = Mutex::new(BTreeMap::new());
 
-/// A turn. It ends when this is dropped.
-pub(super) type Turn = OwnedMutexGuard<()>;
+/// A held lock. Dropping it releases the lock.
+pub(super) type Lock = OwnedMutexGuard<()>;
 
-/// Waits for the turn at `name`.
+/// Waits for the lock `name`.
 ///
 /// # Errors
-/// That the operation ends before it came.
-pub(super) async fn take(name: &str, context: &Context) -> Result<Turn, Failure> {
-    let turns = {
+/// The RPC is cancelled or times out first.
+pub(super) async fn acquire(name: &str, context: &Context) -> Result<Lock, Failure> {
+    let mutex = {
         let mut all = ALL.lock().unwrap_or_else(PoisonError::into_inner);
-        all.retain(|_, turns| turns.strong_count() > 0);
+        all.retain(|_, mutex| mutex.strong_count() > 0);
         let known = all.get(name).and_then(Weak::upgrade);
         known.unwrap_or_else(|| {
-            let turns = Arc::<Turns<()>>::default();
-            all.insert(name.to_owned(), Arc::downgrade(&turns));
-            turns
+            let mutex = Arc::<AsyncMutex<()>>::default();
+            all.insert(name.to_owned(), Arc::downgrade(&mutex));
+            mutex
         })
     };
     tokio::select! {
@@ -39,28 +39,27 @@ pub(super) async fn take(name: &str, context: &Context) -> Result<Turn, Failure>
              the same object or its parent. Apply again.",
             why(context)
         ))),
-        turns = turns.lock_owned() => Ok(turns),
+        mutex = mutex.lock_owned() => Ok(mutex),
     }
 }
 
 impl RestResource {
-    /// Waits until nothing else is at work on what the binding locks for an object with any of these
-    /// values. All steps lock in the same order, so none waits for another in a circle.
-    pub(super) async fn turns(
+    /// Takes the binding's lock for each of `objects`, in sorted order to avoid deadlocks.
+    pub(super) async fn lock(
         &self,
         context: &Context,
         objects: &[&Value],
-    ) -> Result<Vec<Turn>, Failure> {
+    ) -> Result<Vec<Lock>, Failure> {
         let template = self.declaration.binding.lock;
         if template.is_empty() {
             return Ok(Vec::new());
         }
         let keys = objects.iter().map(|object| key(template, object));
-        let mut turns = Vec::new();
+        let mut locks = Vec::new();
         for key in keys.collect::<BTreeSet<_>>() {
-            turns.push(take(&format!("lock {key}"), context).await?);
+            locks.push(acquire(&format!("lock {key}"), context).await?);
         }
-        Ok(turns)
+        Ok(locks)
     }
 }
 
@@ -96,20 +95,20 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn one_at_a_time_by_name() {
         let context = Context::default();
-        let north = take("turns north", &context).await.unwrap();
-        take("turns south", &context).await.unwrap();
+        let north = acquire("turns north", &context).await.unwrap();
+        acquire("turns south", &context).await.unwrap();
         let soon = Duration::from_millis(50);
-        let again = tokio::time::timeout(soon, take("turns north", &context)).await;
+        let again = tokio::time::timeout(soon, acquire("turns north", &context)).await;
         assert!(again.is_err(), "two at once");
         drop(north);
-        take("turns north", &context).await.unwrap();
+        acquire("turns north", &context).await.unwrap();
     }
 
     #[tokio::test]
-    async fn who_is_stopped_takes_no_turn() {
+    async fn an_interrupt_ends_the_wait() {
         let stopping = CancellationToken::new();
         stopping.cancel();
-        let failure = take("turns stopped", &Context::new(stopping)).await;
+        let failure = acquire("turns stopped", &Context::new(stopping)).await;
         let text = failure.unwrap_err().to_string();
         assert!(
             text.contains("Nothing was changed because Terraform was interrupted"),

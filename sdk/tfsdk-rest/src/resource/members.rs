@@ -3,7 +3,7 @@
 use super::RestResource;
 use crate::convergence::is_respelled;
 use crate::declaration::{Attribute, Body, Kind, Operation, Resource, Step};
-use crate::exchange::poll::Trouble;
+use crate::exchange::poll::WaitFailure;
 use crate::exchange::{Exchange, Refusal, Reply, fitting};
 use crate::failure::Failure;
 use crate::value::{changed, identifying, member, put};
@@ -223,7 +223,7 @@ impl RestResource {
             };
             let underway = self.underway(step, exchange, &accepted, known);
             let waited = self.wait_for_operations(exchange, &underway).await;
-            waited.map(|_| ()).map_err(Trouble::failure)
+            waited.map(|_| ()).map_err(WaitFailure::failure)
         };
         request.await.map_err(|failure: Failure| {
             let verb = match edit {

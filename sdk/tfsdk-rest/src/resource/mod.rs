@@ -160,7 +160,7 @@ impl Resource for RestResource {
         }
         versions::count(self.declaration, &request, response);
         let attributes = self.declaration.attributes;
-        variants::leave_others(attributes, request.config, &mut response.plan);
+        variants::drop_other_variants(attributes, request.config, &mut response.plan);
         if let Err(failure) = hooks::planned(self.declaration, &request, response) {
             failure.report(self.cannot("plan"), &mut response.diagnostics);
         }
@@ -174,7 +174,7 @@ impl Resource for RestResource {
         let binding = self.declaration.binding;
         let limits = timeouts::given(self.declaration, request.plan);
         let config = request.config;
-        match self.make(request, response).await {
+        match self.create_object(request, response).await {
             Ok(()) => {
                 versions::remember(self.declaration, config, &mut response.private);
                 unreturned::note_created(self.declaration, config, &mut response.private);
@@ -241,7 +241,7 @@ impl Resource for RestResource {
         self.use_memory(Memory::load(&response.private));
         let limits = timeouts::given(self.declaration, request.plan);
         let config = request.config;
-        match self.change(request, response).await {
+        match self.update_object(request, response).await {
             Ok(()) => versions::remember(self.declaration, config, &mut response.private),
             Err(failure) => failure.report(self.cannot("update"), &mut response.diagnostics),
         }
@@ -256,7 +256,7 @@ impl Resource for RestResource {
         self.tag.recall(self.declaration.binding, request.private);
         self.use_memory(Memory::load(request.private));
         let known = Known::nothing().prior(request.prior);
-        match self.remove(request, response).await {
+        match self.delete_object(request, response).await {
             Ok(()) => hooks::deleted(self.declaration, known, &mut response.diagnostics),
             Err(failure) => failure.report(self.cannot("delete"), &mut response.diagnostics),
         }
@@ -293,7 +293,7 @@ impl Resource for RestResource {
     }
 
     async fn import_state(&self, request: ImportRequest<'_>, response: &mut ImportResponse) {
-        if let Err(failure) = self.adopt(request, response).await {
+        if let Err(failure) = self.import_object(request, response).await {
             failure.report(self.cannot("import"), &mut response.diagnostics);
         }
         Memory::of_import().save(&mut response.private);

@@ -150,7 +150,7 @@ impl RestResource {
         }
         match exchange.object(read, &accepted)? {
             // Read as an object without values, it would be planned to be replaced.
-            Some(decoded) if is_disguised(attributes, &decoded, &accepted.answer.body) => {
+            Some(decoded) if is_disguised(attributes, &decoded, &accepted.response.body) => {
                 Err(exchange.disguised(&accepted, "the object"))
             }
             Some(decoded) => Ok(Lookup::Found(decoded)),

@@ -4,7 +4,7 @@
 use super::update::{is_silent, settled};
 use super::{RestResource, members};
 use crate::declaration::{Attribute, Step, Then, When};
-use crate::exchange::poll::Trouble;
+use crate::exchange::poll::WaitFailure;
 use crate::exchange::{Exchange, Reply, further_reads};
 use crate::failure::Failure;
 use crate::value::{changed, configured, put};
@@ -54,7 +54,7 @@ impl RestResource {
     ) -> Result<(), Failure> {
         let underway = self.underway(step, exchange, &reply.accepted()?, known);
         let waited = self.wait_for_operations(exchange, &underway).await;
-        waited.map(|_| ()).map_err(Trouble::failure)
+        waited.map(|_| ()).map_err(WaitFailure::failure)
     }
 
     /// What follows a create. Whether anything did.
@@ -149,12 +149,12 @@ impl RestResource {
             let underway = self.underway(Step::Update, exchange, &accepted, arguments);
             match self.wait_for_operations(exchange, &underway).await {
                 Ok(_) => *state = truth(done + 1),
-                Err(Trouble::Failed(failure, _)) => return Err(undone(failure)),
+                Err(WaitFailure::Failed(failure, _)) => return Err(undone(failure)),
                 // The API goes on with it: an object that it renames would be lost under its old name.
-                Err(trouble) => {
+                Err(error) => {
                     *state = truth(done + 1);
                     underway.remember(private);
-                    let failure = trouble.failure();
+                    let failure = error.failure();
                     return Err(failure.and(
                         "The update was accepted and may still complete. The \
                         next plan shows any remaining changes.",

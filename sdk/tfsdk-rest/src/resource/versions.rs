@@ -78,7 +78,12 @@ pub(super) fn remember(declaration: &Resource, config: &Value, private: &mut Pri
 }
 
 /// The configuration without the values that a partial update need not repeat: their numbers stay.
-pub(super) fn news(declaration: &Resource, config: &Value, plan: &Value, prior: &Value) -> Value {
+pub(super) fn without_unchanged(
+    declaration: &Resource,
+    config: &Value,
+    plan: &Value,
+    prior: &Value,
+) -> Value {
     let mut config = config.clone();
     let update = declaration.binding.update.as_ref();
     if update.is_some_and(|update| !matches!(kind(update), Body::Changed | Body::JsonPatch)) {

@@ -1,4 +1,4 @@
-//! The attribute `timeouts`: how long the steps of an object's life may take.
+//! The `timeouts` attribute: the time limits of create, read, update and delete.
 
 use crate::declaration::{Binding, Resource, Step};
 use std::borrow::Cow;
@@ -31,7 +31,7 @@ pub(crate) fn attribute(resource: &Resource) -> Option<(Cow<'static, str>, Attri
     Some((Cow::Borrowed(timeouts::NAME), attribute))
 }
 
-/// How long `operation` may take where a practitioner says nothing.
+/// How long `operation` may take where a user says nothing.
 pub(crate) fn of(binding: &Binding, operation: Operation) -> Option<Duration> {
     let step = match operation {
         Operation::Create => Step::Create,
@@ -56,7 +56,7 @@ pub(crate) fn given(resource: &Resource, object: &Value) -> Option<Value> {
     )
 }
 
-/// No answer of the API has them.
+/// No response of the API has them.
 pub(crate) fn keep(state: &mut Value, limits: Value) {
     if let Some(members) = state.as_object_mut() {
         members.entry(timeouts::NAME.to_owned()).or_insert(limits);

@@ -97,8 +97,8 @@ pub(crate) fn put(object: &mut Value, name: &str, value: Value) {
     }
 }
 
-/// Copies the attributes `names` from `known` where `object` has none. Answers need not repeat
-/// by what they were asked.
+/// Copies the attributes `names` from `known` where `object` has none. A response need not repeat
+/// the parameters of its request.
 pub(crate) fn fill(object: &mut Value, names: &[&'static str], known: &Value) {
     for name in names {
         let absent = look_up(object, name).is_none_or(Value::is_null);

@@ -1,10 +1,10 @@
-//! What an update changes.
+//! Whether a plan changes an attribute.
 
 use super::{View, equal, of_elements};
 use crate::declaration::{Attribute, Equality, Kind, Presence};
 use tfsdk::Value;
 
-/// Whether the practitioner has changed `attribute`. Values that the API is still to decide
+/// Whether the user has changed `attribute`. Values that the API is still to decide
 /// (unknown ones) are no change.
 pub(crate) fn changed(attribute: &Attribute, plan: &Value, prior: &Value) -> bool {
     attribute.presence != Presence::Computed

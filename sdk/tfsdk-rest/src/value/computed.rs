@@ -5,7 +5,7 @@ use crate::declaration::{Attribute, Kind};
 use std::collections::BTreeMap;
 use tfsdk::Value;
 
-/// The attributes that answers have, as the schema of a data source shows them at every depth.
+/// The attributes that responses have, as the schema of a data source shows them at every depth.
 pub(crate) fn computed_object(
     attributes: &'static [Attribute],
     value: &Value,
@@ -21,13 +21,13 @@ pub(crate) fn computed_object(
         .collect()
 }
 
-/// `answer` as a data source stores it: no members that answers cannot be trusted to have.
-pub(crate) fn computed(kind: &Kind, answer: &Value) -> Value {
-    computed_in(kind, answer, false)
+/// `response` as a data source stores it: no members that responses cannot be trusted to have.
+pub(crate) fn computed(kind: &Kind, response: &Value) -> Value {
+    computed_in(kind, response, false)
 }
 
 /// Objects in a collection of collections have a plain type, which has every member.
-fn computed_in(kind: &Kind, answer: &Value, is_plain: bool) -> Value {
+fn computed_in(kind: &Kind, response: &Value, is_plain: bool) -> Value {
     let shown = |element: &Kind, value| {
         computed_in(
             element,
@@ -35,13 +35,13 @@ fn computed_in(kind: &Kind, answer: &Value, is_plain: bool) -> Value {
             is_plain || !matches!(element, Kind::Object(_)),
         )
     };
-    match (kind, answer) {
-        (Kind::Object(attributes), answer @ Value::Object(_)) => {
-            let answer = chosen(attributes, &Value::Null, answer);
+    match (kind, response) {
+        (Kind::Object(attributes), response @ Value::Object(_)) => {
+            let response = chosen(attributes, &Value::Null, response);
             let members = attributes.iter().filter(|a| a.is_shown());
             Value::object(members.filter_map(|attribute| {
                 let member = match attribute.returned && !attribute.write_only {
-                    true => answer.attribute(attribute.name).unwrap_or(&Value::Null),
+                    true => response.attribute(attribute.name).unwrap_or(&Value::Null),
                     false if is_plain => &Value::Null,
                     false => return None,
                 };
@@ -61,6 +61,6 @@ fn computed_in(kind: &Kind, answer: &Value, is_plain: bool) -> Value {
             let members = members.iter();
             Value::map(members.map(|(key, value)| (key.clone(), shown(element, value))))
         }
-        (_, answer) => answer.clone(),
+        (_, response) => response.clone(),
     }
 }

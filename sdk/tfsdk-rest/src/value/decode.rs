@@ -1,4 +1,4 @@
-//! JSON as values: tolerant where nothing is lost, exact in what it says otherwise.
+//! Decodes JSON into values. It converts scalars where nothing is lost, and reports whatever else does not fit.
 
 use super::secrets::{Secrets, Shown};
 use super::{pointer, projection, variant};
@@ -6,7 +6,7 @@ use crate::declaration::{Attribute, Kind, Presence};
 use tfsdk::value::json::Json;
 use tfsdk::{AttributePath, Number, Value};
 
-/// A part of an answer that does not fit its attribute.
+/// A part of a response that does not fit its attribute.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Misfit {
     pub path: AttributePath,
@@ -20,10 +20,10 @@ pub(crate) struct Misfit {
 /// How bad a misfit is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Weight {
-    /// The answer cannot be understood.
+    /// The response cannot be understood.
     Wrong,
-    /// It has a form that the provider does not know: worth a warning.
-    OtherForm,
+    /// It has a variant that the provider does not know: worth a warning.
+    OtherVariant,
     /// A computed attribute has another type. The rest of the object is usable.
     Computed,
 }
@@ -74,7 +74,7 @@ pub(crate) fn value(
             }))
         }
         (Kind::Object(attributes), _) if attributes.iter().any(|one| one.is_form()) => {
-            form(attributes, json, path, at, misfits)
+            variant(attributes, json, path, at, misfits)
         }
         (Kind::Object(attributes), Json::Object(_)) => object(attributes, json, path, at, misfits),
         (kind, json) => scalar(kind, json).unwrap_or_else(|| {
@@ -89,16 +89,16 @@ pub(crate) fn value(
     }
 }
 
-/// A value of one of several forms. One that the provider does not know is no value, and told: the
-/// API may have got another form since the provider was made.
-fn form(
+/// A value of a union. An unknown variant becomes null and is reported: the
+/// API may have got another variant since the provider was made.
+fn variant(
     attributes: &[Attribute],
     json: &Json,
     path: &AttributePath,
     at: &str,
     misfits: &mut Vec<Misfit>,
 ) -> Value {
-    let known = knows_form(attributes, json, path, at, misfits);
+    let known = knows_variant(attributes, json, path, at, misfits);
     let others = attributes
         .iter()
         .any(|one| one.is_shown() && !one.is_form());
@@ -108,15 +108,15 @@ fn form(
     }
 }
 
-/// Whether an attribute stands for the form that `json` has. If not, that is told.
-pub(crate) fn knows_form(
+/// Whether an attribute stands for the variant that `json` has. If not, that is reported.
+pub(crate) fn knows_variant(
     attributes: &[Attribute],
     json: &Json,
     path: &AttributePath,
     at: &str,
     misfits: &mut Vec<Misfit>,
 ) -> bool {
-    let known = !variant::forms(attributes, json).is_empty();
+    let known = !variant::matching(attributes, json).is_empty();
     let empty = json.as_object().is_some_and(|members| members.is_empty());
     if !known && !empty {
         misfits.push(Misfit {
@@ -126,7 +126,7 @@ pub(crate) fn knows_form(
                 "is {} that matches no variant known to this provider",
                 found(json)
             ),
-            weight: Weight::OtherForm,
+            weight: Weight::OtherVariant,
         });
     }
     known
@@ -155,11 +155,11 @@ pub(crate) fn object(
     at: &str,
     misfits: &mut Vec<Misfit>,
 ) -> Value {
-    let forms = variant::forms(attributes, json);
+    let variants = variant::matching(attributes, json);
     Value::object(attributes.iter().filter(|a| a.is_shown()).map(|attribute| {
         let pointer = pointer::of_attribute(attribute);
         let found = match projection::read(attribute, json).as_deref() {
-            Some(_) if attribute.is_form() && !forms.contains(&attribute.name) => Value::Null,
+            Some(_) if attribute.is_form() && !variants.contains(&attribute.name) => Value::Null,
             Some(member) if attribute.whole => {
                 let path = path.attribute(attribute.name);
                 value(&attribute.kind, member, &path, at, misfits)
@@ -170,7 +170,7 @@ pub(crate) fn object(
                 value(&attribute.kind, &others, path, at, &mut Vec::new())
             }
             Some(member) if !attribute.returned => {
-                // What answers have there is something else, unless it fits.
+                // What responses have there is something else, unless it fits.
                 let path = path.attribute(attribute.name);
                 value(&attribute.kind, member, &path, at, &mut Vec::new())
             }

@@ -1,4 +1,4 @@
-//! Literals of declarations as values.
+//! Default values: the literals of declarations, and a configuration completed with them.
 
 use super::decode_value;
 use crate::declaration::{Attribute, Kind, Literal};
@@ -27,7 +27,7 @@ pub(crate) fn literal_value(kind: &Kind, literal: &Literal) -> Option<Value> {
     misfits.is_empty().then_some(value)
 }
 
-/// What the practitioner has decided about `attribute`: the configuration, or the default.
+/// What the user has decided about `attribute`: the configuration, or the default.
 ///
 /// What the configuration leaves to the API is null here, whatever the plan keeps of it.
 pub(crate) fn configured<'a>(attribute: &Attribute, config: &'a Value) -> Cow<'a, Value> {

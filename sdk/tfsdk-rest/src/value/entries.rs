@@ -1,13 +1,13 @@
-//! The entries of a map as the elements of a list, and back. Pure, no IO.
+//! Converts the entries of a map to the elements of a list, and back.
 
 use super::pointer;
 use crate::declaration::Operation;
 use tfsdk::value::json::Json;
 
-/// Turns the map in the answer to `read` into a list, if it is declared to have one.
-pub(crate) fn as_list(answer: &mut Json, read: &Operation) {
+/// Turns the map in the response to `read` into a list, if it is declared to have one.
+pub(crate) fn as_list(response: &mut Json, read: &Operation) {
     if let (Some(place), [(property, _)]) = (read.entries, read.among)
-        && let Some(map) = answer.pointer_mut(&pointer::of(read.unwraps))
+        && let Some(map) = response.pointer_mut(&pointer::of(read.unwraps))
         && let Json::Object(members) = map
     {
         let entries = std::mem::take(members).into_iter();

@@ -1,4 +1,4 @@
-//! Text from a server made fit for a terminal: on one line, without control characters, not too long.
+//! Makes a server's text safe for a terminal: one line of limited length, without control characters.
 
 /// `text` on one line of at most `limit` characters.
 pub(crate) fn one_line(text: &str, limit: usize) -> String {

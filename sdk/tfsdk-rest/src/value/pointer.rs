@@ -1,4 +1,4 @@
-//! Places in JSON documents: properties by name, or JSON pointers (RFC 6901).
+//! JSON Pointers (RFC 6901) to the properties of attributes.
 
 use crate::declaration::{Attribute, Wire};
 use tfsdk::value::json::Json;

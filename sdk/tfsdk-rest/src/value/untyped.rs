@@ -1,4 +1,4 @@
-//! Values that the API's document leaves open, as JSON.
+//! Encodes values without a declared type as JSON.
 
 use crate::declaration::Scalar;
 use tfsdk::value::json::Json;

@@ -1,4 +1,4 @@
-//! Which of an object's forms an answer has.
+//! Decides which variant of a union (`oneOf`) a response has.
 
 use super::{decode_value, pointer};
 use crate::declaration::{Attribute, Kind, Presence};
@@ -7,18 +7,18 @@ use std::collections::BTreeSet;
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
-/// The attributes for the forms that `json` may have: those whose constants it has; where forms have
+/// The attributes for the variants that `json` may have: those whose constants it has; where variants have
 /// none, those of which it has all that is required.
-pub(crate) fn forms(attributes: &[Attribute], json: &Json) -> Vec<&'static str> {
-    let forms = attributes.iter().filter(|attribute| attribute.is_form());
-    let fitting = forms.filter_map(|form| {
-        let has = match form.kind {
-            Kind::Object(members) if !form.whole => {
+pub(crate) fn matching(attributes: &[Attribute], json: &Json) -> Vec<&'static str> {
+    let variants = attributes.iter().filter(|attribute| attribute.is_form());
+    let fitting = variants.filter_map(|variant| {
+        let has = match variant.kind {
+            Kind::Object(members) if !variant.whole => {
                 json.as_object().is_some() && fits(members, json)
             }
             kind => takes(&kind, json),
         };
-        has.then_some(form.name)
+        has.then_some(variant.name)
     });
     fitting.collect()
 }
@@ -88,33 +88,35 @@ fn names(attribute: &Attribute) -> Vec<String> {
     }
 }
 
-/// `answer` with one form at most: that which `expected` has, or else the one that says most.
+/// `response` with one variant at most: that which `expected` has, or else the one that says most.
 pub(crate) fn chosen<'a>(
     attributes: &[Attribute],
     expected: &Value,
-    answer: &'a Value,
+    response: &'a Value,
 ) -> Cow<'a, Value> {
-    let given = |value: &Value, form: &Attribute| {
-        let form = value.attribute(form.name);
-        form.is_some_and(|form| !form.is_null())
+    let given = |value: &Value, variant: &Attribute| {
+        let variant = value.attribute(variant.name);
+        variant.is_some_and(|variant| !variant.is_null())
     };
-    let forms = attributes.iter().filter(|attribute| attribute.is_form());
-    let possible: Vec<&Attribute> = forms.filter(|form| given(answer, form)).collect();
+    let variants = attributes.iter().filter(|attribute| attribute.is_form());
+    let possible: Vec<&Attribute> = variants
+        .filter(|variant| given(response, variant))
+        .collect();
     if possible.len() < 2 {
-        return Cow::Borrowed(answer);
+        return Cow::Borrowed(response);
     }
-    let said = |form: &Attribute| match answer.attribute(form.name) {
+    let said = |variant: &Attribute| match response.attribute(variant.name) {
         Some(Value::Object(members)) => members.values().filter(|value| !value.is_null()).count(),
         _ => 0,
     };
-    let wanted = possible.iter().find(|form| given(expected, form));
+    let wanted = possible.iter().find(|variant| given(expected, variant));
     // Of those that say as much, the first.
-    let best = wanted.or_else(|| possible.iter().rev().max_by_key(|form| said(form)));
-    let mut answer = answer.clone();
-    if let (Some(best), Some(members)) = (best, answer.as_object_mut()) {
-        for form in possible.iter().filter(|form| form.name != best.name) {
-            members.insert(form.name.to_owned(), Value::Null);
+    let best = wanted.or_else(|| possible.iter().rev().max_by_key(|variant| said(variant)));
+    let mut response = response.clone();
+    if let (Some(best), Some(members)) = (best, response.as_object_mut()) {
+        for variant in possible.iter().filter(|variant| variant.name != best.name) {
+            members.insert(variant.name.to_owned(), Value::Null);
         }
     }
-    Cow::Owned(answer)
+    Cow::Owned(response)
 }

@@ -3,7 +3,7 @@
 use super::request::{parameter_attribute, path};
 use crate::declaration::Resource;
 
-/// The attributes in the path of the read operation, or else of update or delete; and those that tell
+/// The attributes in the path of the read operation, or else of update or delete; and those that distinguish
 /// the object from the others of a list, where it is read in one.
 pub(crate) fn identity(resource: &Resource) -> Vec<&'static str> {
     let binding = resource.binding;

@@ -1,9 +1,9 @@
-//! Ids that an API tells in the `Location` header only.
+//! Extracts path parameters from a URL, such as the `Location` header of a create.
 
 use super::request::path::next_parameter;
 use percent_encoding::percent_decode_str;
 
-/// The parameters of `template` that `location` tells. It may be absolute, relative to the
+/// The parameters of `template` that `location` has. It may be absolute, relative to the
 /// collection, or hold the id alone; servers do all of this.
 pub(crate) fn parameters(template: &str, location: &str) -> Vec<(String, String)> {
     let path = location.split(['?', '#']).next().unwrap_or_default();

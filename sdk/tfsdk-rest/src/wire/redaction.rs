@@ -1,7 +1,7 @@
-//! What the log may show of a request or an answer: everything but secrets.
+//! Masks the secrets in a request or a response, for the log.
 //!
-//! An answer may hold secrets that nobody has seen before, such as a key that the API has just made.
-//! So members are masked by name, too, and a body that cannot be taken apart is not shown at all.
+//! A response may hold a secret that the provider has not seen, such as a new key. So properties are also masked by
+//! name, and a body that is not JSON is not shown.
 
 use crate::declaration::{Attribute, Kind};
 use crate::value::pointer;

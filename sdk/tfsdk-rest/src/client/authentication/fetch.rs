@@ -1,8 +1,8 @@
 //! Requests for tokens, and for the metadata of their issuer.
 
-use super::asking::{self, Answered, Asking};
 use super::assertion;
 use super::discovery::{self, TokenEndpoint};
+use super::grant::{self, TokenRequest, TokenResponse};
 use super::token::{Denied, TokenSource};
 use crate::client::endpoint::Endpoint;
 use crate::client::{Settings, transport};
@@ -15,33 +15,33 @@ use tfsdk::Context;
 use tfsdk::log::Level;
 use tokio::sync::OnceCell;
 
-const MOST_REPETITIONS: u32 = 2;
-/// More than any answer with a token has.
+const MAX_RETRIES: u32 = 2;
+/// More than any response with a token has.
 const MOST_BYTES: usize = 1 << 20;
 
 /// Status, headers and body.
 type Response = (u16, HeaderMap, Vec<u8>);
 
-/// An answer of the place that gives tokens, or why there is none.
+/// A response of the place that gives tokens, or why there is none.
 enum Outcome {
-    Answered(Response),
+    Received(Response),
     /// Trying again may help.
     Passing(String),
     Lasting(String),
 }
 
 impl TokenSource {
-    /// The answer to `asking`. Asking for a token twice does no harm.
-    pub(super) async fn ask(
+    /// The response to `token_request`. Asking for a token twice does no harm.
+    pub(super) async fn request_token(
         &self,
         address: &Url,
-        asking: &Asking,
+        token_request: &TokenRequest,
         settings: &Settings,
         context: &Context,
-    ) -> Result<Answered, Denied> {
+    ) -> Result<TokenResponse, Denied> {
         let place = self.place("POST", address);
         let request = format!("The token request {place}");
-        let attempt = || self.asked(&self.http, address, Some(asking), settings);
+        let attempt = || self.attempt(&self.http, address, Some(token_request), settings);
         let (status, headers, body) = with_retries(&request, attempt, settings, context).await?;
         context
             .logger()
@@ -61,7 +61,7 @@ impl TokenSource {
         let url = discovery::metadata_url(url);
         let request = format!("The discovery request {}", self.place("GET", &url));
         let http = OnceCell::new();
-        let attempt = || self.asked(&http, &url, None, settings);
+        let attempt = || self.attempt(&http, &url, None, settings);
         let (status, _, body) = with_retries(&request, attempt, settings, context).await?;
         let found = match status {
             200 => discovery::token_endpoint(&url, &body, self.secrets()),
@@ -80,20 +80,20 @@ impl TokenSource {
         self.secrets().shown(&place, 300).to_string()
     }
 
-    /// One attempt: a `POST` of `asking`, or else a `GET`.
-    async fn asked(
+    /// One attempt: a `POST` of `token_request`, or else a `GET`.
+    async fn attempt(
         &self,
         http: &OnceCell<reqwest::Client>,
         address: &Url,
-        asking: Option<&Asking>,
+        token_request: Option<&TokenRequest>,
         settings: &Settings,
     ) -> Outcome {
         let own = own_endpoint(address, settings);
         let endpoint = own.cloned().unwrap_or_else(|| Endpoint::of(address));
         let build = || async { transport::build(&endpoint, settings) };
         let http = http.get_or_try_init(build).await;
-        let prepared =
-            http.and_then(|http| Ok((http, self.prepared(http, address, asking, settings)?)));
+        let prepared = http
+            .and_then(|http| Ok((http, self.prepared(http, address, token_request, settings)?)));
         let (http, request) = match prepared {
             Ok(prepared) => prepared,
             Err(failure) => {
@@ -121,7 +121,7 @@ impl TokenSource {
                     return Outcome::Lasting("returned more than 1 MiB".to_owned());
                 }
                 Ok(Some(chunk)) => body.extend_from_slice(&chunk),
-                Ok(None) => return Outcome::Answered((status, headers, body)),
+                Ok(None) => return Outcome::Received((status, headers, body)),
                 Err(error) => return Outcome::Passing(failed(&error)),
             }
         }
@@ -131,20 +131,20 @@ impl TokenSource {
         &self,
         http: &reqwest::Client,
         address: &Url,
-        asking: Option<&Asking>,
+        token_request: Option<&TokenRequest>,
         settings: &Settings,
     ) -> Result<reqwest::Request, Failure> {
-        let method = asking.map_or(Method::GET, |_| Method::POST);
+        let method = token_request.map_or(Method::GET, |_| Method::POST);
         let mut request = http
             .request(method, address.clone())
             .header(USER_AGENT, &settings.user_agent)
             .headers(usual_headers(address, settings))
             .header(ACCEPT, "application/json");
-        if let Some(asking) = asking {
+        if let Some(token_request) = token_request {
             request = request
-                .header(CONTENT_TYPE, asking.media_type)
-                .body(self.body(asking, address)?);
-            if let Some(authorization) = &asking.authorization {
+                .header(CONTENT_TYPE, token_request.media_type)
+                .body(self.body(token_request, address)?);
+            if let Some(authorization) = &token_request.authorization {
                 request = request.header(AUTHORIZATION, authorization);
             }
         }
@@ -152,20 +152,20 @@ impl TokenSource {
             .build()
             .map_err(|error| Failure::new(transport::cause(&error, self.secrets()).to_string()))?;
         if own_endpoint(address, settings).is_some() {
-            let hook = &settings.sign_in.hook;
+            let hook = &settings.authenticator.hook;
             hook.apply(&mut request, false, self.secrets())?;
         }
         Ok(request)
     }
 
     /// The body of one attempt, with a new client assertion if the client has a private key.
-    fn body(&self, asking: &Asking, address: &Url) -> Result<String, Failure> {
+    fn body(&self, token_request: &TokenRequest, address: &Url) -> Result<String, Failure> {
         let Some(key) = &self.key else {
-            return Ok(asking.body.clone());
+            return Ok(token_request.body.clone());
         };
         let jwt = key.assertion(address)?;
         self.learned.add(&jwt);
-        let (body, kind) = (&asking.body, assertion::TYPE);
+        let (body, kind) = (&token_request.body, assertion::TYPE);
         Ok(format!("{body}&{kind}&client_assertion={jwt}"))
     }
 
@@ -175,9 +175,9 @@ impl TokenSource {
         status: u16,
         headers: &HeaderMap,
         body: &[u8],
-    ) -> Result<Answered, Denied> {
+    ) -> Result<TokenResponse, Denied> {
         if (200..300).contains(&status) {
-            return asking::token(self.grant(), headers, body).map_err(|what| {
+            return grant::token(self.grant(), headers, body).map_err(|what| {
                 denied(format!("The response to the token request {place} {what}."))
             });
         }
@@ -191,11 +191,11 @@ impl TokenSource {
         let content_type = headers.get(CONTENT_TYPE);
         let content_type = content_type.and_then(|text| text.to_str().ok());
         let content_type = content_type.unwrap_or_default();
-        let said = asking::refusal(content_type, body, self.secrets());
+        let said = grant::refusal(content_type, body, self.secrets());
         let said = said.map_or_else(String::new, |said| format!(": {said}"));
         // A server in trouble says nothing of the credentials, and a refresh token is kept.
         let passing = matches!(status, 408 | 429) || status >= 500;
-        let error = asking::error(body).filter(|_| !passing);
+        let error = grant::error(body).filter(|_| !passing);
         let refused = (400..500).contains(&status) && !matches!(status, 404 | 405 | 408 | 429);
         Err(Denied {
             text: format!("The token request {place} returned {status}{said}"),
@@ -216,21 +216,21 @@ async fn with_retries<Attempt: Future<Output = Outcome>>(
     let mut repetitions = 0;
     loop {
         let outcome = attempt().await;
-        let patience = context.time_left().unwrap_or(settings.limits.longest_asked);
+        let waiter = context.time_left().unwrap_or(settings.limits.longest_asked);
         let wait = match &outcome {
-            Outcome::Answered((status @ (408 | 429 | 502..=504), headers, _)) => {
+            Outcome::Received((status @ (408 | 429 | 502..=504), headers, _)) => {
                 let asked = asked_pause(headers).or_else(|| {
                     let reset = crate::wire::response::rate_limit::reset(*status, headers)?;
-                    reset.checked_add(pause).filter(|wait| *wait < patience)
+                    reset.checked_add(pause).filter(|wait| *wait < waiter)
                 });
-                asked.map_or(Some(pause), |asked| (asked < patience).then_some(asked))
+                asked.map_or(Some(pause), |asked| (asked < waiter).then_some(asked))
             }
             Outcome::Passing(_) => Some(pause),
-            Outcome::Answered(_) | Outcome::Lasting(_) => None,
+            Outcome::Received(_) | Outcome::Lasting(_) => None,
         };
-        match (wait.filter(|_| repetitions < MOST_REPETITIONS), outcome) {
+        match (wait.filter(|_| repetitions < MAX_RETRIES), outcome) {
             (Some(wait), _) => tokio::time::sleep(wait).await,
-            (None, Outcome::Answered(response)) => return Ok(response),
+            (None, Outcome::Received(response)) => return Ok(response),
             (None, Outcome::Passing(what) | Outcome::Lasting(what)) => {
                 return Err(Denied {
                     passing: wait.is_some(),

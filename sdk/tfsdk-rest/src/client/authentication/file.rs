@@ -1,4 +1,4 @@
-//! A token that a file holds.
+//! Reads a token from a file.
 
 use std::io::Read;
 

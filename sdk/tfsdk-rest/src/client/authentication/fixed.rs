@@ -1,4 +1,4 @@
-//! Values as requests carry them.
+//! Puts static credentials into headers and queries: API keys, basic authentication and bearer tokens.
 
 use super::Credentials;
 use crate::declaration::{Authentication, Placement};
@@ -34,7 +34,7 @@ fn bearer(attribute: &'static str, text: &str) -> Result<Credentials, Failure> {
     )
 }
 
-/// A key or token where it travels. `attribute` is to blame when it cannot.
+/// A key or token where it is sent. `attribute` is to blame when it cannot.
 pub(super) fn placed(
     attribute: &'static str,
     placement: Placement,

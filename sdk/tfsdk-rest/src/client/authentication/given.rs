@@ -1,4 +1,4 @@
-//! Values of the provider block, or of the environment in their place.
+//! Reads an authentication argument from the provider block, or else from its environment variable.
 
 use super::Environment;
 use super::parameters::{Parameter, Shape};

@@ -1,5 +1,4 @@
-//! How long a token lasts that says so itself: a JSON Web Token (RFC 7519). Nothing of it is trusted or
-//! verified; the API does that.
+//! Reads the lifetime of a JSON Web Token (RFC 7519). The token is not verified: its claims only decide when to renew it.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;

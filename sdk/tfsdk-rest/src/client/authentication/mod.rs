@@ -1,6 +1,5 @@
-//! Who sends the requests: credentials from the provider's attributes or the environment.
+//! Authenticates requests, with credentials from the provider block or the environment.
 
-mod asking;
 mod assertion;
 mod command;
 #[cfg(feature = "digest")]
@@ -10,14 +9,15 @@ mod fetch;
 mod file;
 mod fixed;
 mod given;
+mod grant;
 mod hook;
 mod jwt;
 mod parameters;
-mod sign_in;
+mod schemes;
 mod token;
 
 pub(crate) use parameters::{Parameter, Secrecy, Shape, hook_parameters, parameters};
-pub(crate) use sign_in::{Choice, SignIn};
+pub(crate) use schemes::{Authenticator, Choice};
 pub(crate) use token::{Token, TokenSource};
 
 use crate::failure::Failure;

@@ -1,4 +1,4 @@
-//! What a way to sign in takes from the provider block or the environment.
+//! The arguments that each security scheme adds to the provider block.
 
 use crate::declaration::{Authentication, Extensions, Flow, Grant, Source};
 

@@ -1,4 +1,4 @@
-//! Tests of which credentials a call has.
+//! Tests of which credentials a request has.
 
 use super::*;
 use crate::declaration::{
@@ -23,13 +23,13 @@ fn declared(schemes: &'static [Authentication], signing: Signing) -> &'static Pr
     Box::leak(Box::new(provider.authentication(schemes).signing(signing)))
 }
 
-/// Ways to sign in of which each is enough.
+/// Ways to authenticate of which each is enough.
 pub(crate) fn signing_in(
     schemes: &'static [Authentication],
     config: &Value,
     environment: Environment<'_>,
-) -> SignIn {
-    SignIn::new(
+) -> Authenticator {
+    Authenticator::new(
         declared(schemes, &[]),
         &Default::default(),
         config,
@@ -167,7 +167,7 @@ const TEAM: &[Authentication] = &[
 /// The values that a call carries which wants `own`, or why there are none.
 fn chosen(given: &[(&str, &str)], own: Signing) -> String {
     let provider = declared(TEAM, &[&["api_key", "app_key"], &["token"]]);
-    match SignIn::new(provider, &Default::default(), &config(given), &nothing).choose(own) {
+    match Authenticator::new(provider, &Default::default(), &config(given), &nothing).choose(own) {
         Err(failure) => failure.to_string(),
         Ok(choice) => {
             let values = choice.fixed.headers.iter();
@@ -203,7 +203,7 @@ const CASES: &[Case] = &[
         &[&["token"]],
         "Bearer t",
     ),
-    // Where that is not set, what others use may do; the message of a refusal says so.
+    // Where that is not set, what others use may do; the message of an error response says so.
     (
         &[("api_key", "a"), ("app_key", "b")],
         &[&["token"]],

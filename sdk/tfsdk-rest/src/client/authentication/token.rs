@@ -1,9 +1,9 @@
-//! Tokens that are got, kept for the life of the provider's process, and renewed: one request at a time,
-//! before the end that the answer named, and once when the API refuses one.
+//! Caches access tokens for the life of the process. One request at a time renews a token, before it expires and
+//! once after the API rejects it.
 
-use super::asking::{self, Answered, Known};
 use super::assertion::ClientKey;
 use super::discovery::TokenEndpoint;
+use super::grant::{self, Known, TokenResponse};
 use super::{Credentials, command, file, fixed, jwt};
 use crate::client::Settings;
 use crate::client::servers::TokenAddress;
@@ -73,7 +73,7 @@ impl fmt::Debug for TokenSource {
 /// Why no token came.
 pub(super) struct Denied {
     pub text: String,
-    /// What the answer names as the reason, as RFC 6749 spells it.
+    /// What the response names as the reason, as RFC 6749 spells it.
     pub error: Option<String>,
     /// Whether asking later may help.
     pub passing: bool,
@@ -104,7 +104,7 @@ impl TokenSource {
             _ => value(1).zip(value(2)),
         };
         if let Some((id, secret)) = pair {
-            secrets.add(asking::basic(id, secret).trim_start_matches("Basic "));
+            secrets.add(grant::basic(id, secret).trim_start_matches("Basic "));
         }
         let learned = Learned::default();
         secrets.learn(&learned);
@@ -217,7 +217,7 @@ impl TokenSource {
         settings: &Settings,
         context: &Context,
     ) -> Result<Kept, Failure> {
-        let Answered {
+        let TokenResponse {
             token,
             lasts,
             refresh,
@@ -238,7 +238,7 @@ impl TokenSource {
             number: state.count,
             text: token,
             renewed_at: lasts
-                .and_then(|lasts| Instant::now().checked_add(asking::renewed_after(lasts))),
+                .and_then(|lasts| Instant::now().checked_add(grant::renewed_after(lasts))),
         })
     }
 
@@ -247,10 +247,10 @@ impl TokenSource {
         state: &mut State,
         settings: &Settings,
         context: &Context,
-    ) -> Result<Answered, Failure> {
+    ) -> Result<TokenResponse, Failure> {
         let first = self.values.first().map_or(&[][..], Vec::as_slice);
         let fixed = |token: Result<String, String>| match token {
-            Ok(token) => Ok(Answered {
+            Ok(token) => Ok(TokenResponse {
                 token,
                 lasts: None,
                 refresh: None,
@@ -265,8 +265,8 @@ impl TokenSource {
         match self.grant.flow {
             Flow::File => return fixed(file::read(first.first().map_or("", String::as_str))),
             Flow::Command => {
-                let patience = settings.limits.request.max(Duration::from_secs(1));
-                return fixed(command::run(first, patience, &settings.sign_in.secrets()).await);
+                let waiter = settings.limits.request.max(Duration::from_secs(1));
+                return fixed(command::run(first, waiter, &settings.authenticator.secrets()).await);
             }
             _ => {}
         }
@@ -278,8 +278,11 @@ impl TokenSource {
         };
         // A token to renew with may have ended; what it came from has not.
         if let Some(refresh) = state.refresh.clone() {
-            let asking = asking::request(grant, self.known(Some(&refresh)));
-            match self.ask(&address, &asking, settings, context).await {
+            let token_request = grant::request(grant, self.known(Some(&refresh)));
+            match self
+                .request_token(&address, &token_request, settings, context)
+                .await
+            {
                 Ok(mut answered) => {
                     answered.refresh = answered.refresh.or(Some(refresh));
                     return Ok(answered);
@@ -289,8 +292,10 @@ impl TokenSource {
                 Err(_) => state.refresh = None,
             }
         }
-        let asking = asking::request(grant, self.known(None));
-        let answered = self.ask(&address, &asking, settings, context).await;
+        let token_request = grant::request(grant, self.known(None));
+        let answered = self
+            .request_token(&address, &token_request, settings, context)
+            .await;
         answered.map_err(|denied| self.denied(&denied))
     }
 

@@ -1,4 +1,4 @@
-//! Certificates: whom the API is believed to be, and what proves who calls.
+//! Loads the trusted CA certificates and the client certificate.
 
 use super::p521::PROVIDER;
 use super::verifier::{Verifier, is_v1};

@@ -1,4 +1,4 @@
-//! Headers that a practitioner adds to each request.
+//! Headers that a user adds to each request.
 
 use super::Given;
 use crate::declaration::Source;
@@ -10,7 +10,7 @@ use http::header::{
 };
 use tfsdk::Value;
 
-/// Headers that say how a request travels.
+/// Headers that say how a request is sent.
 const OURS: [HeaderName; 5] = [CONNECTION, CONTENT_LENGTH, HOST, TRANSFER_ENCODING, UPGRADE];
 
 pub(super) fn read(

@@ -1,4 +1,4 @@
-//! What the provider block and the environment say of connections.
+//! The connection settings of the provider block and the environment: certificates and extra headers.
 
 mod certificates;
 mod headers;

@@ -68,8 +68,8 @@ async fn server() -> Server {
                 };
                 let mut bytes = vec![0; 4096];
                 let _ = stream.read(&mut bytes).await;
-                let answer = b"HTTP/1.1 200 OK\r\ncontent-length: 2\r\n\r\n{}";
-                let _ = stream.write_all(answer).await;
+                let response = b"HTTP/1.1 200 OK\r\ncontent-length: 2\r\n\r\n{}";
+                let _ = stream.write_all(response).await;
                 let _ = stream.shutdown().await;
             });
         }
@@ -96,7 +96,7 @@ async fn called(server: &Server, given: &[(&'static str, Value)]) -> String {
         limit: Default::default(),
         endpoint: Ok(Endpoint::parse("endpoint", &server.address, "The test").unwrap()),
         servers: std::collections::BTreeMap::new(),
-        sign_in: crate::client::authentication::SignIn::default(),
+        authenticator: crate::client::authentication::Authenticator::default(),
         parameters: Default::default(),
         headers: HeaderMap::new(),
         connections,
@@ -115,7 +115,7 @@ async fn called(server: &Server, given: &[(&'static str, Value)]) -> String {
     let request = Request::build(&READ, source, None).unwrap();
     let secrets = client.secrets(&Secrets::default());
     match client.send(&Context::default(), &request, &secrets).await {
-        Ok(answer) => answer.status_text(),
+        Ok(response) => response.status_text(),
         Err(failure) => failure.to_string(),
     }
 }

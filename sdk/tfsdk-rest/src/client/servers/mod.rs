@@ -1,4 +1,4 @@
-//! Where requests go: the provider's `endpoint`, its variables, and the servers of some calls.
+//! Resolves server URLs: the provider's `endpoint`, its variables, and the servers of single operations.
 
 mod token_address;
 
@@ -68,7 +68,7 @@ impl Servers<'_> {
         if text.starts_with('/') {
             return Ok(self.endpoint()?.at(&text));
         }
-        // Who runs the API elsewhere does not want some calls, and credentials, to go to the public one.
+        // Who runs the API elsewhere does not want some requests, and credentials, to go to the public one.
         let environment = self.declaration.endpoint.environment;
         if self.given("endpoint", environment)?.is_some() {
             return Err(Failure::of_attribute(

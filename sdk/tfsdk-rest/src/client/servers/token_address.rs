@@ -1,4 +1,4 @@
-//! Where tokens to sign in with are asked for.
+//! Resolves the URL of a token endpoint.
 
 use super::Servers;
 use crate::declaration::{Flow, Grant, Source};

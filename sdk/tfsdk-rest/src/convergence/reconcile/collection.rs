@@ -11,7 +11,7 @@ use tfsdk::value::correlate;
 #[derive(Clone, Copy)]
 pub(super) struct Both<'a> {
     pub expected: &'a [Value],
-    pub answer: &'a [Value],
+    pub response: &'a [Value],
 }
 
 /// Expected elements with their partners in the answer, and answered elements without any.
@@ -31,14 +31,14 @@ impl Work {
         let pairing = match equality {
             Equality::KeyedBy(key) | Equality::MatchedBy(key) => by_key(element, key, both),
             Equality::Unordered => by_content(element, equality, both),
-            _ if both.expected.len() == both.answer.len() => by_position(both),
+            _ if both.expected.len() == both.response.len() => by_position(both),
             _ => by_content(element, equality, both),
         };
         let ordered = !matches!(
             equality,
             Equality::KeyedBy(_) | Equality::MatchedBy(_) | Equality::Unordered
         );
-        if self.against == Against::State && ordered && both.expected.len() != both.answer.len() {
+        if self.against == Against::State && ordered && both.expected.len() != both.response.len() {
             return Value::List(self.in_answered_order(element, equality, both, &pairing, place));
         }
         Value::List(self.elements(element, equality, both, pairing, place))
@@ -71,16 +71,16 @@ impl Work {
             self.differ(
                 element,
                 &Value::list(both.expected.iter().cloned()),
-                &Value::list(both.answer.iter().cloned()),
+                &Value::list(both.response.iter().cloned()),
                 place,
             );
         }
         let mut elements = Vec::new();
-        for ((expected, answer), index) in pairing.pairs.iter().zip(0..) {
+        for ((expected, response), index) in pairing.pairs.iter().zip(0..) {
             let place = place.at(place.path.index(index));
-            match answer {
-                Some(answer) => {
-                    elements.push(self.value(element, of_elements, expected, answer, &place));
+            match response {
+                Some(response) => {
+                    elements.push(self.value(element, of_elements, expected, response, &place));
                 }
                 None if self.against == Against::Plan => {
                     elements.push(known(element, expected, &Value::Null));
@@ -93,7 +93,7 @@ impl Work {
                 pairing
                     .rest
                     .iter()
-                    .map(|answer| self.adopted(element, answer)),
+                    .map(|response| self.adopted(element, response)),
             );
         }
         elements
@@ -115,13 +115,13 @@ impl Work {
             .filter_map(|(expected, partner)| Some((std::ptr::from_ref((*partner)?), *expected)))
             .collect();
         let mut elements = Vec::new();
-        for (answer, index) in both.answer.iter().zip(0..) {
-            elements.push(match partners.get(&std::ptr::from_ref(answer)) {
+        for (response, index) in both.response.iter().zip(0..) {
+            elements.push(match partners.get(&std::ptr::from_ref(response)) {
                 Some(expected) => {
                     let place = place.at(place.path.index(index));
-                    self.value(element, of_elements(equality), expected, answer, &place)
+                    self.value(element, of_elements(equality), expected, response, &place)
                 }
-                None => self.adopted(element, answer),
+                None => self.adopted(element, response),
             });
         }
         elements
@@ -133,7 +133,7 @@ fn by_position(both: Both<'_>) -> Pairing<'_> {
         pairs: both
             .expected
             .iter()
-            .zip(both.answer.iter().map(Some))
+            .zip(both.response.iter().map(Some))
             .collect(),
         rest: Vec::new(),
     }
@@ -144,7 +144,7 @@ fn by_position(both: Both<'_>) -> Pairing<'_> {
 fn by_content<'a>(element: &Kind, equality: Equality, both: Both<'a>) -> Pairing<'a> {
     let of_elements = of_elements(equality);
     let mut partners = vec![None; both.expected.len()];
-    for view in [View::Whole, View::Answered] {
+    for view in [View::Whole, View::Returned] {
         pair(both, &mut partners, |value| {
             Some(canonical(element, of_elements, value, view))
         });
@@ -194,7 +194,7 @@ fn pair(both: Both<'_>, partners: &mut [Option<usize>], name: impl Fn(&Value) ->
         .collect();
     let (places, candidates): (Vec<_>, Vec<_>) = free
         .into_iter()
-        .filter_map(|place| Some((place, name(&both.answer[place])?)))
+        .filter_map(|place| Some((place, name(&both.response[place])?)))
         .unzip();
     for (partner, found) in partners.iter_mut().zip(correlate(&templates, &candidates)) {
         if let Some(found) = found {
@@ -215,11 +215,11 @@ fn pair_rest(both: Both<'_>, partners: &mut [Option<usize>], any: impl Fn(&Value
 
 /// Answered elements that are nobody's partner.
 fn free(both: Both<'_>, partners: &[Option<usize>]) -> Vec<usize> {
-    let mut taken = vec![false; both.answer.len()];
+    let mut taken = vec![false; both.response.len()];
     for place in partners.iter().flatten() {
         taken[*place] = true;
     }
-    (0..both.answer.len())
+    (0..both.response.len())
         .filter(|place| !taken[*place])
         .collect()
 }
@@ -231,8 +231,11 @@ fn paired<'a>(both: Both<'a>, partners: Vec<Option<usize>>) -> Pairing<'a> {
             .expected
             .iter()
             .zip(partners)
-            .map(|(expected, partner)| (expected, partner.map(|place| &both.answer[place])))
+            .map(|(expected, partner)| (expected, partner.map(|place| &both.response[place])))
             .collect(),
-        rest: rest.into_iter().map(|place| &both.answer[place]).collect(),
+        rest: rest
+            .into_iter()
+            .map(|place| &both.response[place])
+            .collect(),
     }
 }

@@ -45,11 +45,11 @@ pub(crate) struct Reconciled {
     pub differences: Vec<Difference>,
 }
 
-/// Brings `answer` together with `expected`. Nothing in the result is unknown.
+/// Brings `response` together with `expected`. Nothing in the result is unknown.
 pub(crate) fn reconcile(
     attributes: &[Attribute],
     expected: &Value,
-    answer: &Value,
+    response: &Value,
     against: Against,
 ) -> Reconciled {
     let mut work = Work {
@@ -61,7 +61,7 @@ pub(crate) fn reconcile(
         hidden: false,
         plain: false,
     };
-    let value = work.members(attributes, expected, answer, &place);
+    let value = work.members(attributes, expected, response, &place);
     Reconciled {
         value,
         differences: work.differences,
@@ -110,10 +110,10 @@ impl Work {
         &mut self,
         attributes: &[Attribute],
         expected: &Value,
-        answer: &Value,
+        response: &Value,
         place: &Place,
     ) -> Value {
-        let answer = chosen(attributes, expected, answer);
+        let response = chosen(attributes, expected, response);
         let shown = attributes.iter().filter(|attribute| attribute.is_shown());
         // A form that responses cannot show may come back as another one, which is no drift.
         let has_unreturned_form = attributes.iter().any(|one| {
@@ -138,13 +138,13 @@ impl Work {
                 hidden: place.hidden || attribute.sensitive,
             };
             let expected = expected.attribute(attribute.name).unwrap_or(&Value::Null);
-            let answer = answer.attribute(attribute.name).unwrap_or(&Value::Null);
+            let response = response.attribute(attribute.name).unwrap_or(&Value::Null);
             if stays_null && expected.is_null() {
                 return (attribute.name, Value::Null);
             }
             (
                 attribute.name,
-                self.attribute(attribute, expected, answer, &place),
+                self.attribute(attribute, expected, response, &place),
             )
         }))
     }
@@ -153,24 +153,24 @@ impl Work {
         &mut self,
         attribute: &Attribute,
         expected: &Value,
-        answer: &Value,
+        response: &Value,
         place: &Place,
     ) -> Value {
         if attribute.write_only {
             Value::Null
         } else if !attribute.returned {
             // A value shown once, in the answer to the create, fills in for an unknown one.
-            known(&attribute.kind, expected, answer)
+            known(&attribute.kind, expected, response)
         } else if self.against == Against::State && expected.is_null() {
-            self.found(attribute, answer)
-        } else if is_same_member(attribute, expected, answer) {
+            self.found(attribute, response)
+        } else if is_same_member(attribute, expected, response) {
             expected.clone()
         } else {
             self.value(
                 &attribute.kind,
                 attribute.sameness(),
                 expected,
-                answer,
+                response,
                 place,
             )
         }
@@ -180,17 +180,17 @@ impl Work {
     /// of what somebody must have set (`[]` is configured then, also where the API answers null
     /// for it) or what the API may choose; what may be left out is taken for left out, but for a form,
     /// which was chosen where it is there.
-    fn found(&self, attribute: &Attribute, answer: &Value) -> Value {
+    fn found(&self, attribute: &Attribute, response: &Value) -> Value {
         let is_rest = matches!(attribute.kind, Kind::Map(_)) && !attribute.whole;
         let is_form = attribute.inline && !is_rest;
         match attribute.presence {
-            Presence::Required if answer.is_null() => empty(&attribute.kind),
+            Presence::Required if response.is_null() => empty(&attribute.kind),
             Presence::Optional
-                if attribute.provider_default().is_none() && !is_form && is_empty(answer) =>
+                if attribute.provider_default().is_none() && !is_form && is_empty(response) =>
             {
                 Value::Null
             }
-            _ => self.adopted(&attribute.kind, answer),
+            _ => self.adopted(&attribute.kind, response),
         }
     }
 
@@ -199,44 +199,44 @@ impl Work {
         kind: &Kind,
         equality: Equality,
         expected: &Value,
-        answer: &Value,
+        response: &Value,
         place: &Place,
     ) -> Value {
-        let part = subset::of(kind, equality, expected, answer);
-        let answer = part.as_ref().unwrap_or(answer);
-        match (kind, expected, answer) {
-            (_, Value::Unknown(_), answer) => self.adopted(kind, answer),
-            (_, expected, answer)
+        let part = subset::of(kind, equality, expected, response);
+        let response = part.as_ref().unwrap_or(response);
+        match (kind, expected, response) {
+            (_, Value::Unknown(_), response) => self.adopted(kind, response),
+            (_, expected, response)
                 if expected.is_wholly_known()
-                    && (is_zero(expected) && is_empty(answer)
-                        || equal(kind, equality, expected, answer, View::Whole)) =>
+                    && (is_zero(expected) && is_empty(response)
+                        || equal(kind, equality, expected, response, View::Whole)) =>
             {
                 expected.clone()
             }
             (Kind::Object(attributes), Value::Object(_), Value::Object(_)) => {
-                self.members(attributes, expected, answer, place)
+                self.members(attributes, expected, response, place)
             }
-            (Kind::Map(element), Value::Map(expected), Value::Map(answer)) => {
-                self.map(element, equality, expected, answer, place)
+            (Kind::Map(element), Value::Map(expected), Value::Map(response)) => {
+                self.map(element, equality, expected, response, place)
             }
             (
                 Kind::List(element) | Kind::Set(element),
                 Value::List(expected) | Value::Set(expected),
-                Value::List(answer) | Value::Set(answer),
+                Value::List(response) | Value::Set(response),
             ) => {
-                let both = collection::Both { expected, answer };
+                let both = collection::Both { expected, response };
                 match kind {
                     Kind::Set(_) => self.set(element, equality, both, place),
                     _ => self.list(element, equality, both, place),
                 }
             }
             // A secret that the API does not show is no other secret.
-            (_, Value::String(secret), Value::String(answer))
-                if place.hidden && mask::covers(answer, secret) =>
+            (_, Value::String(secret), Value::String(response))
+                if place.hidden && mask::covers(response, secret) =>
             {
                 expected.clone()
             }
-            (_, expected, answer) => self.conflict(kind, expected, answer, place),
+            (_, expected, response) => self.conflict(kind, expected, response, place),
         }
     }
 
@@ -245,29 +245,29 @@ impl Work {
         element: &Kind,
         equality: Equality,
         expected: &BTreeMap<String, Value>,
-        answer: &BTreeMap<String, Value>,
+        response: &BTreeMap<String, Value>,
         place: &Place,
     ) -> Value {
         let of_elements = of_elements(equality);
         let mut members = BTreeMap::new();
-        for key in expected.keys().chain(answer.keys()) {
+        for key in expected.keys().chain(response.keys()) {
             if members.contains_key(key) {
                 continue;
             }
             let place = place.at(place.path.key(key.clone()));
-            let member = match (expected.get(key), answer.get(key)) {
-                (Some(expected), Some(answer)) => {
-                    self.value(element, of_elements, expected, answer, &place)
+            let member = match (expected.get(key), response.get(key)) {
+                (Some(expected), Some(response)) => {
+                    self.value(element, of_elements, expected, response, &place)
                 }
                 (Some(expected), None) if self.against == Against::Plan => {
                     self.conflict(element, expected, &Value::Null, &place)
                 }
-                (None, Some(answer)) if self.against == Against::Plan => {
-                    self.differ(element, &Value::Null, answer, &place);
+                (None, Some(response)) if self.against == Against::Plan => {
+                    self.differ(element, &Value::Null, response, &place);
                     continue;
                 }
                 (_, None) => continue,
-                (None, Some(answer)) => self.adopted(element, answer),
+                (None, Some(response)) => self.adopted(element, response),
             };
             members.insert(key.clone(), member);
         }
@@ -275,24 +275,30 @@ impl Work {
     }
 
     /// Rule 5.
-    fn conflict(&mut self, kind: &Kind, expected: &Value, answer: &Value, place: &Place) -> Value {
+    fn conflict(
+        &mut self,
+        kind: &Kind,
+        expected: &Value,
+        response: &Value,
+        place: &Place,
+    ) -> Value {
         match self.against {
-            Against::State => self.adopted(kind, answer),
+            Against::State => self.adopted(kind, response),
             Against::Plan => {
-                self.differ(kind, expected, answer, place);
+                self.differ(kind, expected, response, place);
                 known(kind, expected, &Value::Null)
             }
         }
     }
 
-    fn differ(&mut self, kind: &Kind, expected: &Value, answer: &Value, place: &Place) {
+    fn differ(&mut self, kind: &Kind, expected: &Value, response: &Value, place: &Place) {
         let hidden = place.hidden || holds_secrets(kind);
-        let values = (expected.clone(), answer.clone());
+        let values = (expected.clone(), response.clone());
         self.differences.push(Difference {
             path: place.path.clone(),
-            mismatch: match (expected, answer) {
+            mismatch: match (expected, response) {
                 (Value::Null, _) => Mismatch::Kept,
-                (_, answer) if is_zero(answer) => Mismatch::Missing,
+                (_, response) if is_zero(response) => Mismatch::Missing,
                 _ => Mismatch::Changed,
             },
             values: (!hidden).then_some(values),
@@ -301,13 +307,13 @@ impl Work {
 
     /// The answer as it is stored where nothing was expected: on a read, without what answers
     /// cannot be trusted to have (a masked password, say).
-    fn adopted(&self, kind: &Kind, answer: &Value) -> Value {
-        match (kind, answer) {
-            (Kind::Object(attributes), answer @ Value::Object(_)) => {
-                let answer = chosen(attributes, &Value::Null, answer);
+    fn adopted(&self, kind: &Kind, response: &Value) -> Value {
+        match (kind, response) {
+            (Kind::Object(attributes), response @ Value::Object(_)) => {
+                let response = chosen(attributes, &Value::Null, response);
                 let shown = attributes.iter().filter(|attribute| attribute.is_shown());
                 Value::object(shown.map(|attribute| {
-                    let member = answer.attribute(attribute.name).unwrap_or(&Value::Null);
+                    let member = response.attribute(attribute.name).unwrap_or(&Value::Null);
                     let member = match self.against {
                         _ if attribute.write_only => Value::Null,
                         Against::State if !attribute.returned => Value::Null,
@@ -328,7 +334,7 @@ impl Work {
                 Value::map(members.map(|(key, value)| (key.clone(), self.adopted(element, value))))
             }
             (_, Value::Unknown(_)) => Value::Null,
-            (_, answer) => answer.clone(),
+            (_, response) => response.clone(),
         }
     }
 }
@@ -346,20 +352,20 @@ fn is_same_member(attribute: &Attribute, expected: &Value, response: &Value) -> 
         })
 }
 
-/// `expected` with what is unknown in it taken from `answer`, or else null.
-fn known(kind: &Kind, expected: &Value, answer: &Value) -> Value {
+/// `expected` with what is unknown in it taken from `response`, or else null.
+fn known(kind: &Kind, expected: &Value, response: &Value) -> Value {
     match (kind, expected) {
-        (_, Value::Unknown(_)) if answer.is_wholly_known() => answer.clone(),
+        (_, Value::Unknown(_)) if response.is_wholly_known() => response.clone(),
         (_, Value::Unknown(_)) => Value::Null,
         (_, expected) if expected.is_wholly_known() => expected.clone(),
         (Kind::Object(attributes), expected) => {
-            let answer = chosen(attributes, expected, answer);
+            let response = chosen(attributes, expected, response);
             let shown = attributes.iter().filter(|attribute| attribute.is_shown());
             Value::object(shown.map(|attribute| {
                 let name = attribute.name;
                 let expected = expected.attribute(name).unwrap_or(&Value::Null);
-                let answer = answer.attribute(name).unwrap_or(&Value::Null);
-                (name, known(&attribute.kind, expected, answer))
+                let response = response.attribute(name).unwrap_or(&Value::Null);
+                (name, known(&attribute.kind, expected, response))
             }))
         }
         (Kind::List(element), Value::List(elements)) => Value::list(

@@ -63,10 +63,10 @@ fn rule(id: Value, name: &str, secret: Value, level: Value) -> Value {
 }
 
 /// What becomes of one attribute, and how many warnings.
-fn one(name: &str, expected: Value, answer: Value, against: Against) -> (Value, Vec<Difference>) {
+fn one(name: &str, expected: Value, response: Value, against: Against) -> (Value, Vec<Difference>) {
     let expected = values(&[(name, expected)]);
-    let answer = values(&[(name, answer)]);
-    let done = reconcile(ATTRIBUTES, &expected, &answer, against);
+    let response = values(&[(name, response)]);
+    let done = reconcile(ATTRIBUTES, &expected, &response, against);
     assert!(done.value.is_wholly_known());
     (
         done.value.attribute(name).unwrap().clone(),
@@ -74,8 +74,8 @@ fn one(name: &str, expected: Value, answer: Value, against: Against) -> (Value, 
     )
 }
 
-fn quiet(name: &str, expected: Value, answer: Value, against: Against) -> Value {
-    let (value, differences) = one(name, expected, answer, against);
+fn quiet(name: &str, expected: Value, response: Value, against: Against) -> Value {
+    let (value, differences) = one(name, expected, response, against);
     assert_eq!(differences, []);
     value
 }
@@ -115,10 +115,10 @@ fn unknown_values_are_answered() {
         Value::Null
     );
     let planned = Value::object([("city", "X".into()), ("zone", Value::unknown())]);
-    let answer = Value::object([("city", "X".into()), ("zone", "Z".into())]);
+    let response = Value::object([("city", "X".into()), ("zone", "Z".into())]);
     assert_eq!(
-        quiet("address", planned.clone(), answer.clone(), Against::Plan),
-        answer
+        quiet("address", planned.clone(), response.clone(), Against::Plan),
+        response
     );
     let (kept, differences) = one("address", planned, Value::Null, Against::Plan);
     assert_eq!(
@@ -264,7 +264,7 @@ fn keyed_lists_match_by_key() {
         rule(unknown(), "b", "sb".into(), unknown()),
         rule(unknown(), "a", "sa".into(), "low".into()),
     ]);
-    let answer = Value::list([
+    let response = Value::list([
         rule(1.into(), "a", Value::Null, "low".into()),
         rule(2.into(), "b", Value::Null, "high".into()),
     ]);
@@ -273,11 +273,11 @@ fn keyed_lists_match_by_key() {
         rule(1.into(), "a", "sa".into(), "low".into()),
     ]);
     assert_eq!(
-        quiet("rules", planned, answer.clone(), Against::Plan),
+        quiet("rules", planned, response.clone(), Against::Plan),
         stored
     );
     assert_eq!(
-        quiet("rules", stored.clone(), answer, Against::State),
+        quiet("rules", stored.clone(), response, Against::State),
         stored
     );
     let without_b = Value::list([rule(1.into(), "a", Value::Null, "low".into())]);
@@ -292,7 +292,7 @@ fn sets_match_by_content() {
         rule(unknown(), "a", "sa".into(), unknown()),
         rule(unknown(), "b", "sb".into(), "low".into()),
     ]);
-    let answer = Value::set([
+    let response = Value::set([
         rule(1.into(), "b", Value::Null, "low".into()),
         rule(2.into(), "a", Value::Null, "high".into()),
     ]);
@@ -301,11 +301,11 @@ fn sets_match_by_content() {
         rule(1.into(), "b", "sb".into(), "low".into()),
     ]);
     assert_eq!(
-        quiet("members", planned, answer.clone(), Against::Plan),
+        quiet("members", planned, response.clone(), Against::Plan),
         stored
     );
     assert_eq!(
-        quiet("members", stored.clone(), answer, Against::State),
+        quiet("members", stored.clone(), response, Against::State),
         stored
     );
 }
@@ -384,8 +384,8 @@ mod properties {
 
     proptest! {
         #[test]
-        fn a_known_plan_comes_back((attributes, plan, answer) in two_objects()) {
-            let done = reconcile(attributes, &plan, &answer, Against::Plan);
+        fn a_known_plan_comes_back((attributes, plan, response) in two_objects()) {
+            let done = reconcile(attributes, &plan, &response, Against::Plan);
             prop_assert_eq!(done.value, plan);
         }
 
@@ -399,32 +399,32 @@ mod properties {
         }
 
         #[test]
-        fn reading_twice_changes_nothing_more((attributes, prior, answer) in two_objects()) {
-            let once = reconcile(attributes, &prior, &answer, Against::State).value;
-            let twice = reconcile(attributes, &once, &answer, Against::State).value;
+        fn reading_twice_changes_nothing_more((attributes, prior, response) in two_objects()) {
+            let once = reconcile(attributes, &prior, &response, Against::State).value;
+            let twice = reconcile(attributes, &once, &response, Against::State).value;
             prop_assert_eq!(twice, once);
         }
 
         #[test]
         fn an_answer_that_fits_the_plan_is_quiet(
-            (attributes, answer, _) in two_objects(),
+            (attributes, response, _) in two_objects(),
             picks in prop::collection::vec(any::<bool>(), 1..20),
         ) {
             let mut picks = picks.into_iter().cycle();
             let mut pick = || picks.next() == Some(true);
-            let plan = Value::object(answer.as_object().unwrap().iter().map(|(name, member)| {
+            let plan = Value::object(response.as_object().unwrap().iter().map(|(name, member)| {
                 (name.clone(), random::with_unknown(member, &mut pick))
             }));
             if attributes.iter().any(|a| elements_hold_sets(&a.kind)) {
                 return Ok(());
             }
-            let done = reconcile(attributes, &plan, &answer, Against::Plan);
+            let done = reconcile(attributes, &plan, &response, Against::Plan);
             prop_assert_eq!(done.differences, [], "{:?}", plan);
         }
 
         #[test]
         fn unknown_parts_are_always_settled(
-            (attributes, plan, answer) in two_objects(),
+            (attributes, plan, response) in two_objects(),
             picks in prop::collection::vec(any::<bool>(), 1..20),
         ) {
             let mut picks = picks.into_iter().cycle();
@@ -432,7 +432,7 @@ mod properties {
             let plan = Value::object(plan.as_object().unwrap().iter().map(|(name, member)| {
                 (name.clone(), random::with_unknown(member, &mut pick))
             }));
-            let done = reconcile(attributes, &plan, &answer, Against::Plan).value;
+            let done = reconcile(attributes, &plan, &response, Against::Plan).value;
             prop_assert!(done.is_wholly_known());
             prop_assert_ne!(plan.known_equal(&done), Some(false), "{:?} became {:?}", plan, done);
         }

@@ -4,11 +4,11 @@ use super::{Elements, is_out_of_range, with};
 use crate::exchange::{Accepted, Reply};
 use crate::failure::Failure;
 use crate::wire::request::Request;
-use crate::wire::response::Answer;
+use crate::wire::response::Response;
 
 impl Elements<'_> {
     /// After the first page was rejected, starts over with the other number if the server accepts it.
-    pub(super) async fn renumber(&mut self) -> Result<Option<Answer>, Failure> {
+    pub(super) async fn renumber(&mut self) -> Result<Option<Response>, Failure> {
         let Some(walk) = self.walk.renumbered() else {
             return Ok(None);
         };
@@ -24,7 +24,7 @@ impl Elements<'_> {
             return Ok(None);
         }
         self.walk = walk;
-        Ok(Some(accepted.answer))
+        Ok(Some(accepted.response))
     }
 
     /// Puts page 0, if there is one, before page 1.

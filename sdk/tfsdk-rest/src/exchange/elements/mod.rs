@@ -1,4 +1,4 @@
-//! The elements of a list, over all its pages, one at a time: no more than two pages are held.
+//! Iterates over the elements of a paginated list. It holds at most two pages.
 
 mod first_page;
 
@@ -7,7 +7,7 @@ use crate::declaration::Operation;
 use crate::failure::Failure;
 use crate::value::pointer;
 use crate::wire::request::{Content, Phase, Request};
-use crate::wire::response::{Answer, Next, Walk, reports_error, sign_of_more, unwrap};
+use crate::wire::response::{Next, Response, Walk, reports_error, sign_of_more, unwrap};
 use std::fmt::Display;
 use tfsdk::Value;
 use tfsdk::value::json::Json;
@@ -50,14 +50,14 @@ pub(crate) struct Element {
 }
 
 impl<'a> Elements<'a> {
-    /// The list that `operation` answers.
+    /// The list that `operation` returns.
     pub(crate) fn new(
         exchange: &'a Exchange<'a>,
         operation: &'static Operation,
         arguments: &Value,
         content: Option<Content<'_>>,
     ) -> Result<Self, Failure> {
-        // A search is a call with a body, which may name what is asked for.
+        // A search is a request with a body, which may name what is asked for.
         let asked = Content {
             phase: Phase::Create,
             config: arguments,
@@ -194,13 +194,13 @@ impl<'a> Elements<'a> {
             reply => reply.accepted().map_err(located)?,
         };
         let (json, mut elements) = self.parse(&accepted).map_err(located)?;
-        let next = self.walk.after(&accepted.answer, &json, &mut elements);
+        let next = self.walk.after(&accepted.response, &json, &mut elements);
         let next = next.map_err(|stuck| incomplete(page, &accepted.call, &stuck.0))?;
         self.next = self.goes_on(request, next)?;
         if self.next.is_none() && self.operation.pages.is_none() {
             let read = usize::try_from(self.walk.read()).unwrap_or(usize::MAX);
             self.unread =
-                sign_of_more(&accepted.answer, &json, read).map(|sign| self.incomplete(&sign));
+                sign_of_more(&accepted.response, &json, read).map(|sign| self.incomplete(&sign));
         }
         self.may_have_page_zero = self.walk.may_have_page_zero();
         self.index = 0;
@@ -209,7 +209,7 @@ impl<'a> Elements<'a> {
     }
 
     /// After a full page, a 400 may be a limit on the depth of paging, and so is not an end.
-    fn is_past_the_end(&self, response: &Answer) -> bool {
+    fn is_past_the_end(&self, response: &Response) -> bool {
         let is_blank = response.status == 200 && response.body.is_empty();
         self.walk.may_overrun() && response.status == 416
             || self.walk.is_probing() && (is_out_of_range(response) || is_blank)
@@ -217,7 +217,7 @@ impl<'a> Elements<'a> {
 
     /// Splits a page into its envelope and its elements.
     fn parse(&self, accepted: &Accepted) -> Result<(Json, Vec<Json>), Failure> {
-        if accepted.answer.status == 204 {
+        if accepted.response.status == 204 {
             return Ok((Json::Null, Vec::new()));
         }
         let attributes = self.exchange.attributes;
@@ -254,7 +254,7 @@ impl<'a> Elements<'a> {
 fn with(request: &Request, parameters: impl IntoIterator<Item = (&'static str, Json)>) -> Request {
     let mut request = request.clone();
     for (name, value) in parameters {
-        request.turn(name, &value);
+        request.set_page(name, &value);
     }
     request
 }
@@ -271,7 +271,7 @@ fn incomplete(page: impl Display, call: &str, problem: &str) -> Failure {
 }
 
 /// Whether the status is one that servers use for a page that does not exist.
-fn is_out_of_range(response: &Answer) -> bool {
+fn is_out_of_range(response: &Response) -> bool {
     matches!(response.status, 400 | 404 | 416 | 422)
 }
 

@@ -1,4 +1,4 @@
-//! What an answer says of something that is under way. Pure, no IO.
+//! Reads the status of an asynchronous operation or an object from a response. Pure.
 
 use crate::declaration::Wait;
 use tfsdk::value::json::Json;
@@ -11,7 +11,7 @@ pub(crate) enum Verdict {
     Pending(String),
     /// With the state and what the API says about it, as far as it says something.
     Failed(String, Option<String>),
-    /// The answer does not have the place where the state should be.
+    /// The response does not have the place where the state should be.
     Silent,
 }
 
@@ -26,7 +26,7 @@ pub(crate) fn of_state(wait: &Wait, state: &str, message: Option<String>) -> Ver
     }
 }
 
-/// By an operation's answer.
+/// By an operation's response.
 pub(crate) fn of_operation(wait: &Wait, status: u16, json: Option<&Json>) -> Verdict {
     let text = |place: &str| {
         let found = json.map(|json| at(json, place)).unwrap_or_default();

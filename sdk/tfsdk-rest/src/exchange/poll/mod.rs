@@ -20,7 +20,7 @@ use tfsdk::{Context, Diagnostics};
 
 /// Why waiting ended before that.
 #[derive(Debug)]
-pub(crate) enum Trouble {
+pub(crate) enum WaitFailure {
     /// Terraform asked to stop.
     Stopped,
     /// Time ran out.
@@ -31,7 +31,7 @@ pub(crate) enum Trouble {
     Fault(Failure),
 }
 
-impl Trouble {
+impl WaitFailure {
     /// Whether an operation failed because the name is taken.
     pub(crate) fn is_conflict(&self) -> bool {
         const PHRASES: [&str; 6] = [
@@ -61,7 +61,7 @@ impl Trouble {
     }
 }
 
-type Asked<T> = Result<Poll<Result<Option<T>, Trouble>>, Diagnostics>;
+type Asked<T> = Result<Poll<Result<Option<T>, WaitFailure>>, Diagnostics>;
 
 pub(crate) fn pending<T>(exchange: &Exchange<'_>, state: String) -> Asked<T> {
     let state = exchange.shown_text(&state).to_string();
@@ -71,16 +71,16 @@ pub(crate) fn pending<T>(exchange: &Exchange<'_>, state: String) -> Asked<T> {
     })
 }
 
-/// A server that fails now may answer later: what it was asked to do goes on.
+/// A temporary failure of a poll does not end the operation.
 pub(crate) fn pending_or<T>(exchange: &Exchange<'_>, failure: Failure) -> Asked<T> {
     match failure.is_passing() {
         true => pending(exchange, format!("{UNREAD}: {}", failure.cause())),
-        false => Ok(Poll::Done(Err(Trouble::Fault(failure)))),
+        false => Ok(Poll::Done(Err(WaitFailure::Fault(failure)))),
     }
 }
 
 /// The operation's own limit ends the wait, so that the message can name what to set.
-pub(crate) fn patience(
+pub(crate) fn waiter(
     what: String,
     wait: &Wait,
     exchange: &Exchange<'_>,
@@ -88,13 +88,13 @@ pub(crate) fn patience(
 ) -> tfsdk::wait::Wait {
     let longest = Duration::from_secs(7 * 24 * 60 * 60);
     let limit = exchange.context.time_left().map_or(LIMIT, |_| longest);
-    let patience = tfsdk::wait::Wait::new(what)
+    let waiter = tfsdk::wait::Wait::new(what)
         .limit(limit)
         .delay(wait.delay.max(asked.unwrap_or_default()))
         .spread();
     match wait.every {
-        Some(every) => patience.pauses(every, every),
-        None => patience,
+        Some(every) => waiter.pauses(every, every),
+        None => waiter,
     }
 }
 
@@ -105,11 +105,11 @@ pub(crate) const FAILED: &str =
 
 pub(crate) fn outcome<T>(
     context: &Context,
-    outcome: Result<Result<Option<T>, Trouble>, WaitError>,
-) -> Result<Option<T>, Trouble> {
+    outcome: Result<Result<Option<T>, WaitFailure>, WaitError>,
+) -> Result<Option<T>, WaitFailure> {
     match outcome {
         Ok(done) => done,
-        Err(WaitError::Cancelled { .. }) if !context.is_overdue() => Err(Trouble::Stopped),
+        Err(WaitError::Cancelled { .. }) if !context.is_overdue() => Err(WaitFailure::Stopped),
         // More time is not the likely remedy.
         Err(WaitError::TimedOut {
             what,
@@ -119,7 +119,7 @@ pub(crate) fn outcome<T>(
         }) if last.starts_with(UNREAD) => {
             let limit = tfsdk::custom::Duration::from(limit);
             let text = format!("The provider waited {limit} for {what}, and at the end {last}");
-            Err(Trouble::Late(
+            Err(WaitFailure::Late(
                 Failure::new(text).or_advise(RETRY).under("Timed out"),
             ))
         }
@@ -127,7 +127,7 @@ pub(crate) fn outcome<T>(
             let messages = Diagnostics::from(error);
             let text = messages.iter().map(|message| message.detail.clone());
             let text = text.collect::<Vec<_>>().join(" ");
-            Err(Trouble::Late(Failure::new(text).under("Timed out")))
+            Err(WaitFailure::Late(Failure::new(text).under("Timed out")))
         }
     }
 }

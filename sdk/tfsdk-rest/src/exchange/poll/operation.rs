@@ -1,4 +1,4 @@
-//! Where the operation is that the API began with an answer. Pure, no IO.
+//! Finds the URL of the asynchronous operation that a response announces. Pure.
 
 use super::judge::at;
 use crate::declaration::{Sign, Wait, operation_in_header};
@@ -7,7 +7,7 @@ use crate::wire::request::{argument, path};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
-/// Operations of Microsoft's guidelines, which documents do not describe: what answers 202 with one
+/// Operations of Microsoft's guidelines, which documents do not describe: what responses 202 with one
 /// of these headers is under way, whoever has declared it.
 pub(crate) static STANDARD: &[Wait] = &[
     standard("Azure-AsyncOperation"),
@@ -22,16 +22,16 @@ const fn standard(header: &'static str) -> Wait {
         .message("error.message")
 }
 
-/// The addresses of the operations. None when the answer tells of none: then all is done already.
+/// The URLs of the operations; none if the response announces none, and so is final.
 /// A template whose parameters stand for several values has an address for each.
 pub(crate) fn addresses(
     wait: &Wait,
     header: impl Fn(&str) -> Option<String>,
-    answer: Option<&Json>,
+    response: Option<&Json>,
     known: &Value,
 ) -> Vec<String> {
     let texts = |place: &str| -> Vec<String> {
-        let found = answer.map(|json| at(json, place)).unwrap_or_default();
+        let found = response.map(|json| at(json, place)).unwrap_or_default();
         let texts = found.into_iter().filter_map(Json::scalar_text);
         texts.filter(|text| !text.trim().is_empty()).collect()
     };

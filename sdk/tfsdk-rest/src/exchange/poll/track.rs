@@ -1,7 +1,7 @@
-//! Asks for an operation of the API until it is done.
+//! Polls one asynchronous operation until it ends.
 
 use super::judge::{self, Verdict};
-use super::{STANDARD, Trouble, outcome, pending, pending_or, undeclared};
+use super::{STANDARD, WaitFailure, outcome, pending, pending_or, undeclared};
 use crate::declaration::{Operation, Sign, Wait};
 use crate::exchange::{Exchange, Reply};
 use crate::failure::Failure;
@@ -19,14 +19,14 @@ const UNKNOWN: u32 = 3;
 /// Asks for one operation until it is done; its last response, or null. `None` when it
 /// never says how it has ended.
 ///
-/// `progress` is told of each new state.
+/// `progress` receives each new status.
 pub(crate) async fn track(
     exchange: &Exchange<'_>,
-    patience: tfsdk::wait::Wait,
+    waiter: tfsdk::wait::Wait,
     wait: &'static Wait,
     (call, address): (&'static Operation, &str),
     progress: Option<&Progress>,
-) -> Result<Option<Json>, Trouble> {
+) -> Result<Option<Json>, WaitFailure> {
     let unknown = AtomicU32::new(0);
     let told_last = Mutex::new(String::new());
     let is_undeclared = std::ptr::eq(wait, &undeclared::TASK);
@@ -42,7 +42,7 @@ pub(crate) async fn track(
             }
             Err(failure) => return pending_or(exchange, failure),
             Ok(Reply::Refused(failure, _)) => return pending_or(exchange, failure),
-            // Many servers forget an operation soon after its end; the object tells more.
+            // Many servers forget an operation soon after its end, so the object decides.
             Ok(Reply::Gone(_)) if unknown.fetch_add(1, Ordering::Relaxed) >= UNKNOWN => {
                 return Ok(Poll::Done(Ok(None)));
             }
@@ -50,7 +50,7 @@ pub(crate) async fn track(
             Ok(Reply::Accepted(accepted)) => accepted,
         };
         unknown.store(0, Ordering::Relaxed);
-        let json = response::parse_quietly(&accepted.answer.body);
+        let json = response::parse_quietly(&accepted.response.body);
         let verdict = match has_usual_states {
             // A finished task may redirect to the object, whose status can be `running` for good.
             true if json
@@ -59,8 +59,8 @@ pub(crate) async fn track(
             {
                 Verdict::Done
             }
-            true => undeclared::judge(accepted.answer.status, json.as_ref()),
-            false => judge::of_operation(wait, accepted.answer.status, json.as_ref()),
+            true => undeclared::judge(accepted.response.status, json.as_ref()),
+            false => judge::of_operation(wait, accepted.response.status, json.as_ref()),
         };
         match verdict {
             Verdict::Done => Ok(Poll::Done(Ok(Some(json.unwrap_or(Json::Null))))),
@@ -79,7 +79,7 @@ pub(crate) async fn track(
             Verdict::Failed(state, message) => {
                 let message = message
                     .map(|message| exchange.shown_text(&message))
-                    .or_else(|| exchange.message(&accepted.answer));
+                    .or_else(|| exchange.message(&accepted.response));
                 let said = message.map_or_else(String::new, |said| format!(": {said}"));
                 let failure = Failure::new(format!(
                     "The asynchronous operation failed: {} reports `{}`{said}",
@@ -87,7 +87,7 @@ pub(crate) async fn track(
                     exchange.shown_text(&state)
                 ))
                 .or_advise(super::FAILED);
-                Ok(Poll::Done(Err(Trouble::Failed(failure, None))))
+                Ok(Poll::Done(Err(WaitFailure::Failed(failure, None))))
             }
             // Nobody has said that it would be there.
             Verdict::Silent if STANDARD.iter().any(|one| std::ptr::eq(one, wait)) => {
@@ -96,19 +96,16 @@ pub(crate) async fn track(
             Verdict::Silent => Ok(Poll::Done(Err(no_status(&accepted.call, wait)))),
         }
     };
-    outcome(
-        exchange.context,
-        patience.until(exchange.context, ask).await,
-    )
+    outcome(exchange.context, waiter.until(exchange.context, ask).await)
 }
 
-fn no_status(call: &str, wait: &Wait) -> Trouble {
+fn no_status(call: &str, wait: &Wait) -> WaitFailure {
     let failure = Failure::new(format!(
         "The response to {call} has no operation status at `{}`, so the provider cannot follow \
          the operation. Check its result in the API, and report this to the provider's maintainer.",
         wait.field
     ));
-    Trouble::Fault(failure.for_maintainer("correct `wait` in the mapping."))
+    WaitFailure::Fault(failure.for_maintainer("correct `wait` in the mapping."))
 }
 
 /// Says a state once.

@@ -5,7 +5,7 @@ use super::conflict::Before;
 use super::identify::NewObject;
 use super::response::is_open;
 use crate::declaration::{Sent, Step, When};
-use crate::exchange::poll::Trouble;
+use crate::exchange::poll::WaitFailure;
 use crate::exchange::{Exchange, fitting, other_forms};
 use crate::failure::Failure;
 use crate::resource::RestResource;
@@ -24,26 +24,26 @@ impl RestResource {
         response: &mut CreateResponse,
     ) -> Result<Option<Done>, Failure> {
         let (underway, state) = (&object.underway, &object.state);
-        let trouble = match self
+        let error = match self
             .wait(creation.exchange, underway, state, &Value::Null)
             .await
         {
             Ok(done) => return Ok(Some(done)),
-            Err(trouble) => trouble,
+            Err(error) => error,
         };
         // After a failed job, an object with the configured id is ours only if the id was free.
-        let may_be_foreign = matches!(trouble, Trouble::Failed(_, None))
+        let may_be_foreign = matches!(error, WaitFailure::Failed(_, None))
             && self.missing_identity(creation.request.plan).is_empty()
-            && (creation.before != Before::Vacant || trouble.is_conflict());
+            && (creation.before != Before::Vacant || error.is_conflict());
         if may_be_foreign {
             response.created(Value::Null);
-            return Err(trouble.failure().and(&format!(
+            return Err(error.failure().and(&format!(
                 "The resource was not saved in the state, because an object with this ID{} may \
                  belong to someone else. If that object exists, import it to manage it.",
                 self.told(creation.exchange, state)
             )));
         }
-        self.keep_unfinished(trouble, underway, state, response)?;
+        self.keep_unfinished(error, underway, state, response)?;
         Ok(None)
     }
 
@@ -88,7 +88,7 @@ impl RestResource {
         let accepted = reply.accepted().map_err(unset)?;
         let underway = self.underway(Step::Update, exchange, &accepted, created);
         let waited = self.wait(exchange, &underway, created, &Value::Null).await;
-        waited.map_err(|trouble| unset(trouble.failure()))?;
+        waited.map_err(|error| unset(error.failure()))?;
         Ok(true)
     }
 

@@ -30,7 +30,7 @@ impl RestResource {
     pub(super) fn evidence_of(&self, creation: &Creation<'_>) -> Option<Evidence> {
         self.declaration.binding.read.as_ref()?;
         let mut evidence = self.evidence().filter(|_| !self.is_created_in_place())?;
-        let response = &creation.accepted.answer;
+        let response = &creation.accepted.response;
         let own = match creation.operation.told {
             Some(Told::Header(name)) => Some(*name),
             _ => None,

@@ -199,7 +199,7 @@ impl RestResource {
             private: response.private.clone(),
             ..UpdateResponse::default()
         };
-        self.change_in_turn(update, &mut updated)
+        self.update_locked(update, &mut updated)
             .await
             .map_err(|failure| {
                 failure.and(&format!(

@@ -265,7 +265,7 @@ impl RestResource {
         let answered = format!(
             "{} returned {}",
             accepted.call,
-            accepted.answer.status_text()
+            accepted.response.status_text()
         );
         let (which, fix) = (self.label(creation), self.mapping_help(exchange, evidence));
         if let Some(why) = unusable.body {
@@ -311,6 +311,6 @@ fn unfound(accepted: &Accepted, why: &Failure) -> Failure {
         "{} returned {}, so the object probably exists, but the response lacks its ID and the \
          search for it failed: {why} Terraform does not manage the object: {LOOK}.",
         accepted.call,
-        accepted.answer.status_text()
+        accepted.response.status_text()
     ))
 }

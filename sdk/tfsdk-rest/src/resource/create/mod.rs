@@ -48,7 +48,7 @@ impl RestResource {
         .hooked(Owner::Resource(self.declaration), known)
     }
 
-    pub(super) async fn make(
+    pub(super) async fn create_object(
         &self,
         request: CreateRequest<'_>,
         response: &mut CreateResponse,
@@ -65,7 +65,7 @@ impl RestResource {
             request.context,
             Known::nothing().config(request.config).plan(request.plan),
         );
-        let _turns = self.turns(request.context, &[request.plan]).await?;
+        let _locks = self.lock(request.context, &[request.plan]).await?;
         let content = Content {
             phase: Phase::Create,
             config: request.config,

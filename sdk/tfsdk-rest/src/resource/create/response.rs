@@ -72,7 +72,7 @@ impl RestResource {
             match (planned, answered.filter(|value| !value.is_null())) {
                 (Some(planned), Some(answered)) => {
                     let equality = attribute.sameness();
-                    equal(&attribute.kind, equality, planned, answered, View::Answered)
+                    equal(&attribute.kind, equality, planned, answered, View::Returned)
                 }
                 _ => true,
             }
@@ -90,12 +90,12 @@ impl RestResource {
     ) {
         match create.told {
             None => {
-                if let Some(location) = &accepted.answer.location {
+                if let Some(location) = &accepted.response.location {
                     self.fill_from_location(object, location, plan);
                 }
             }
             Some(Told::Header(name)) => {
-                let header = accepted.answer.headers.get(*name);
+                let header = accepted.response.headers.get(*name);
                 if let Some(text) = header.and_then(|value| value.to_str().ok()) {
                     self.clear_told(object, plan);
                     self.fill_from_location(object, text, plan);
@@ -110,7 +110,7 @@ impl RestResource {
                 let told = match json {
                     Ok(json) => json.and_then(|json| json.pointer(&pointer::of(at))?.scalar_text()),
                     // An id as plain text.
-                    Err(_) => plain(&accepted.answer.body).filter(|_| at.is_empty()),
+                    Err(_) => plain(&accepted.response.body).filter(|_| at.is_empty()),
                 };
                 if let Some(told) = told {
                     let in_link = self

@@ -220,10 +220,10 @@ async fn secrets_are_masked_before_anything_is_cut() {
                 format!("<html><title>{said}"),
             ] {
                 let secrets = secrets(secret);
-                let refused = crate::wire::response::Answer {
+                let refused = crate::wire::response::Response {
                     status: 400,
                     body: body.clone().into_bytes(),
-                    ..crate::wire::response::Answer::default()
+                    ..crate::wire::response::Response::default()
                 };
                 let shown = refused.message(&secrets).unwrap().to_string();
                 assert!(

@@ -31,18 +31,18 @@ struct Progress {
 }
 
 impl RestResource {
-    pub(super) async fn change(
+    pub(super) async fn update_object(
         &self,
         request: UpdateRequest<'_>,
         response: &mut UpdateResponse,
     ) -> Result<(), Failure> {
         let objects = [request.prior, request.plan];
-        let _turns = self.turns(request.context, &objects).await?;
-        self.change_in_turn(request, response).await
+        let _locks = self.lock(request.context, &objects).await?;
+        self.update_locked(request, response).await
     }
 
-    /// The same for who has the lock already.
-    pub(super) async fn change_in_turn(
+    /// The update, for a caller that holds the lock.
+    pub(super) async fn update_locked(
         &self,
         request: UpdateRequest<'_>,
         response: &mut UpdateResponse,
@@ -68,7 +68,7 @@ impl RestResource {
             .prior(request.prior);
         let exchange = self.exchange(self.client()?, request.context, known);
 
-        let config = versions::news(
+        let config = versions::without_unchanged(
             self.declaration,
             request.config,
             request.plan,
@@ -345,9 +345,9 @@ impl RestResource {
             given.any(named) || update.cookies.iter().any(named)
         };
         let mut sent = attributes.iter().filter(|attribute| {
-            let travels = carries(update, attribute, Phase::Update) || is_argument(attribute);
+            let is_sendable = carries(update, attribute, Phase::Update) || is_argument(attribute);
             let secret = attribute.write_only && !configured(attribute, content.config).is_null();
-            travels && (secret || differs(attribute) && !is_silent(attribute, content.plan))
+            is_sendable && (secret || differs(attribute) && !is_silent(attribute, content.plan))
         });
         Ok(sent.next().is_some().then_some(update))
     }

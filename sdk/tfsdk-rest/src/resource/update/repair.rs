@@ -185,7 +185,7 @@ impl RestResource {
             .carried_out()?;
         let underway = self.underway(Step::Update, exchange, &accepted, known);
         let waited = self.wait(exchange, &underway, known, known).await;
-        waited.map_err(|trouble| trouble.failure())?;
+        waited.map_err(|error| error.failure())?;
         let found = self.fetch(exchange, known).await?;
         let found =
             found.ok_or_else(|| Failure::new("The object was not found after the update."))?;

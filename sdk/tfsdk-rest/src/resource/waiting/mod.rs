@@ -9,8 +9,8 @@ use super::RestResource;
 use crate::declaration::{Sign, Step, Wait};
 use crate::exchange::poll::judge::{self, Verdict};
 use crate::exchange::poll::{
-    FAILED, STANDARD, Trouble, UNREAD, addresses, at, outcome, patience, pending, pending_or,
-    track, undeclared,
+    FAILED, STANDARD, UNREAD, WaitFailure, addresses, at, outcome, pending, pending_or, track,
+    undeclared, waiter,
 };
 use crate::exchange::{Accepted, Exchange};
 use crate::failure::Failure;
@@ -114,14 +114,14 @@ impl RestResource {
         accepted: &Accepted,
         known: &Value,
     ) -> Underway {
-        let json = response::parse_quietly(&accepted.answer.body);
-        let header = |name: &str| accepted.answer.header(name);
+        let json = response::parse_quietly(&accepted.response.body);
+        let header = |name: &str| accepted.response.header(name);
         let operations = self.waits(step).flat_map(|(index, wait)| {
             let found = addresses(wait, header, json.as_ref(), known);
             found.into_iter().map(move |address| (index, address))
         });
         let mut operations: Vec<_> = operations.collect();
-        if operations.is_empty() && accepted.answer.status == 202 {
+        if operations.is_empty() && accepted.response.status == 202 {
             let declared = self.declaration.binding.waits.len();
             let found = STANDARD.iter().enumerate().find_map(|(index, wait)| {
                 let found = addresses(wait, header, None, known);
@@ -156,7 +156,7 @@ impl RestResource {
         underway: &Underway,
         known: &Value,
         before: &Value,
-    ) -> Result<Done, Trouble> {
+    ) -> Result<Done, WaitFailure> {
         let mut known = known.clone();
         let mut done = self.wait_for_operations(exchange, underway).await?;
         self.take_told(&mut known, &done.told);
@@ -169,7 +169,7 @@ impl RestResource {
             .waits(underway.step)
             .filter(|(_, wait)| !wait.is_of_operation())
         {
-            let patience = patience(
+            let waiter = waiter(
                 self.awaited(wait, underway.step),
                 wait,
                 exchange,
@@ -180,7 +180,7 @@ impl RestResource {
                 step: underway.step,
                 before: state_of(wait, before),
             };
-            done.object = self.look(exchange, patience, &looks, &known).await?;
+            done.object = self.look(exchange, waiter, &looks, &known).await?;
         }
         Ok(done)
     }
@@ -189,7 +189,7 @@ impl RestResource {
         &self,
         exchange: &Exchange<'_>,
         underway: &Underway,
-    ) -> Result<Done, Trouble> {
+    ) -> Result<Done, WaitFailure> {
         let mut done = Done::default();
         let mut asked = underway.asked;
         let Some(call) = self.call_of(underway.step) else {
@@ -200,8 +200,8 @@ impl RestResource {
                 continue;
             };
             let what = format!("the operation on {} to finish", self.declaration.type_name);
-            let patience = patience(what, wait, exchange, asked.take());
-            let last = track(exchange, patience, wait, (call, address), None).await?;
+            let waiter = waiter(what, wait, exchange, asked.take());
+            let last = track(exchange, waiter, wait, (call, address), None).await?;
             done.presumed |= last.is_none();
             let result = last
                 .as_ref()
@@ -217,10 +217,10 @@ impl RestResource {
     async fn look(
         &self,
         exchange: &Exchange<'_>,
-        patience: tfsdk::wait::Wait,
+        waiter: tfsdk::wait::Wait,
         looks: &Looks,
         known: &Value,
-    ) -> Result<Option<Decoded>, Trouble> {
+    ) -> Result<Option<Decoded>, WaitFailure> {
         let started = Instant::now();
         let retry = self.declaration.binding.consistency;
         let retry = retry.map_or(NOT_FOUND, |consistency| consistency.read_retry);
@@ -239,7 +239,7 @@ impl RestResource {
                     );
                 }
                 Ok(None) => {
-                    return Ok(Poll::Done(Err(Trouble::Fault(Failure::new(
+                    return Ok(Poll::Done(Err(WaitFailure::Fault(Failure::new(
                         "The request was accepted, but the API reports that the object does not \
                          exist. Check in the API whether it failed or was deleted, and then run \
                          `terraform plan`.",
@@ -261,16 +261,13 @@ impl RestResource {
                         said.as_deref().unwrap_or(".")
                     ))
                     .or_advise(FAILED);
-                    let trouble = Trouble::Failed(failure, Some(Box::new(decoded)));
-                    Ok(Poll::Done(Err(trouble)))
+                    let error = WaitFailure::Failed(failure, Some(Box::new(decoded)));
+                    Ok(Poll::Done(Err(error)))
                 }
                 Verdict::Silent => pending(exchange, "still exists".to_owned()),
             }
         };
-        outcome(
-            exchange.context,
-            patience.until(exchange.context, ask).await,
-        )
+        outcome(exchange.context, waiter.until(exchange.context, ask).await)
     }
 
     /// In words that go on from "waited for".

@@ -3,7 +3,7 @@
 use super::{Done, Underway};
 use crate::declaration::Step;
 use crate::exchange::Exchange;
-use crate::exchange::poll::Trouble;
+use crate::exchange::poll::WaitFailure;
 use crate::resource::RestResource;
 use std::time::Duration;
 use tfsdk::value::json::Json;
@@ -70,7 +70,7 @@ impl RestResource {
         exchange: &Exchange<'_>,
         underway: &Underway,
         known: &Value,
-    ) -> Result<Done, Trouble> {
+    ) -> Result<Done, WaitFailure> {
         let left = exchange
             .context
             .time_left()
@@ -79,7 +79,7 @@ impl RestResource {
         let waiting = self.wait(exchange, underway, known, &Value::Null);
         match tokio::time::timeout(limit, waiting).await {
             Ok(outcome) => outcome,
-            Err(_) => Err(Trouble::Late(crate::failure::Failure::new(format!(
+            Err(_) => Err(WaitFailure::Late(crate::failure::Failure::new(format!(
                 "An earlier operation on {} was still in progress when the read timed out.",
                 self.declaration.type_name
             )))),

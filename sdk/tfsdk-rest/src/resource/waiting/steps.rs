@@ -4,7 +4,7 @@ use super::{Done, Underway, state_of};
 use crate::convergence::reconcile::{Against, reconcile};
 use crate::declaration::{Sign, Step};
 use crate::exchange::Exchange;
-use crate::exchange::poll::Trouble;
+use crate::exchange::poll::WaitFailure;
 use crate::failure::Failure;
 use crate::resource::RestResource;
 use crate::resource::create::LOOK;
@@ -38,12 +38,12 @@ impl RestResource {
                 underway.told = true;
                 Ok(done.finished)
             }
-            Err(trouble) => {
-                if !matches!(trouble, Trouble::Failed(..)) {
+            Err(error) => {
+                if !matches!(error, WaitFailure::Failed(..)) {
                     underway.remember(&mut response.private);
                     response.created(first.clone());
                 }
-                let failure = trouble.failure();
+                let failure = error.failure();
                 Err(match response.state() {
                     None => failure,
                     Some(_) => failure.and(
@@ -58,18 +58,18 @@ impl RestResource {
     /// Records a new object whose wait ended early. A stop is no error: the next run resumes the wait.
     pub(in crate::resource) fn keep_unfinished(
         &self,
-        trouble: Trouble,
+        error: WaitFailure,
         underway: &Underway,
         first: &Value,
         response: &mut CreateResponse,
     ) -> Result<(), Failure> {
-        match trouble {
-            Trouble::Stopped => {
+        match error {
+            WaitFailure::Stopped => {
                 underway.remember(&mut response.private);
                 self.warn_of_rest("created", &mut response.diagnostics);
                 Ok(())
             }
-            Trouble::Failed(failure, object) => {
+            WaitFailure::Failed(failure, object) => {
                 if let Some(mut object) = object {
                     fill(&mut object.value, &self.identity(), first);
                     let attributes = self.declaration.attributes;
@@ -78,7 +78,7 @@ impl RestResource {
                 }
                 Err(failure)
             }
-            Trouble::Late(failure) | Trouble::Fault(failure) => Err(failure),
+            WaitFailure::Late(failure) | WaitFailure::Fault(failure) => Err(failure),
         }
     }
 
@@ -93,18 +93,20 @@ impl RestResource {
         response: &mut UpdateResponse,
     ) -> Result<Option<Done>, Failure> {
         let waiting = self.wait(exchange, underway, known, request.prior);
-        let trouble = match waiting.await {
+        let error = match waiting.await {
             Ok(done) => return Ok(Some(done)),
-            Err(trouble) => trouble,
+            Err(error) => error,
         };
-        let (failure, object) = match trouble {
-            Trouble::Stopped => {
+        let (failure, object) = match error {
+            WaitFailure::Stopped => {
                 underway.remember(&mut response.private);
                 self.warn_of_rest("updated", &mut response.diagnostics);
                 return Ok(None);
             }
-            Trouble::Failed(failure, object) => (failure, object),
-            Trouble::Late(failure) | Trouble::Fault(failure) => (failure.and(ACCEPTED), None),
+            WaitFailure::Failed(failure, object) => (failure, object),
+            WaitFailure::Late(failure) | WaitFailure::Fault(failure) => {
+                (failure.and(ACCEPTED), None)
+            }
         };
         let object = match object {
             Some(object) => Some(*object),
@@ -153,36 +155,36 @@ impl RestResource {
             return Ok(Some(known));
         };
         let resumed = self.resume(exchange, &underway, prior).await;
-        let failed = matches!(resumed, Err(Trouble::Failed(..)));
+        let failed = matches!(resumed, Err(WaitFailure::Failed(..)));
         match resumed {
             Ok(done) => {
                 self.take_told(&mut known, &done.told);
                 self.take_from_finished(exchange, &done, &mut known).await;
             }
-            Err(trouble) if underway.step == Step::Create && trouble.is_conflict() => {
+            Err(error) if underway.step == Step::Create && error.is_conflict() => {
                 let summary = format!("{} was not created", self.declaration.type_name);
-                let text = trouble.failure().advise(
+                let text = error.failure().advise(
                     "Terraform does not manage the existing object with this ID. Import it \
                         to manage it.",
                 );
                 response.diagnostics.warning(summary, text.to_string());
                 return Ok(None);
             }
-            Err(trouble @ Trouble::Stopped) => return Err(trouble.failure()),
+            Err(error @ WaitFailure::Stopped) => return Err(error.failure()),
             // Nobody would know of the object any more.
-            Err(Trouble::Late(failure) | Trouble::Fault(failure))
+            Err(WaitFailure::Late(failure) | WaitFailure::Fault(failure))
                 if !self.missing_identity(&known).is_empty() =>
             {
                 return Err(failure.advise(&format!(
 "Only that operation can return the object's ID. If this error persists, remove the resource \
  with `terraform state rm`. The object may exist: {LOOK}.")));
             }
-            Err(trouble) => {
+            Err(error) => {
                 let summary = format!(
                     "An earlier operation on {} did not complete",
                     self.declaration.type_name
                 );
-                let text = trouble.failure().advise(
+                let text = error.failure().advise(
                     "The provider refreshes the state from the API. \
                     Review the plan before you apply.",
                 );
@@ -236,11 +238,11 @@ impl RestResource {
             return Ok(());
         };
         match self.wait(exchange, &underway, known, &Value::Null).await {
-            Ok(_) | Err(Trouble::Failed(..)) => {
+            Ok(_) | Err(WaitFailure::Failed(..)) => {
                 Underway::forget(private);
                 Ok(())
             }
-            Err(trouble) => Err(trouble.failure().advise(
+            Err(error) => Err(error.failure().advise(
                 "An earlier operation on the object has \
                 not finished, so the provider did not send the update. Apply again later.",
             )),
@@ -266,8 +268,8 @@ impl RestResource {
                 self.take_told(&mut known, &done.told);
                 self.take_from_finished(exchange, &done, &mut known).await;
             }
-            Err(Trouble::Failed(..)) => return Ok(None),
-            Err(trouble) => return Err(trouble.failure()),
+            Err(WaitFailure::Failed(..)) => return Ok(None),
+            Err(error) => return Err(error.failure()),
         }
         Ok(Some(known))
     }
@@ -288,8 +290,8 @@ impl RestResource {
                 .wait(exchange, &underway, request.prior, &Value::Null)
                 .await;
             return match waited {
-                Ok(_) | Err(Trouble::Failed(..)) => Ok(false),
-                Err(trouble) => Err(trouble.failure()),
+                Ok(_) | Err(WaitFailure::Failed(..)) => Ok(false),
+                Err(error) => Err(error.failure()),
             };
         }
         let waits = self.declaration.binding.waits.iter();
@@ -312,12 +314,12 @@ impl RestResource {
             .wait(exchange, &underway, request.prior, &Value::Null)
             .await
         {
-            Ok(_) | Err(Trouble::Failed(..)) => Ok(false),
-            Err(Trouble::Fault(failure)) => match self.fetch(exchange, request.prior).await? {
+            Ok(_) | Err(WaitFailure::Failed(..)) => Ok(false),
+            Err(WaitFailure::Fault(failure)) => match self.fetch(exchange, request.prior).await? {
                 None => Ok(true),
                 Some(_) => Err(failure),
             },
-            Err(trouble) => Err(trouble.failure()),
+            Err(error) => Err(error.failure()),
         }
     }
 
@@ -332,13 +334,13 @@ impl RestResource {
 "The deletion was accepted, but its operation reported no result and the API still returns the \
  object.").and(STILL_THERE)),
             Ok(_) => Ok(()),
-            Err(Trouble::Stopped) => Err(Failure::new(
+            Err(WaitFailure::Stopped) => Err(Failure::new(
                 "The deletion was accepted and is still in progress, but Terraform was \
                  interrupted. The object stays in the state. Apply again to finish the deletion.",
             )),
-            Err(trouble @ Trouble::Failed(..)) => Err(trouble.failure().and(STILL_THERE)),
-            Err(trouble) => {
-                let failure = trouble.failure().and("The deletion was accepted.");
+            Err(error @ WaitFailure::Failed(..)) => Err(error.failure().and(STILL_THERE)),
+            Err(error) => {
+                let failure = error.failure().and("The deletion was accepted.");
                 Err(failure.and(STILL_THERE))
             }
         }

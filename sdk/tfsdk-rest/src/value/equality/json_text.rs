@@ -1,11 +1,11 @@
-//! JSON as text: one spelling for each value, and what of an answer was stated.
+//! Compares strings that contain JSON: their canonical spelling, and the subset that a configuration states.
 
 use crate::declaration::Equality;
 use std::collections::BTreeMap;
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
-/// The one spelling of all that is equal to `json`. An answer that has null is read as no value.
+/// The one spelling of all that is equal to `json`. A response that has null is read as no value.
 pub(crate) fn canonical(json: Json, equality: Equality) -> Value {
     let json = match (&json, equality) {
         (Json::String(text), Equality::JsonText) => spelled_out(text).unwrap_or(json),
@@ -24,7 +24,7 @@ pub(crate) fn within(text: &str) -> Option<Json> {
         .filter(|json| matches!(json, Json::Array(_) | Json::Object(_)))
 }
 
-/// The value of which an API answers the text. Text is itself, and null is no value.
+/// The value of which an API returns the text. Text is itself, and null is no value.
 fn spelled_out(text: &str) -> Option<Json> {
     Json::parse(text)
         .ok()
@@ -45,10 +45,10 @@ fn sorted(json: Json) -> Json {
     }
 }
 
-/// What `answer` has of what `stated` has: of objects the members with these names, one by one of
+/// What `response` has of what `stated` has: of objects the members with these names, one by one of
 /// arrays of one length, else all of it. A member that is stated as null may be absent.
-pub(crate) fn part(stated: &Json, answer: Json) -> Json {
-    match (stated, answer) {
+pub(crate) fn part(stated: &Json, response: Json) -> Json {
+    match (stated, response) {
         (Json::Object(stated), Json::Object(members)) => {
             let mut members: BTreeMap<_, _> = members.into_iter().collect();
             let found = stated.iter().filter_map(|(name, stated)| {
@@ -65,6 +65,6 @@ pub(crate) fn part(stated: &Json, answer: Json) -> Json {
             both.map(|(stated, element)| part(stated, element))
                 .collect()
         }
-        (_, answer) => answer,
+        (_, response) => response,
     }
 }

@@ -1,7 +1,7 @@
-//! When two values mean the same, by what their attributes declare.
+//! The equality that attributes declare, such as case-insensitive or unordered.
 //!
-//! Each value has one canonical form per view; values are equal when these are. That makes sets
-//! and unordered lists cheap to compare: canonical forms can be sorted.
+//! Each value has one canonical form per view, and values are equal when these are. Canonical forms can be sorted,
+//! which makes sets and unordered lists cheap to compare.
 
 use super::{format, untyped};
 use crate::declaration::{Attribute, Equality, Form, Kind, Presence, Validator};
@@ -16,10 +16,10 @@ pub(crate) mod json_text;
 pub(crate) enum View {
     /// All of it.
     Whole,
-    /// What a practitioner can set: members that only the API sets do not count.
+    /// What a user can set: members that only the API sets do not count.
     Configured,
-    /// What a practitioner can set and an answer tells: nothing and empty are the same then.
-    Answered,
+    /// What a user can set and a response returns. Null and empty are the same.
+    Returned,
 }
 
 impl View {
@@ -27,7 +27,7 @@ impl View {
         match self {
             View::Whole => true,
             View::Configured => attribute.presence != Presence::Computed && !attribute.write_only,
-            View::Answered => {
+            View::Returned => {
                 attribute.presence != Presence::Computed
                     && !attribute.write_only
                     && attribute.returned
@@ -92,10 +92,10 @@ pub(crate) fn canonical(kind: &Kind, equality: Equality, value: &Value, view: Vi
             Err(_) => value.clone(),
         },
         (_, Value::String(text)) => of_text(kind, equality, text),
-        (Kind::Integer | Kind::Number, Value::Number(_)) => of_form(equality, value),
+        (Kind::Integer | Kind::Number, Value::Number(_)) => of_format(equality, value),
         (_, value) => value.clone(),
     };
-    if view == View::Answered && is_empty(&canonical) {
+    if view == View::Returned && is_empty(&canonical) {
         Value::Null
     } else {
         canonical
@@ -140,14 +140,14 @@ fn of_text(kind: &Kind, equality: Equality, text: &str) -> Value {
         (_, Equality::CaseInsensitive) => Value::String(text.to_lowercase()),
         // Servers that accept `1h` often return `3600`.
         (_, Equality::Form(Form::Duration)) if text.parse::<u32>().is_ok() => {
-            of_form(equality, &Value::string(format!("{text}s")))
+            of_format(equality, &Value::string(format!("{text}s")))
         }
-        _ => of_form(equality, &Value::string(text)),
+        _ => of_format(equality, &Value::string(text)),
     }
 }
 
 /// What does not have the form means itself only.
-fn of_form(equality: Equality, value: &Value) -> Value {
+fn of_format(equality: Equality, value: &Value) -> Value {
     let canonical = match equality {
         Equality::Form(form) => format::canonical(form, value),
         _ => None,
@@ -180,7 +180,7 @@ pub(crate) fn is_empty(value: &Value) -> bool {
     }
 }
 
-/// What tells an element of `attribute` from the others: its key, or all of it.
+/// What identifies an element of `attribute`: its key, or all of it.
 pub(crate) fn identifying(attribute: &Attribute, element: &Kind, value: &Value) -> Value {
     let equality = attribute.sameness();
     match (equality, element) {
@@ -192,7 +192,7 @@ pub(crate) fn identifying(attribute: &Attribute, element: &Kind, value: &Value) 
                 |member| canonical(&member.kind, member.sameness(), value, View::Whole),
             )
         }
-        _ => canonical(element, of_elements(equality), value, View::Answered),
+        _ => canonical(element, of_elements(equality), value, View::Returned),
     }
 }
 

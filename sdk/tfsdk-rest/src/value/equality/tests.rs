@@ -93,7 +93,7 @@ fn views_leave_parts_out() {
     for (view, equal) in [
         (View::Whole, false),
         (View::Configured, false),
-        (View::Answered, true),
+        (View::Returned, true),
     ] {
         assert_eq!(
             same(&OBJECT, Equality::Exact, left.clone(), right.clone(), view),

@@ -1,4 +1,4 @@
-//! Lengths of time: ISO 8601 (`P1DT2H`) and Go (`26h`).
+//! Durations in the formats of ISO 8601 (`P1DT2H`) and Go (`26h`).
 
 use tfsdk::Number;
 use tfsdk::custom::TextKind;

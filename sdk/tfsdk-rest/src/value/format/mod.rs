@@ -1,4 +1,4 @@
-//! What has a declared form, and which values of it mean the same.
+//! String and number formats, such as `date-time` and `uuid`: validation and canonical spelling.
 
 use crate::declaration::Form;
 use base64::Engine as _;
@@ -11,7 +11,7 @@ use tfsdk::{Number, Value};
 mod duration;
 mod quantity;
 
-/// The one value that stands for all that mean the same; `None` if the value has another form.
+/// The one value that stands for all that mean the same; `None` if the value has another format.
 pub(crate) fn canonical(form: Form, value: &Value) -> Option<Value> {
     match value {
         Value::String(text) => of_text(form, text).map(Value::String),
@@ -147,7 +147,7 @@ fn url(text: &str) -> Option<String> {
     Some(String::from(url))
 }
 
-/// What values of the form are, with an example.
+/// What values of the format are, with an example.
 pub(crate) fn wanted(form: Form) -> &'static str {
     match form {
         Form::Timestamp => TextKind::Timestamp.wanted(),

@@ -1,4 +1,4 @@
-//! Values in their forms, and values that only look like it.
+//! Tests of formats, with valid values and near misses.
 
 use super::{allows, canonical};
 use crate::declaration::Form;

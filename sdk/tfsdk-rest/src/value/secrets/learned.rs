@@ -1,4 +1,4 @@
-//! Secrets that come while a provider runs, such as tokens: known at once wherever they may be shown.
+//! Secrets that arrive while the provider runs, such as tokens. All requests share them.
 
 use super::spelled;
 use std::collections::BTreeSet;

@@ -1,11 +1,11 @@
-//! Masks: what an API shows in the place of a secret, `********` or `sk-****1234`.
+//! Recognises the masks that an API returns instead of a secret, such as `********` or `sk-****1234`.
 
-/// Whether `answer` is a mask that `secret` may lie under.
-pub(crate) fn covers(answer: &str, secret: &str) -> bool {
-    if is_word(answer) {
+/// Whether `response` is a mask that `secret` may lie under.
+pub(crate) fn covers(response: &str, secret: &str) -> bool {
+    if is_word(response) {
         return true;
     }
-    let pieces = pieces(answer);
+    let pieces = pieces(response);
     let [first, middle @ .., last] = pieces.as_slice() else {
         return false;
     };
@@ -92,7 +92,7 @@ mod tests {
 
     #[test]
     fn a_secret_may_lie_under_its_mask() {
-        for (answer, secret) in [
+        for (response, secret) in [
             ("***", "secret"),
             ("********", "s"),
             ("sk-****1234", "sk-abcd1234"),
@@ -101,13 +101,13 @@ mod tests {
             ("<redacted>", "x"),
             ("[Masked]", "x"),
         ] {
-            assert!(covers(answer, secret), "{answer}");
+            assert!(covers(response, secret), "{response}");
         }
     }
 
     #[test]
     fn other_texts_are_no_masks() {
-        for (answer, secret) in [
+        for (response, secret) in [
             ("other", "secret"),
             ("**", "secret"),
             ("", "secret"),
@@ -117,7 +117,7 @@ mod tests {
             ("abc****cde", "abcde"),
             ("a***b***c", "ac"),
         ] {
-            assert!(!covers(answer, secret), "{answer}");
+            assert!(!covers(response, secret), "{response}");
         }
     }
 

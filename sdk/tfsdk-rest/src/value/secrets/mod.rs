@@ -1,4 +1,4 @@
-//! Values that no message may show, and the masking of texts that may contain them.
+//! Collects the secret values of a request, and masks them in messages.
 
 mod learned;
 pub(crate) mod mask;
@@ -45,7 +45,7 @@ pub(crate) struct Secrets {
 }
 
 impl Secrets {
-    /// No secrets yet; those that only an answer shows are found by these attributes.
+    /// No secrets yet; those that only a response shows are found by these attributes.
     pub(crate) fn of(attributes: &'static [Attribute]) -> Self {
         let mut secrets = Self::default();
         secrets.attributes.push(attributes);

@@ -1,5 +1,4 @@
-//! One secret, found in a text in whatever way it is spelled there: as it is, percent-encoded, as in a
-//! form, in JSON or in HTML, each character for itself, and with other space between its words.
+//! Finds one secret in a text, also where it is percent-encoded, escaped for JSON or HTML, or has other white space.
 
 /// Whether a text is known to go on where it ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,4 +1,4 @@
-//! What a server says about a refusal, found in the forms that APIs use.
+//! Extracts the server's message from an error response, in the formats that APIs use.
 
 mod fields;
 

@@ -130,7 +130,7 @@ fn terminals_are_safe() {
 }
 
 mod properties {
-    //! What holds for any answer.
+    //! What holds for any response.
 
     use super::*;
 

@@ -1,4 +1,4 @@
-//! Values in paths, queries, headers and cookies.
+//! Encodes path, query, header and cookie parameters.
 
 use super::styled::{self, Pairs};
 use super::{Phase, Source, encode};

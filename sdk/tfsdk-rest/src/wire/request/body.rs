@@ -1,6 +1,6 @@
 //! Request bodies.
 //!
-//! - **Full** (`POST`, `PUT`): the planned value of everything that may travel, whether it is
+//! - **Full** (`POST`, `PUT`): the planned value of everything that may be sent, whether it is
 //!   configured, a default, or kept from the state. A server that replaces objects would else
 //!   reset what the plan calls unchanged. What is null or not known yet is left out.
 //! - **Changed** (`PATCH`): attributes whose planned value differs from the prior one. For those
@@ -52,18 +52,18 @@ pub(crate) fn carries(operation: &Operation, attribute: &Attribute, phase: Phase
     match operation.body {
         Body::Only(names) => names.contains(&attribute.name),
         Body::Fixed(text) => stated::mentions(text, attribute),
-        _ => encode::travels(attribute, phase),
+        _ => encode::is_sendable(attribute, phase),
     }
 }
 
-/// The attributes that a change tells the API of.
+/// The attributes that a partial update sends.
 pub(super) fn changing<'a>(attributes: &'a [Attribute], step: Step<'_>) -> Vec<&'a Attribute> {
     let changing = attributes.iter().filter(|attribute| {
         let part = step.of(attribute.name);
         let secret = attribute.write_only && !part.wanted.is_null();
         let differs = changed(attribute, part.wanted, part.prior)
             && !cleared::is_silent(attribute, part.wanted);
-        encode::travels(attribute, step.phase) && (secret || differs)
+        encode::is_sendable(attribute, step.phase) && (secret || differs)
     });
     changing.collect()
 }
@@ -97,7 +97,7 @@ pub(crate) fn sent_unchanged(
         .filter_map(around)
         .collect();
     let along = attributes.iter().filter(|attribute| {
-        encode::travels(attribute, step.phase)
+        encode::is_sendable(attribute, step.phase)
             && around(attribute).is_some_and(|own| objects.contains(&own))
     });
     names.extend(along.map(|attribute| attribute.name));
@@ -288,7 +288,7 @@ fn take_away(form: &Attribute, step: Step<'_>, around: &str, commands: &mut Vec<
                 .keys()
                 .map(|key| format!("{around}{}", pointer::of(key)));
             commands.extend(paths.map(|path| command(path, None)));
-        } else if there && encode::travels(member, step.phase) {
+        } else if there && encode::is_sendable(member, step.phase) {
             let path = format!("{around}{}", pointer::in_request(member));
             commands.push(command(path, None));
         }
@@ -351,7 +351,7 @@ fn changed_members<'a>(
 ) -> Result<Vec<(&'a Attribute, Option<Json>)>, Failure> {
     let mut members = Vec::new();
     for attribute in attributes {
-        if !encode::travels(attribute, step.phase) {
+        if !encode::is_sendable(attribute, step.phase) {
             continue;
         }
         let part = step.of(attribute.name);
@@ -391,7 +391,7 @@ fn leave(form: &Attribute, phase: Phase, json: &mut Json) {
         return;
     };
     for member in members.iter().filter(|member| member.is_shown()) {
-        if encode::travels(member, phase) {
+        if encode::is_sendable(member, phase) {
             let cleared = cleared::partial(member).unwrap_or(Json::Null);
             encode::put(json, member, cleared);
         }

@@ -1,4 +1,4 @@
-//! What is sent for attributes that were removed from the configuration.
+//! What a body has for an attribute that was removed from the configuration.
 
 use super::body::Step;
 use super::encode;
@@ -36,7 +36,7 @@ pub(super) fn full(attribute: &Attribute) -> Option<Json> {
     }
 }
 
-/// Whether removing the attribute tells the API nothing.
+/// Whether removing the attribute sends nothing.
 pub(super) fn is_silent(attribute: &Attribute, wanted: &Value) -> bool {
     wanted.is_null() && attribute.clear == Clear::Omit
 }
@@ -45,7 +45,7 @@ pub(super) fn is_silent(attribute: &Attribute, wanted: &Value) -> bool {
 pub(super) fn complete(object: &mut Json, attributes: &[Attribute], step: Step<'_>) {
     for attribute in attributes {
         let part = step.of(attribute.name);
-        if !encode::travels(attribute, step.phase) || part.prior.is_null() {
+        if !encode::is_sendable(attribute, step.phase) || part.prior.is_null() {
             continue;
         }
         if part.wanted.is_null() {

@@ -1,5 +1,5 @@
-//! Bodies that are the object as the API has it, with what changes: what nobody manages here, and a
-//! version that must come back, are carried along.
+//! Builds a body from the object that the API returned, with the plan's changes. Properties that Terraform does not
+//! manage are sent back unchanged.
 
 use super::body::Step;
 use super::{cleared, encode};
@@ -27,12 +27,18 @@ pub(super) fn merge(
         }
     }
     // All go before any is put back: the place of one in responses may be another's in requests.
-    for attribute in attributes.iter().filter(|a| encode::travels(a, step.phase)) {
+    for attribute in attributes
+        .iter()
+        .filter(|a| encode::is_sendable(a, step.phase))
+    {
         if let Wire::Different([read, _]) = attribute.wire {
             remove(object, &pointer::of(read));
         }
     }
-    for attribute in attributes.iter().filter(|a| encode::travels(a, step.phase)) {
+    for attribute in attributes
+        .iter()
+        .filter(|a| encode::is_sendable(a, step.phase))
+    {
         let part = step.of(attribute.name);
         if attribute.write_only {
             if let Some(secret) = encode::member(attribute, part.wanted, step.phase)? {

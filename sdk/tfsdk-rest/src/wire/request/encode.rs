@@ -7,8 +7,8 @@ use crate::value::{configured, pointer, projection, untyped};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
-/// Whether `attribute` may travel in a body. What only the API sets never does.
-pub(crate) fn travels(attribute: &Attribute, phase: Phase) -> bool {
+/// Whether `attribute` may be sent in a body. What only the API sets never does.
+pub(crate) fn is_sendable(attribute: &Attribute, phase: Phase) -> bool {
     attribute.presence != Presence::Computed
         && match attribute.sent {
             Sent::Always => true,
@@ -45,7 +45,7 @@ pub(super) fn object(
     phase: Phase,
 ) -> Result<Json, Failure> {
     let mut json = Json::object();
-    for attribute in attributes.iter().filter(|a| travels(a, phase)) {
+    for attribute in attributes.iter().filter(|a| is_sendable(a, phase)) {
         let value = configured(attribute, wanted);
         if let Some(member) = member(attribute, &value, phase)? {
             put(&mut json, attribute, member);

@@ -8,7 +8,7 @@ use tfsdk::value::json::Json;
 ///
 /// With `brackets`, members of objects and elements of arrays have names of their own,
 /// `address[city]` and `tags[0]`. Without, an array of plain values repeats its name, and what is
-/// nested otherwise travels as JSON text, as OpenAPI says for properties without an encoding.
+/// nested otherwise is sent as JSON text, as OpenAPI says for properties without an encoding.
 /// Null and what is empty is an empty text: a form has no other way to say it.
 pub(super) fn url_encoded(json: &Json, brackets: bool) -> String {
     let mut pairs = Vec::new();

@@ -1,11 +1,11 @@
-//! Keys by which an API recognises a call that arrives twice.
+//! Idempotency keys, by which an API recognises a repeated request.
 
 use crate::declaration::Operation;
 use crate::failure::Failure;
 use http::header::{HeaderName, HeaderValue};
 use ring::rand::{SecureRandom, SystemRandom};
 
-/// The header that has the key of a call, if the API takes one. The key is the same for all
+/// The header that has the key of a request, if the API takes one. The key is the same for all
 /// repetitions of the request.
 pub(super) fn header(operation: &Operation) -> Result<Option<(HeaderName, HeaderValue)>, Failure> {
     if operation.idempotency_key.is_empty() {

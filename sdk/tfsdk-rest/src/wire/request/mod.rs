@@ -1,4 +1,4 @@
-//! Requests, built from declarations and values without any IO.
+//! Builds requests from declarations and values.
 
 mod arguments;
 mod body;
@@ -54,9 +54,9 @@ pub(crate) struct Request {
     pub anonymous: bool,
     /// What the path starts from.
     pub from: From,
-    /// Other ways to authenticate than for most calls; empty for those.
+    /// Other ways to authenticate than for most requests; empty for those.
     pub signing: Signing,
-    /// Answers that say that the object does not exist.
+    /// Responses that say that the object does not exist.
     pub gone: &'static [Gone],
     /// Whether it may arrive twice.
     pub repeatable: bool,
@@ -67,7 +67,7 @@ pub(crate) struct Request {
 pub(crate) enum From {
     /// The address of the API.
     Endpoint,
-    /// Its host alone: the path is one that an answer gave.
+    /// Its host alone: the path is one that a response gave.
     Host,
 }
 
@@ -137,8 +137,8 @@ impl Request {
         })
     }
 
-    /// A look at what is addressed by more than a path: an address comes later.
-    pub(crate) fn look(operation: &Operation) -> Self {
+    /// A `GET` with the server and security of `operation`. The caller sets its path.
+    pub(crate) fn get(operation: &Operation) -> Self {
         Self {
             repeatable: true,
             method: Method::Get,
@@ -167,7 +167,7 @@ impl Request {
     }
 
     /// Puts `value` in the query, in the place of what has that name.
-    pub(crate) fn ask(&mut self, name: &str, value: &str) {
+    pub(crate) fn set_query(&mut self, name: &str, value: &str) {
         let pair = (path::encode(name), path::encode(value));
         let known = self.query.iter_mut().find(|(known, _)| *known == pair.0);
         match known {
@@ -176,10 +176,10 @@ impl Request {
         }
     }
 
-    /// Puts `value` where a list is turned: in the query, or in the JSON body (`body:/page/cursor`).
-    pub(crate) fn turn(&mut self, parameter: &str, value: &Json) {
+    /// Sets the pagination parameter: in the query, or in the JSON body (`body:/page/cursor`).
+    pub(crate) fn set_page(&mut self, parameter: &str, value: &Json) {
         let Some(pointer) = parameter.strip_prefix("body:") else {
-            return self.ask(parameter, &value.scalar_text().unwrap_or_default());
+            return self.set_query(parameter, &value.scalar_text().unwrap_or_default());
         };
         let body = self.body.as_ref();
         let body = body.and_then(|body| Json::parse_bytes(body).ok());

@@ -1,4 +1,4 @@
-//! Paths: templates of the API's document with values put in, each encoded so that it stays one segment.
+//! Expands path templates. Each value is encoded so that it stays one segment.
 
 use crate::failure::Failure;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};

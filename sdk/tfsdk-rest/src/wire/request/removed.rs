@@ -21,7 +21,7 @@ fn of_kind(kind: &Kind, values: [&Value; 3]) -> Value {
             let mut members = planned.clone();
             for attribute in attributes
                 .iter()
-                .filter(|one| encode::travels(one, Phase::Update))
+                .filter(|one| encode::is_sendable(one, Phase::Update))
             {
                 if let Some(member) = members.get_mut(attribute.name) {
                     let own =

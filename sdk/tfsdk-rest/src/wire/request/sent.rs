@@ -1,8 +1,8 @@
-//! Which values a request has sent, for messages about those that the API has otherwise.
+//! Whether a request had the value of an attribute.
 
 use super::Content;
 use super::body::{carries, kind};
-use super::encode::travels;
+use super::encode::is_sendable;
 use super::wanted::wanted;
 use crate::declaration::{Attribute, Body, Kind, Operation};
 use crate::value::changed;
@@ -45,7 +45,7 @@ impl Sending<'_> {
             .is_some_and(|operation| carries(operation, attribute, self.content.phase))
     }
 
-    /// Whether everything on the way into a value may travel.
+    /// Whether everything on the way into a value may be sent.
     fn goes(&self, kind: &Kind, steps: &[Step]) -> bool {
         let Some((step, rest)) = steps.split_first() else {
             return true;
@@ -53,7 +53,7 @@ impl Sending<'_> {
         match (kind, step) {
             (Kind::Object(attributes), Step::Attribute(name)) => named(attributes, name)
                 .is_some_and(|attribute| {
-                    travels(attribute, self.content.phase) && self.goes(&attribute.kind, rest)
+                    is_sendable(attribute, self.content.phase) && self.goes(&attribute.kind, rest)
                 }),
             (Kind::List(element) | Kind::Set(element) | Kind::Map(element), _) => {
                 self.goes(element, rest)

@@ -1,4 +1,4 @@
-//! Bodies that the declaration spells out: some attributes and no others, or a text of JSON.
+//! Bodies that the declaration spells out: a list of attributes, or fixed JSON.
 
 use super::body::Step;
 use super::{cleared, encode};
@@ -9,7 +9,7 @@ use std::borrow::Cow;
 use tfsdk::Value;
 use tfsdk::value::json::Json;
 
-/// The attributes `names`, in whatever bodies they travel otherwise.
+/// The attributes `names`, whichever bodies have them otherwise.
 pub(super) fn only(
     names: &[&str],
     attributes: &[Attribute],
@@ -66,7 +66,7 @@ pub(super) fn complete(
 }
 
 /// The JSON in `text`, in which `"{name}"` stands for the value of an attribute. A member whose
-/// attribute has none is left out, unless its removal has to be told.
+/// attribute has none is left out, unless its removal has to be sent.
 pub(super) fn filled(
     text: &str,
     attributes: &[Attribute],
@@ -124,7 +124,7 @@ fn fill(
     }))
 }
 
-/// What is told of a value: one that the API is to choose anew is still the old one.
+/// The value to send. One that the API will recompute is still the prior one.
 fn known<'a>(part: Step<'a>) -> &'a Value {
     match part.wanted.is_unknown() {
         true => part.prior,

@@ -1,5 +1,4 @@
-//! Values in queries, headers and cookies, in the styles that documents name. Whatever a value
-//! holds, it cannot become another parameter, header or cookie.
+//! Serialises query, header and cookie parameters in OpenAPI's styles. A value cannot end its parameter or start another.
 
 use super::path;
 use crate::declaration::Style;

@@ -1,5 +1,4 @@
-//! Versions in bodies: an update sends back the one that the object had when it was read last, so that
-//! the API can refuse what is meant for another.
+//! Puts the version that was last read into the body of an update, so that the API rejects a concurrent change.
 
 use super::body::Content;
 use super::{Phase, encode};

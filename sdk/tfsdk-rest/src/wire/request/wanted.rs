@@ -1,4 +1,4 @@
-//! What an object shall be once a request was accepted.
+//! The values to send: the plan, with the configuration's write-only values.
 
 use super::encode::{is_explicit_null, write_only_inside};
 use crate::declaration::{Attribute, Kind};

@@ -1,4 +1,4 @@
-//! Bodies that are one value: a text, or bytes that Terraform writes in base 64.
+//! Bodies that are a single value: text, or bytes that the configuration has in base64.
 
 use crate::declaration::Whole;
 use crate::failure::Failure;
@@ -35,7 +35,7 @@ pub(super) fn decoded(name: &str, text: &str) -> Result<Vec<u8>, Failure> {
     })
 }
 
-/// The text that stands for the body of an answer.
+/// The text that stands for the body of a response.
 ///
 /// # Errors
 /// Says what is there instead of text.

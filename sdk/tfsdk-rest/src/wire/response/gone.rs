@@ -1,29 +1,30 @@
-//! Answers that say that an object does not exist, or not any more.
+//! Recognises responses that mean that an object does not exist, or is soft-deleted.
 
-use super::Answer;
+use super::Response;
 use crate::declaration::{Gone, SoftDelete};
 use tfsdk::value::json::Json;
 
-/// Whether `answer` says so: by one of the `known` answers, or by 404 and 410 when there are none.
-pub(crate) fn says_gone(known: &[Gone], answer: &Answer) -> bool {
+/// Whether `response` is one of the `known` responses for a missing object, or 404 or 410 if there are none.
+pub(crate) fn says_gone(known: &[Gone], response: &Response) -> bool {
     if known.is_empty() {
-        return answer.is_gone();
+        return response.is_gone();
     }
-    !answer.is_rate_limited()
+    !response.is_rate_limited()
         && known.iter().any(|gone| {
-            gone.status == answer.status && (gone.body.is_empty() || body_has(gone.body, answer))
+            gone.status == response.status
+                && (gone.body.is_empty() || body_has(gone.body, response))
         })
 }
 
-fn body_has(wanted: &str, answer: &Answer) -> bool {
-    match (Json::parse(wanted), Json::parse_bytes(&answer.body)) {
+fn body_has(wanted: &str, response: &Response) -> bool {
+    match (Json::parse(wanted), Json::parse_bytes(&response.body)) {
         (Ok(Json::String(part)), body) if !part.trim().is_empty() => match body {
             // An object that exists may have the same words in its description.
-            Ok(body) if answer.is_success() && !super::reports_error(&body) => {
+            Ok(body) if response.is_success() && !super::reports_error(&body) => {
                 body.as_str() == Some(&part)
             }
             Ok(body) => mentions(&body, &part),
-            Err(_) => String::from_utf8_lossy(&answer.body).contains(&part),
+            Err(_) => String::from_utf8_lossy(&response.body).contains(&part),
         },
         (Ok(wanted), Ok(body)) => has(&body, &wanted),
         _ => false,
@@ -101,11 +102,11 @@ mod tests {
         assert!(is_deleted("1700000000") && is_deleted(r#""2001-01-01T00:00:00Z""#));
     }
 
-    fn answer(status: u16, body: &str) -> Answer {
-        Answer {
+    fn responding(status: u16, body: &str) -> Response {
+        Response {
             status,
             body: body.as_bytes().to_vec(),
-            ..Answer::default()
+            ..Response::default()
         }
     }
 
@@ -119,7 +120,7 @@ mod tests {
             (200, r#"{"error": "no mount at kv/"}"#, true),
             (200, r#"{"description": "has no mount yet"}"#, false),
         ] {
-            let response = answer(status, body);
+            let response = responding(status, body);
             assert_eq!(
                 says_gone(&[gone_with(status, r#""no mount""#)], &response),
                 expected,
@@ -135,7 +136,7 @@ mod tests {
 
     #[test]
     fn a_rate_limit_never_means_gone() {
-        let mut response = answer(403, "");
+        let mut response = responding(403, "");
         assert!(says_gone(&[gone(403)], &response));
         response.retry_after = Some("9".to_owned());
         assert!(!says_gone(&[gone(403)], &response));
@@ -162,7 +163,7 @@ mod tests {
             (NAMED, 200, r#"{"id": 1}"#, false),
             (NAMED, 200, "", false),
         ] {
-            let found = says_gone(known, &answer(status, body));
+            let found = says_gone(known, &responding(status, body));
             assert_eq!(found, expected, "{status} {body}");
         }
     }

@@ -1,4 +1,4 @@
-//! Answers as Terraform's values, by what the attributes declare. Pure, no IO.
+//! Parses responses, finds the object in them, and decodes it.
 
 mod gone;
 mod paging;
@@ -8,7 +8,7 @@ mod walk;
 
 pub(crate) use gone::{is_deleted, says_gone};
 pub(crate) use paging::sign_of_more;
-pub(crate) use received::Answer;
+pub(crate) use received::Response;
 pub(crate) use walk::{Next, Walk};
 
 use crate::declaration::Attribute;
@@ -17,12 +17,12 @@ use crate::value::{Misfit, Weight, decode, pointer, projection, variant};
 use tfsdk::value::json::Json;
 use tfsdk::{AttributePath, Value};
 
-/// An object of an answer. Attributes that do not fit are null and listed.
+/// An object of a response. Attributes that do not fit are null and listed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Decoded {
     pub value: Value,
     pub misfits: Vec<Misfit>,
-    /// Attributes of the read schema that the answer does not have at all.
+    /// Attributes of the read schema that the response does not have at all.
     pub lacks: Vec<&'static str>,
 }
 
@@ -51,7 +51,7 @@ pub(crate) fn parse_quietly(body: &[u8]) -> Option<Json> {
     Json::parse_bytes(text).ok()
 }
 
-/// Whether a body says that the call has failed, whatever its status.
+/// Whether a body says that the request has failed, whatever its status.
 pub(crate) fn reports_error(json: &Json) -> bool {
     let is_set = |said: &Json| match said {
         Json::Null => false,
@@ -152,7 +152,7 @@ pub(crate) fn undocumented_envelope<'a>(
     (is_clear && present(object).any(Attribute::is_argument)).then_some((name, object))
 }
 
-/// Whether an object is not one that a lookup or a list is about: deleted, or of another form.
+/// Whether an object is not one that a lookup or a list is about: deleted, or of another variant.
 pub(crate) fn is_excluded(
     attributes: &[Attribute],
     deleted: Option<&crate::declaration::SoftDelete>,
@@ -176,7 +176,7 @@ pub(crate) fn decode(attributes: &'static [Attribute], json: &Json, base: &str) 
     let root = AttributePath::root();
     let value = decode::object(attributes, json, &root, base, &mut misfits);
     if attributes.iter().any(Attribute::is_form) {
-        decode::knows_form(attributes, json, &root, base, &mut misfits);
+        decode::knows_variant(attributes, json, &root, base, &mut misfits);
     }
     for constant in attributes
         .iter()
@@ -188,7 +188,7 @@ pub(crate) fn decode(attributes: &'static [Attribute], json: &Json, base: &str) 
                 path: root.clone(),
                 pointer: format!("{base}{pointer}"),
                 what: "has a type that this resource does not manage".to_owned(),
-                weight: Weight::OtherForm,
+                weight: Weight::OtherVariant,
             });
         }
     }

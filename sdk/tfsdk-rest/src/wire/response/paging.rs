@@ -1,6 +1,6 @@
-//! Signs that a list goes on elsewhere.
+//! Finds authenticates a response that a list has more pages.
 
-use super::Answer;
+use super::Response;
 use crate::declaration::Paging;
 use tfsdk::value::json::Json;
 
@@ -125,25 +125,25 @@ pub(super) struct Metadata {
 }
 
 impl Metadata {
-    pub(super) fn of(paging: Option<&Paging>, answer: &Answer, json: &Json) -> Self {
+    pub(super) fn of(paging: Option<&Paging>, response: &Response, json: &Json) -> Self {
         let (more, total) = paging.map_or(("", ""), |paging| (paging.more, paging.total));
         let declared = |pointer: &str| json.pointer(pointer).filter(|_| !pointer.is_empty());
         let count = |names| Some(find(json, names, &number, DEPTH)?.1);
         let header = |names: &[&str]| {
             names
                 .iter()
-                .find_map(|name| answer.header(name)?.parse().ok())
+                .find_map(|name| response.header(name)?.parse().ok())
         };
         Self {
             more: declared(more)
                 .and_then(is_true)
                 .or_else(|| Some(find(json, MORE, &is_true, DEPTH)?.1)),
-            has_next: link(answer)
+            has_next: link(response)
                 .or_else(|| property(json, POINTERS, leads_on))
                 .is_some(),
             total: declared(total)
                 .and_then(number)
-                .or_else(|| answer.total.as_deref()?.trim().parse().ok()),
+                .or_else(|| response.total.as_deref()?.trim().parse().ok()),
             likely_total: header(TOTAL_HEADERS).or_else(|| count(TOTALS)),
             page_count: count(PAGE_COUNTS).or_else(|| header(PAGE_COUNT_HEADERS)),
             last_page: count(LAST_PAGES),
@@ -151,13 +151,13 @@ impl Metadata {
     }
 }
 
-/// What in an answer of which `read` elements were read says that there are more, in words; `None`
+/// What in a response of which `read` elements were read says that there are more, in words; `None`
 /// when nothing does.
-pub(crate) fn sign_of_more(answer: &Answer, json: &Json, read: usize) -> Option<String> {
-    if link(answer).is_some() {
+pub(crate) fn sign_of_more(response: &Response, json: &Json, read: usize) -> Option<String> {
+    if link(response).is_some() {
         return Some("a Link header for the next page".to_owned());
     }
-    let total = answer.total.as_deref().and_then(|text| text.parse().ok());
+    let total = response.total.as_deref().and_then(|text| text.parse().ok());
     if total.is_some_and(|total: usize| total > read) {
         return Some(
             "an X-Total-Count header that exceeds the number of objects returned".to_owned(),
@@ -204,8 +204,8 @@ fn leads_on(json: &Json) -> bool {
 }
 
 /// The address that a `Link` header with the relation `next` has.
-pub(super) fn link(answer: &Answer) -> Option<String> {
-    answer.links.iter().find_map(|header| link_in(header))
+pub(super) fn link(response: &Response) -> Option<String> {
+    response.links.iter().find_map(|header| link_in(header))
 }
 
 /// The target of the first link of a header that has the relation `next`.
@@ -245,7 +245,7 @@ pub(super) fn next_address(json: &Json) -> Option<String> {
     (!text.trim().is_empty()).then(|| text.trim().to_owned())
 }
 
-/// An address of a next page where answers usually have one.
+/// An address of a next page where responses usually have one.
 pub(super) fn address_in(json: &Json) -> Option<String> {
     let is_address = |text: &String| {
         ["/", "?", "https://", "http://"]

@@ -1,4 +1,4 @@
-//! What the API answered, read up to a limit.
+//! An HTTP response of any status, with its body.
 
 use super::rate_limit;
 use crate::value::secrets::{Ending, Secrets, Shown};
@@ -6,9 +6,9 @@ use http::HeaderMap;
 use http::header::{self, AsHeaderName};
 use std::time::Duration;
 
-/// An answer of whatever status.
+/// A response of whatever status.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Answer {
+pub(crate) struct Response {
     pub status: u16,
     pub content_type: String,
     pub location: Option<String>,
@@ -27,7 +27,7 @@ pub(crate) struct Answer {
     pub late: Option<String>,
 }
 
-impl Answer {
+impl Response {
     /// A response whose body has not been read yet.
     pub(crate) fn new(status: u16, headers: &HeaderMap) -> Self {
         Self {
@@ -100,7 +100,7 @@ impl Answer {
         }
     }
 
-    /// What the server itself says about a refusal.
+    /// What the server itself says about an error response.
     pub(crate) fn message(&self, secrets: &Secrets) -> Option<Shown> {
         let ending = match self.cut_off {
             Some(_) => Ending::Cut,
@@ -109,7 +109,7 @@ impl Answer {
         crate::wire::message::of_server(&self.content_type, &self.body, ending, secrets)
     }
 
-    /// Whether a change may have happened although it was refused: the server failed on the way.
+    /// Whether a write may have happened although it was refused: the server failed on the way.
     pub(crate) fn may_have_happened(&self) -> bool {
         let turned_away = self.status == 503 && self.retry_after.is_some();
         self.status >= 500 && self.status != 501 && !turned_away

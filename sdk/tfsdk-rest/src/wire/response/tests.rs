@@ -1,6 +1,6 @@
-//! Tests of answers.
+//! Tests of responses.
 
-use super::Answer;
+use super::Response;
 use super::*;
 use crate::declaration::{
     JSON, Kind, STRING, boolean, integer, json, list, map, number, object, set, string,
@@ -204,7 +204,7 @@ fn envelopes_are_opened() {
 
 #[test]
 fn more_pages_are_noticed() {
-    let sign = |body: &str| sign_of_more(&Answer::default(), &Json::parse(body).unwrap(), 2);
+    let sign = |body: &str| sign_of_more(&Response::default(), &Json::parse(body).unwrap(), 2);
     for body in [
         r#"{"next": "https://h/?page=2"}"#,
         r#"{"meta": {"next_cursor": "x"}}"#,
@@ -233,11 +233,11 @@ fn more_pages_are_noticed() {
     }
     let link = |text: &str| {
         let links = vec![text.to_owned()];
-        let answer = Answer {
+        let response = Response {
             links,
-            ..Answer::default()
+            ..Response::default()
         };
-        sign_of_more(&answer, &Json::Null, 2).is_some()
+        sign_of_more(&response, &Json::Null, 2).is_some()
     };
     assert!(link(
         "<https://h/?p=2>; rel=\"next\", <https://h/?p=9>; rel=\"last\""

@@ -54,7 +54,7 @@ fn client(
         limit: Default::default(),
         endpoint: Ok(endpoint),
         servers: BTreeMap::new(),
-        sign_in: signing_in(schemes, &Value::object(all), &|_| None),
+        authenticator: signing_in(schemes, &Value::object(all), &|_| None),
         parameters: Default::default(),
         headers: HeaderMap::new(),
         connections: Ok(crate::client::connection::Connections::default()),

@@ -1,8 +1,8 @@
-//! From page to page of a list: where the next one is, and when the list ends.
+//! Pagination: decides how to request the next page, and when the list ends.
 
 mod seen;
 
-use super::Answer;
+use super::Response;
 use super::paging::{Metadata, address_in, link, next_address};
 use crate::declaration::{Pages, Paging};
 use http::HeaderValue;
@@ -63,7 +63,7 @@ pub(crate) enum Next {
     End,
 }
 
-/// A list that does not get on, in words that follow the call.
+/// A list that does not get on, in words that follow the request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Stuck(pub String);
 
@@ -174,15 +174,15 @@ impl Walk {
     /// Records a page, removes repetitions from its `elements`, and finds the next page.
     pub(crate) fn after(
         &mut self,
-        answer: &Answer,
+        response: &Response,
         json: &Json,
         elements: &mut Vec<Json>,
     ) -> Result<Next, Stuck> {
         self.count(
             elements.len() as u64,
-            Metadata::of(self.paging, answer, json),
+            Metadata::of(self.paging, response, json),
         );
-        let next = self.next(answer, json, elements);
+        let next = self.next(response, json, elements);
         if self.pages > 1 || next != Next::End || self.is_numbered() {
             self.seen.retain_new(elements);
         }
@@ -226,9 +226,9 @@ impl Walk {
     }
 
     /// Where the next page would be.
-    fn next(&self, answer: &Answer, json: &Json, elements: &[Json]) -> Next {
+    fn next(&self, response: &Response, json: &Json, elements: &[Json]) -> Next {
         let undeclared = || {
-            link(answer)
+            link(response)
                 .or_else(|| address_in(json))
                 .map_or(Next::End, Next::Perhaps)
         };
@@ -246,7 +246,7 @@ impl Walk {
             Pages::Cursor { parameter, next } => {
                 let found = match next.strip_prefix("header:") {
                     None => json.pointer(next).and_then(cursor_in),
-                    Some(header) => answer.headers.get(header).and_then(cursor_of),
+                    Some(header) => response.headers.get(header).and_then(cursor_of),
                 };
                 query(parameter, found)
             }
@@ -257,7 +257,7 @@ impl Walk {
                 let last = elements.last().and_then(|last| last.pointer(property));
                 query(parameter, last.and_then(cursor_in))
             }
-            Pages::Link => link(answer).map_or_else(undeclared, Next::Address),
+            Pages::Link => link(response).map_or_else(undeclared, Next::Address),
             Pages::Url(pointer) => json
                 .pointer(pointer)
                 .and_then(next_address)

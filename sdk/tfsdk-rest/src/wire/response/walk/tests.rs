@@ -11,17 +11,17 @@ fn way(paging: Option<&'static Paging>, answers: &[&str]) -> Vec<String> {
     let mut walk = Walk::new(paging);
     let step = |body: &&str| {
         let (body, header) = body.split_once(" | ").unwrap_or((body, ""));
-        let mut answer = Answer::default();
+        let mut response = Response::default();
         match (header.strip_prefix("total "), header.strip_prefix("next ")) {
-            (Some(total), _) => answer.total = Some(total.to_owned()),
+            (Some(total), _) => response.total = Some(total.to_owned()),
             (_, Some(next)) => {
-                answer.headers.insert("x-next", next.parse().unwrap());
+                response.headers.insert("x-next", next.parse().unwrap());
             }
-            _ => answer.links.push(header.to_owned()),
+            _ => response.links.push(header.to_owned()),
         }
         let json = Json::parse(body).unwrap();
         let elements = json.get("items").and_then(Json::as_array).unwrap_or(&[]);
-        match walk.after(&answer, &json, &mut elements.to_vec()) {
+        match walk.after(&response, &json, &mut elements.to_vec()) {
             Ok(Next::Query(name, value)) => format!("{name}={}", value.scalar_text().unwrap()),
             Ok(Next::Address(address)) => address,
             Ok(Next::Perhaps(address)) => format!("perhaps {address}"),
@@ -232,7 +232,7 @@ fn counts_of_all_kinds_are_read() {
 proptest::proptest! {
     #[test]
     fn no_link_header_breaks_it(header in "[<>;,=\"a-z/ ]{0,60}") {
-        let answer = Answer { links: vec![header], ..Answer::default() };
-        let _ = link(&answer);
+        let response = Response { links: vec![header], ..Response::default() };
+        let _ = link(&response);
     }
 }

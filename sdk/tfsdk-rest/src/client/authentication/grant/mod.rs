@@ -1,4 +1,4 @@
-//! What asks for a token, and what the answer says. No IO.
+//! Builds the token request of an OAuth 2 grant or a login, and reads the token in its response. Pure.
 
 use crate::declaration::{Flow, Grant};
 use crate::value::secrets::{Secrets, Shown};
@@ -21,28 +21,28 @@ pub(super) struct Known<'a> {
     pub second: &'a str,
     /// The client's id and secret, where they stand beside a user or a refresh token.
     pub client: Option<(&'a str, &'a str)>,
-    /// A refresh token that an earlier answer brought.
+    /// The refresh token of an earlier response.
     pub refresh: Option<&'a str>,
 }
 
 /// A request for a token.
 #[derive(Clone, PartialEq, Eq)]
-pub(super) struct Asking {
+pub(super) struct TokenRequest {
     pub authorization: Option<String>,
     pub media_type: &'static str,
     pub body: String,
 }
 
-/// A token as it was answered.
+/// The token in a response.
 #[derive(Clone, PartialEq, Eq)]
-pub(super) struct Answered {
+pub(super) struct TokenResponse {
     pub token: String,
     pub lasts: Option<Duration>,
     pub refresh: Option<String>,
 }
 
 /// The request that asks for a token.
-pub(super) fn request(grant: &Grant, known: Known<'_>) -> Asking {
+pub(super) fn request(grant: &Grant, known: Known<'_>) -> TokenRequest {
     if grant.flow == Flow::Login {
         return login(grant, known);
     }
@@ -83,18 +83,18 @@ pub(super) fn request(grant: &Grant, known: Known<'_>) -> Asking {
         Some((id, secret)) => authorization = Some(basic(id, secret)),
         None => {}
     }
-    Asking {
+    TokenRequest {
         authorization,
         media_type: "application/x-www-form-urlencoded",
         body: form(&members),
     }
 }
 
-fn login(grant: &Grant, known: Known<'_>) -> Asking {
+fn login(grant: &Grant, known: Known<'_>) -> TokenRequest {
     let mut members = vec![(grant.names.0, known.first), (grant.names.1, known.second)];
     members.extend(grant.fields);
     if grant.form {
-        return Asking {
+        return TokenRequest {
             authorization: None,
             media_type: "application/x-www-form-urlencoded",
             body: form(&members),
@@ -104,7 +104,7 @@ fn login(grant: &Grant, known: Known<'_>) -> Asking {
     for (name, value) in members {
         json.insert(&crate::value::pointer::of(name), value);
     }
-    Asking {
+    TokenRequest {
         authorization: None,
         media_type: "application/json",
         body: json.to_string(),
@@ -128,11 +128,15 @@ fn encoded(text: &str) -> String {
     utf8_percent_encode(text, UNRESERVED).to_string()
 }
 
-/// The token in an answer of success.
+/// The token in a response of success.
 ///
 /// # Errors
-/// What the answer has instead, as the end of a sentence.
-pub(super) fn token(grant: &Grant, headers: &HeaderMap, body: &[u8]) -> Result<Answered, String> {
+/// What the response has instead, as the end of a sentence.
+pub(super) fn token(
+    grant: &Grant,
+    headers: &HeaderMap,
+    body: &[u8],
+) -> Result<TokenResponse, String> {
     let json = Json::parse_bytes(body);
     let found = match grant.token.strip_prefix("header:") {
         Some(name) => in_header(name, headers)?,
@@ -151,7 +155,7 @@ pub(super) fn token(grant: &Grant, headers: &HeaderMap, body: &[u8]) -> Result<A
         let seconds = digits.split('.').next()?.parse::<u32>().ok()?;
         Some(Duration::from_secs(seconds.into()))
     });
-    Ok(Answered {
+    Ok(TokenResponse {
         token: found,
         lasts,
         refresh: text("refresh_token").filter(|_| grant.flow != Flow::Login),
@@ -181,13 +185,13 @@ fn in_body(grant: &Grant, json: &Json) -> Result<String, String> {
     }
 }
 
-/// The error that an answer names, as RFC 6749 has it: `invalid_client`.
+/// The error that a response names, as RFC 6749 has it: `invalid_client`.
 pub(super) fn error(body: &[u8]) -> Option<String> {
     let json = Json::parse_bytes(body).ok()?;
     json.get("error")?.as_str().map(str::to_owned)
 }
 
-/// What a refusal says: the error's code and description.
+/// What an error response says: the error's code and description.
 pub(super) fn refusal(content_type: &str, body: &[u8], secrets: &Secrets) -> Option<Shown> {
     let json = Json::parse_bytes(body).ok();
     let text = |name: &str| json.as_ref()?.get(name)?.as_str();

@@ -1,4 +1,4 @@
-//! Which of the declared ways to sign in a call uses: alternatives, and what goes together.
+//! Chooses the security schemes that authenticate a request, among the alternatives of its operation.
 
 use super::given::{self, Given, Place};
 use super::hook::Hook;
@@ -11,9 +11,9 @@ use crate::value::secrets::Secrets;
 use std::sync::Arc;
 use tfsdk::Value;
 
-/// All ways to sign in, and what is given for each.
+/// All ways to authenticate, and what is given for each.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct SignIn {
+pub(crate) struct Authenticator {
     schemes: Vec<Scheme>,
     /// For calls that say nothing else: alternatives of schemes by name.
     signing: Vec<Vec<&'static str>>,
@@ -41,19 +41,19 @@ enum Standing {
     Failed(Failure),
 }
 
-/// What one call signs in with.
+/// What one request authenticates with.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Choice {
     pub fixed: Credentials,
     pub tokens: Vec<Arc<TokenSource>>,
     /// Where the values come from.
     pub origins: Vec<String>,
-    /// What the call wants in fact, when that is not set; else empty.
+    /// What the request wants in fact, when that is not set; else empty.
     pub lacking: String,
 }
 
 impl Choice {
-    /// The parameters of queries that sign in.
+    /// The parameters of queries that authenticate.
     pub(crate) fn parameters(&self) -> Vec<String> {
         let fixed = self.fixed.query.iter().map(|(name, _)| name.clone());
         let tokens = self.tokens.iter();
@@ -65,7 +65,7 @@ impl Choice {
     }
 }
 
-impl SignIn {
+impl Authenticator {
     /// What the provider block and the environment say.
     pub(crate) fn new(
         declaration: &'static Provider,
@@ -106,7 +106,7 @@ impl SignIn {
         secrets
     }
 
-    /// What a call signs in with that wants `own`; what most calls want when that is empty.
+    /// What a request authenticates with that wants `own`; what most requests want when that is empty.
     ///
     /// # Errors
     /// A half of what is needed, a value that is not known yet, or one that cannot be sent.
@@ -128,7 +128,7 @@ impl SignIn {
         }
     }
 
-    /// The same for a call to another host, which never gets the usual credentials in the place of its own.
+    /// The same for a request to another host, which never gets the usual credentials in the place of its own.
     pub(crate) fn choose_elsewhere(&self, own: Signing) -> Result<Choice, Failure> {
         let choice = self.choose(own)?;
         Ok(match choice.lacking.is_empty() {
@@ -140,7 +140,7 @@ impl SignIn {
         })
     }
 
-    /// What is wrong for most calls, as far as that is known before any.
+    /// What is wrong for most requests, as far as that is known before any.
     pub(crate) fn fault(&self) -> Option<Failure> {
         match self.choose(&[]) {
             Err(failure) => Some(failure),
@@ -148,7 +148,7 @@ impl SignIn {
         }
     }
 
-    /// What can be set to sign in with; empty when the API wants nothing.
+    /// What can be set to authenticate with; empty when the API wants nothing.
     pub(crate) fn ways(&self) -> String {
         self.ways_of(&self.signing)
     }

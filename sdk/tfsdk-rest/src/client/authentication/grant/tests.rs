@@ -1,4 +1,4 @@
-//! Tests of answers with tokens.
+//! Tests of token responses.
 
 use super::*;
 use crate::declaration::{client_credentials, login};
@@ -82,8 +82,8 @@ proptest! {
     #[test]
     fn members_of_a_form_stay_what_they_are(id in ".{1,20}", secret in ".{1,20}") {
         let known = Known { first: &id, second: &secret, client: None, refresh: None };
-        let asking = request(&GRANT.client_in_body(), known);
-        let url = reqwest::Url::parse(&format!("http://h/?{}", asking.body)).unwrap();
+        let token_request = request(&GRANT.client_in_body(), known);
+        let url = reqwest::Url::parse(&format!("http://h/?{}", token_request.body)).unwrap();
         let pairs: Vec<_> = url.query_pairs().collect();
         prop_assert_eq!(pairs[1].1.as_ref(), id.as_str());
         prop_assert_eq!(pairs[2].1.as_ref(), secret.as_str());
