@@ -1,0 +1,15 @@
+//! Naming conventions of HTTP APIs, shared by the generator, the runtime, `gen import` and the live test.
+//!
+//! Similar lists have separate names where the schemas of released providers depend on their differences. Before
+//! changing an entry that the generator uses, put the change behind a mapping version.
+
+pub mod envelope;
+pub mod id;
+pub mod secret;
+pub mod status;
+
+/// A spelling without case and separators, to compare names that mean the same.
+pub fn fold(text: &str) -> String {
+    let letters = text.chars().filter(|character| character.is_alphanumeric());
+    letters.flat_map(char::to_lowercase).collect()
+}

@@ -1,0 +1,226 @@
+//! Status values of objects and of asynchronous tasks, in any spelling.
+//!
+//! An unknown value counts as settled: ending early shows a stale status, but waiting forever breaks the apply.
+
+use crate::fold;
+
+/// What APIs call a task.
+pub const TASK_NOUNS: &[&str] = &["action", "operation", "task", "job"];
+/// Path segments and properties with the URL of a task.
+pub const TASK_COLLECTIONS: &[&str] = &["task", "job", "operation", "queue", "status"];
+/// The usual statuses of a failed task.
+pub const FAILURES: &[&str] = &[
+    "failed",
+    "failure",
+    "error",
+    "canceled",
+    "cancelled",
+    "aborted",
+];
+
+fn is_among(status: &str, words: &[&str]) -> bool {
+    words.contains(&fold(status).as_str())
+}
+
+/// Whether work has been accepted and has not begun.
+pub fn is_queued(status: &str) -> bool {
+    is_among(
+        status,
+        &[
+            "accepted",
+            "enqueued",
+            "new",
+            "pending",
+            "queued",
+            "submitted",
+        ],
+    )
+}
+
+/// Whether a task is queued or running.
+pub fn is_pending(status: &str) -> bool {
+    is_queued(status)
+        || is_among(status, &["notstarted", "scheduled", "waiting", "started"])
+        || is_among(
+            status,
+            &["executing", "inprogress", "processing", "running"],
+        )
+}
+
+/// Whether a task has succeeded.
+pub fn is_succeeded(status: &str) -> bool {
+    is_among(status, &["success", "succeeded", "successful"])
+        || is_among(status, &["done", "complete", "completed", "finished"])
+}
+
+/// Whether a task has failed.
+pub fn is_failed(status: &str) -> bool {
+    is_documented_failure(status) || fold(status) == "timedout"
+}
+
+/// The subset of [`is_failed`] that the generator takes from an enum.
+pub fn is_documented_failure(status: &str) -> bool {
+    is_among(status, FAILURES) || fold(status) == "errored"
+}
+
+/// Whether the status of an object is certain to end without anybody's help.
+pub fn is_working(status: &str) -> bool {
+    is_among(
+        status,
+        &["creating", "deploying", "initializing", "provisioning"],
+    ) || is_among(
+        status,
+        &[
+            "building",
+            "inprogress",
+            "processing",
+            "starting",
+            "updating",
+        ],
+    )
+}
+
+/// The meaning of an object's status.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum State {
+    Creating,
+    /// A transition that ends by itself.
+    Changing,
+    /// It ends by itself, or when a person acts: a zone is `pending` until its domain is moved.
+    Open,
+    Failed,
+    Deleting,
+    Deleted,
+    /// Any other value.
+    Settled,
+}
+
+/// Classifies the status of an object.
+pub fn of_object(state: &str) -> State {
+    let folded = fold(state);
+    let is = |words: &[&str]| words.iter().any(|word| folded == *word);
+    let begins = |words: &[&str]| words.iter().any(|word| folded.starts_with(word));
+    let ends = |words: &[&str]| words.iter().any(|word| folded.ends_with(word));
+    if ends(&["failed", "failure", "error", "errored"]) || begins(&["failed", "error"]) {
+        State::Failed
+    } else if is(&[
+        "deleted",
+        "terminated",
+        "destroyed",
+        "removed",
+        "archived",
+        "deletesucceeded",
+        "deletecomplete",
+    ]) {
+        State::Deleted
+    } else if begins(&[
+        "deleting",
+        "terminating",
+        "destroying",
+        "removing",
+        "deprovisioning",
+    ]) {
+        State::Deleting
+    } else if is(&[
+        "creating",
+        "provisioning",
+        "initializing",
+        "initialising",
+        "deploying",
+        "installing",
+        "bootstrapping",
+        "launching",
+        "spawning",
+        "allocating",
+        "comingup",
+        "beingcreated",
+        "createinprogress",
+        "creationinprogress",
+    ]) {
+        State::Creating
+    } else if is(&[
+        "queued",
+        "inprogress",
+        "processing",
+        "preparing",
+        "starting",
+        "building",
+        "configuring",
+        "updating",
+        "modifying",
+        "resizing",
+        "upgrading",
+        "restarting",
+        "rebooting",
+        "restoring",
+        "forking",
+        "cloning",
+        "copying",
+        "rebuilding",
+        "repairing",
+        "migrating",
+        "scaling",
+        "stopping",
+        "pausing",
+        "resuming",
+        "reinstalling",
+        "poweringon",
+        "poweringoff",
+        "updateinprogress",
+    ]) {
+        State::Changing
+    } else if is(&["pending", "accepted", "requested", "scheduled"]) {
+        State::Open
+    } else {
+        State::Settled
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn words_of_real_apis_are_classified() {
+        assert_eq!(of_object("pending"), State::Open);
+        for (states, kind) in [
+            (
+                "CREATING creating PROVISIONING COMING_UP initializing",
+                State::Creating,
+            ),
+            (
+                "UPDATING REPAIRING in_progress InProgress forking",
+                State::Changing,
+            ),
+            ("FAILED INIT_FAILED error create_failed", State::Failed),
+            ("DELETING terminating deprovisioning", State::Deleting),
+            ("DELETED terminated", State::Deleted),
+            (
+                "IDLE ACTIVE_HEALTHY ready created available planned staged",
+                State::Settled,
+            ),
+        ] {
+            for state in states.split(' ') {
+                assert_eq!(of_object(state), kind, "{state}");
+            }
+        }
+    }
+
+    #[test]
+    fn tasks_are_classified_in_any_spelling() {
+        assert!(
+            ["IN_PROGRESS", "Not Started", "queued"]
+                .into_iter()
+                .all(is_pending)
+        );
+        assert!(
+            ["Timed-Out", "Canceled", "errored"]
+                .into_iter()
+                .all(is_failed)
+        );
+        assert!(is_succeeded("Succeeded") && !is_pending("Succeeded") && !is_failed("Succeeded"));
+        assert!(!is_documented_failure("timed_out") && is_documented_failure("ERRORED"));
+        assert!(is_queued("NEW") && is_working("Provisioning") && !is_working("running"));
+    }
+}
