@@ -1,10 +1,9 @@
 //! Mismatches between the plan and the API's response, as data for tools that derive a mapping from them.
 
-use super::reconcile::Difference;
 use crate::declaration::{Attribute, Kind, Presence, Resource};
 use crate::failure::FOR_MAINTAINER;
 use tfsdk::value::json::Json;
-use tfsdk::{PrivateState, Step};
+use tfsdk::{AttributePath, PrivateState, Step, Value};
 
 const KEY: &str = "findings";
 
@@ -25,6 +24,15 @@ const NAMES: [(Mismatch, &str); 3] = [
     (Mismatch::Missing, "missing"),
     (Mismatch::Changed, "changed"),
 ];
+
+/// A value that differs from the plan.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Difference {
+    pub path: AttributePath,
+    pub mismatch: Mismatch,
+    /// What was planned and what was returned, unless that is secret.
+    pub values: Option<(Value, Value)>,
+}
 
 /// A mismatch that remained after the last create or update of an object. It contains no values.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,10 +1,10 @@
 //! What the provider has observed of one object, kept in its private state.
 
 use crate::declaration::{Equality, Kind};
-use crate::value::{View, canonical, decode_value, digest, untyped};
+use crate::value::{View, canonical, decode_quietly, digest, untyped};
 use std::collections::BTreeMap;
 use tfsdk::value::json::Json;
-use tfsdk::{AttributePath, PrivateState, Value};
+use tfsdk::{PrivateState, Value};
 
 const KEY: &str = "observed";
 
@@ -199,6 +199,6 @@ fn typed(kind: &Kind, json: &Json) -> Value {
                 )
             }))
         }
-        _ => decode_value(kind, json, &AttributePath::root(), "", &mut Vec::new()),
+        _ => decode_quietly(kind, json),
     }
 }

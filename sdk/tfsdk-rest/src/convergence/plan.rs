@@ -1,5 +1,6 @@
 //! Corrects the plan of an update with what the state and the memory show.
 
+use super::is_respelled;
 use super::memory::{Fact, Memory};
 use super::visit::{Beside, any_attribute, visit};
 use crate::declaration::{Attribute, Clear, Kind, Presence, Resource};
@@ -61,7 +62,7 @@ fn reset_value(attribute: &Attribute, memory: &Memory, beside: &Beside<'_>) -> O
         beside.prior,
     ) {
         (Some(default), prior) if !changed(attribute, &default, prior) => None,
-        (Some(default), prior) if !was_configured && super::is_respelled(&default, prior) => None,
+        (Some(default), prior) if !was_configured && is_respelled(&default, prior) => None,
         (Some(default), _) if !any_attribute(&attribute.kind, |_| true) => Some(default),
         (_, Value::Bool(true)) if attribute.clear != Clear::Null => Some(Value::Bool(false)),
         _ => was_configured.then(Value::unknown),

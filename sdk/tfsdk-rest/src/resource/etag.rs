@@ -2,7 +2,7 @@
 //! is retried when only the object's version has moved.
 
 use super::RestResource;
-use crate::convergence::reconcile::{Against, reconcile};
+use crate::convergence::{Against, compare};
 use crate::declaration::{Attribute, IfMatch, Operation};
 use crate::exchange::{Accepted, Exchange, Refusal, Reply, fitting, tag};
 use crate::failure::Failure;
@@ -213,7 +213,7 @@ impl RestResource {
         let recalled = self.refreshed(expected, current.clone());
         let mut current = current.clone();
         self.take_foreign(expected, &mut current);
-        let current = reconcile(attributes, expected, &current, Against::State).value;
+        let current = compare(attributes, expected, &current, Against::State).value;
         let differs = |one: &&Attribute| {
             // `expected` may have a value as configured, or as the server filled it in.
             [&current, &recalled]

@@ -2,7 +2,7 @@
 
 use super::{RestResource, absence};
 use crate::client::parameters;
-use crate::convergence::reconcile::{Against, reconcile};
+use crate::convergence::{Against, compare};
 use crate::declaration::{Presence, Resource};
 use crate::exchange::fitting;
 use crate::failure::Failure;
@@ -45,7 +45,7 @@ impl RestResource {
         };
         fitting(&exchange, &decoded)?;
         let attributes = self.declaration.attributes;
-        let found = reconcile(attributes, &response.state, &decoded.value, Against::State);
+        let found = compare(attributes, &response.state, &decoded.value, Against::State);
         response.state = found.value;
         // Every attribute may be null, and an import must store something. This key and value are valid.
         let _ = response.private.set_key("singleton", b"true");

@@ -4,7 +4,7 @@ use super::RestResource;
 use super::evidence::Source;
 use super::layout::Translator;
 use crate::client::{Client, parameters};
-use crate::convergence::reconcile::{Against, reconcile};
+use crate::convergence::{Against, compare};
 use crate::declaration::{self, Attribute, Extensions, Layout, Operation};
 use crate::exchange::elements::{Element, Elements, Found};
 use crate::exchange::{Exchange, fitting};
@@ -273,7 +273,7 @@ fn stored(attributes: &'static [Attribute], names: &[&'static str], answer: &Val
     let shown = attributes.iter().filter(|attribute| attribute.is_shown());
     let mut known = Value::object(shown.map(|attribute| (attribute.name, Value::Null)));
     fill(&mut known, names, answer);
-    reconcile(attributes, &known, answer, Against::State).value
+    compare(attributes, &known, answer, Against::State).value
 }
 
 /// All kinds of which the objects can be listed.

@@ -1,8 +1,7 @@
 //! Differences inside an object or a list that are no reason to replace the resource.
 
 use super::unreturned;
-use crate::convergence::Memory;
-use crate::convergence::reconcile::{Against, reconcile};
+use crate::convergence::{Against, Memory, compare};
 use crate::declaration::{Attribute, Kind, Presence, Resource};
 use crate::value::{declared, look_up};
 use crate::wire::identity;
@@ -65,7 +64,7 @@ pub(super) fn fits_import(
         _ => {
             let [planned, stored] =
                 [plan, prior].map(|value| Value::object([(attribute.name, value.clone())]));
-            let compared = reconcile(
+            let compared = compare(
                 std::slice::from_ref(attribute),
                 &planned,
                 &stored,

@@ -2,8 +2,10 @@
 
 use super::RestResource;
 use crate::convergence::findings::Finding;
-use crate::convergence::reconcile::{Against, Difference, reconcile};
-use crate::convergence::{Leniency, Memory, keep_secrets, learn, recall};
+use crate::convergence::{
+    Against, Compared, Difference, Leniency, Memory, compare, compare_read, compare_write,
+    keep_secrets,
+};
 use crate::exchange::Exchange;
 use crate::value::{fill, member};
 use crate::wire::request::{Content, Phase, Sending};
@@ -25,9 +27,9 @@ pub(super) struct Written<'a> {
 pub(super) struct Observed {
     /// As the server has it.
     pub stored: Value,
-    /// The same without the harmless differences.
+    /// The same as a read would store it, without the normalisations.
     pub recalled: Value,
-    pub memory: Memory,
+    pub compared: Compared,
 }
 
 impl RestResource {
@@ -48,8 +50,7 @@ impl RestResource {
         let attributes = self.declaration.attributes;
         keep_secrets(attributes, prior, &mut stored);
         self.take_foreign(prior, &mut stored);
-        recall(attributes, &self.memory(), prior, &mut stored);
-        reconcile(attributes, prior, &stored, Against::State).value
+        compare_read(attributes, &self.memory(), prior, &stored)
     }
 
     /// The state after a write. Repairs the object once if it is not as planned, and warns of what remains.
@@ -77,7 +78,7 @@ impl RestResource {
                     keep_secrets(self.declaration.attributes, &observed.stored, &mut stored);
                     observed = self.observe(written, stored, Leniency::Usual);
                     if repair.was_blanked {
-                        observed.memory.mark_blanks_omitted();
+                        observed.compared.learned.mark_blanks_omitted();
                     }
                 }
                 Err(failure) => repair.report(&failure, diagnostics),
@@ -86,24 +87,19 @@ impl RestResource {
         if self.memory().is_imported() {
             observed = self.accept_survivors(written, observed, diagnostics);
         }
-        let attributes = self.declaration.attributes;
-        let mut reconciled = reconcile(
-            attributes,
-            written.content.plan,
-            &observed.recalled,
-            Against::Plan,
-        );
-        reconciled
-            .differences
-            .extend(self.not_reset(written.content, &observed));
-        let findings: Vec<_> = reconciled
-            .differences
-            .iter()
+        let not_reset = self.not_reset(written.content, &observed);
+        let Compared {
+            value,
+            differences,
+            learned,
+        } = observed.compared;
+        let differences = differences.iter().chain(&not_reset);
+        let findings: Vec<_> = differences
             .map(|one| self.warn(written, one, diagnostics))
             .collect();
         Finding::save(&findings, private);
-        observed.memory.save(private);
-        reconciled.value
+        learned.save(private);
+        value
     }
 
     /// Leaves imported keys and members that cannot be removed to the server, with one warning.
@@ -114,8 +110,8 @@ impl RestResource {
         diagnostics: &mut Diagnostics,
     ) -> Observed {
         let mut lenient = self.observe(written, strict.stored.clone(), Leniency::AfterImport);
-        if strict.memory.blanks_omitted() {
-            lenient.memory.mark_blanks_omitted();
+        if strict.compared.learned.blanks_omitted() {
+            lenient.compared.learned.mark_blanks_omitted();
         }
         let attributes = self.declaration.attributes.iter();
         for attribute in attributes
@@ -146,18 +142,12 @@ impl RestResource {
         keep_secrets(attributes, written.known, &mut stored);
         keep_secrets(attributes, prior, &mut stored);
         self.take_foreign(plan, &mut stored);
-        let memory = learn(
-            attributes,
-            &self.memory(),
-            [config, prior, &stored],
-            leniency,
-        );
-        let mut recalled = stored.clone();
-        recall(attributes, &memory, plan, &mut recalled);
+        let values = [config, plan, prior, &stored];
+        let compared = compare_write(attributes, &self.memory(), values, leniency);
         Observed {
+            recalled: compare_read(attributes, &compared.learned, plan, &stored),
             stored,
-            recalled,
-            memory,
+            compared,
         }
     }
 
@@ -167,7 +157,7 @@ impl RestResource {
         if plan == *content.plan {
             return Vec::new();
         }
-        let mut kept = reconcile(
+        let mut kept = compare(
             self.declaration.attributes,
             &plan,
             &observed.recalled,

@@ -13,7 +13,7 @@ pub(super) fn of(
     kind: &AttributeKind,
 ) -> Option<Arc<dyn schema::Equality>> {
     // Terraform compares the objects of a nested list with the configuration one by one, and takes
-    // no other order, not even the prior one. Answers are brought into order by `reconcile`.
+    // no other order, not even the prior one. Answers are brought into order by the comparison.
     let own = match attribute.sameness() {
         Equality::Exact | Equality::MatchedBy(_) => false,
         Equality::Unordered | Equality::KeyedBy(_) => matches!(kind, AttributeKind::Type(_)),

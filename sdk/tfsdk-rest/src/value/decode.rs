@@ -89,6 +89,11 @@ pub(crate) fn value(
     }
 }
 
+/// Like [`value`], where what does not fit need not be reported.
+pub(crate) fn decode_quietly(kind: &Kind, json: &Json) -> Value {
+    value(kind, json, &AttributePath::root(), "", &mut Vec::new())
+}
+
 /// A value of a union. An unknown variant becomes null and is reported: the
 /// API may have got another variant since the provider was made.
 fn variant(

@@ -9,7 +9,7 @@ pub(crate) mod digest;
 pub(crate) mod entries;
 pub(crate) mod equality;
 pub(crate) mod format;
-mod pairing;
+pub(crate) mod pairing;
 mod parse;
 pub(crate) mod plain_text;
 pub(crate) mod pointer;
@@ -24,12 +24,12 @@ pub(crate) use address::{
 };
 pub(crate) use changes::changed;
 pub(crate) use computed::computed_object;
-pub(crate) use decode::{Misfit, Weight, from_text, value as decode_value};
+pub(crate) use decode::{Misfit, Weight, decode_quietly, from_text, value as decode_value};
 pub(crate) use defaults::{configured, literal_value, with_defaults};
 pub(crate) use equality::{
     View, canonical, enum_members, equal, identifying, is_empty, is_zero, of_elements,
 };
-pub(crate) use pairing::{pair, unpaired};
+pub(crate) use pairing::pair;
 pub(crate) use parse::typed;
 pub(crate) use secrets::holds_secrets;
 pub(crate) use variant::chosen;

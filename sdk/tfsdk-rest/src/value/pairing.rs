@@ -1,12 +1,140 @@
-//! Pairs the elements of two lists of objects that may have been reordered, completed or edited.
+//! Pairs the elements of two lists that may have been reordered, completed or edited.
 
 use super::is_zero;
+use crate::declaration::{Attribute, Equality, Kind};
+use crate::value::{View, canonical, equal, of_elements};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use tfsdk::Value;
+use tfsdk::value::correlate;
 
 /// A value that more elements share distinguishes none, and would make pairing quadratic.
 const MOST_SHARING: usize = 32;
+
+/// Finds the partner of each expected element among the stored ones, in passes. A pass with `is_last` also guesses.
+pub(crate) struct Pairing<'a> {
+    /// For each expected element, a position among the stored ones.
+    pub partners: Vec<Option<usize>>,
+    kind: &'a Kind,
+    equality: Equality,
+    expected: &'a [Value],
+    stored: &'a [Value],
+}
+
+impl<'a> Pairing<'a> {
+    /// `kind` is that of the elements, and `equality` that of the collection.
+    pub(crate) fn new(
+        kind: &'a Kind,
+        equality: Equality,
+        expected: &'a [Value],
+        stored: &'a [Value],
+    ) -> Self {
+        Self {
+            partners: vec![None; expected.len()],
+            kind,
+            equality: of_elements(equality),
+            expected,
+            stored,
+        }
+    }
+
+    /// The positions of the stored elements without a partner.
+    pub(crate) fn unpaired(&self) -> Vec<usize> {
+        let mut taken = vec![false; self.stored.len()];
+        self.partners
+            .iter()
+            .flatten()
+            .for_each(|at| taken[*at] = true);
+        (0..taken.len()).filter(|at| !taken[*at]).collect()
+    }
+
+    /// Pairs equal elements at the same position; then all others.
+    pub(crate) fn by_position(&mut self, is_last: bool) {
+        for (at, (own, other)) in self.expected.iter().zip(self.stored).enumerate() {
+            if is_last || equal(self.kind, self.equality, own, other, View::Returned) {
+                self.partners[at] = Some(at);
+            }
+        }
+    }
+
+    /// Pairs elements that agree in everything known, or in the arguments that responses have; then those that are
+    /// partly unknown.
+    pub(crate) fn by_content(&mut self, is_last: bool) {
+        let (kind, equality) = (self.kind, self.equality);
+        for view in [View::Whole, View::Returned] {
+            self.by(|value| Some(canonical(kind, equality, value, view)));
+        }
+        self.in_order(|value| is_last && !value.is_wholly_known());
+    }
+
+    /// Pairs objects by the property `name`, first those that agree in everything known; then those without a key.
+    pub(crate) fn by_key(&mut self, name: &str, is_last: bool) {
+        let (kind, equality) = (self.kind, self.equality);
+        let members = if let Kind::Object(members) = kind {
+            *members
+        } else {
+            &[]
+        };
+        let is_key = |one: &&Attribute| one.name == name || one.wire.in_response() == name;
+        let Some(attribute) = members.iter().find(is_key) else {
+            return self.by_content(is_last);
+        };
+        let key = |value: &Value| {
+            let key = value.attribute(attribute.name)?;
+            let key = canonical(&attribute.kind, attribute.sameness(), key, View::Whole);
+            (!key.is_null() && key.is_wholly_known()).then_some(key)
+        };
+        let whole = |value: &Value| canonical(kind, equality, value, View::Whole);
+        self.by(|value| key(value).map(|_| whole(value)));
+        self.by(key);
+        self.by(|value| Some(whole(value)));
+        self.in_order(|value| is_last && key(value).is_none());
+    }
+
+    /// Pairs the remaining elements with the most similar ones. `like` has a stand-in for each expected element.
+    pub(crate) fn by_similarity(&mut self, like: &[Value]) {
+        let free = self.unpaired();
+        let open = self
+            .partners
+            .iter_mut()
+            .zip(like)
+            .filter(|(partner, _)| partner.is_none());
+        let (partners, own): (Vec<_>, Vec<_>) =
+            open.map(|(partner, own)| (partner, own.clone())).unzip();
+        let others: Vec<_> = free.iter().map(|at| self.stored[*at].clone()).collect();
+        for (partner, found) in partners.into_iter().zip(pair(&own, &others)) {
+            *partner = found.map(|found| free[found]);
+        }
+    }
+
+    /// Pairs the elements with the same `key`, whose unknown parts fit anything.
+    fn by(&mut self, key: impl Fn(&Value) -> Option<Value>) {
+        let open = self.expected.iter().zip(&self.partners);
+        let templates: Vec<_> = open
+            .map(|(own, partner)| partner.is_none().then(|| key(own)).flatten())
+            .collect();
+        let free = self.unpaired().into_iter();
+        let (free, candidates): (Vec<_>, Vec<_>) = free
+            .filter_map(|at| Some((at, key(&self.stored[at])?)))
+            .unzip();
+        for (partner, found) in self
+            .partners
+            .iter_mut()
+            .zip(correlate(&templates, &candidates))
+        {
+            *partner = partner.or(found.map(|found| free[found]));
+        }
+    }
+
+    fn in_order(&mut self, fits_any: impl Fn(&Value) -> bool) {
+        let mut free = self.unpaired().into_iter();
+        for (own, partner) in self.expected.iter().zip(&mut self.partners) {
+            if partner.is_none() && fits_any(own) {
+                *partner = free.next();
+            }
+        }
+    }
+}
 
 /// For each element of `left`, the position of the most similar one in `right`.
 pub(crate) fn pair(left: &[Value], right: &[Value]) -> Vec<Option<usize>> {
@@ -24,13 +152,6 @@ pub(crate) fn pair(left: &[Value], right: &[Value]) -> Vec<Option<usize>> {
         }
     }
     partners
-}
-
-/// The positions that `partners` does not use.
-pub(crate) fn unpaired(partners: &[Option<usize>], count: usize) -> Vec<usize> {
-    let mut taken = vec![false; count];
-    partners.iter().flatten().for_each(|at| taken[*at] = true);
-    (0..count).filter(|at| !taken[*at]).collect()
 }
 
 fn by_similarity(left: &[Value], right: &[Value]) -> Vec<(usize, usize)> {

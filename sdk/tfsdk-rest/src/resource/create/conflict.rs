@@ -1,8 +1,7 @@
 //! What happens when there is an object already where one is to be made.
 
 use super::Creation;
-use crate::convergence::hide_unconfigured;
-use crate::convergence::reconcile::{Against, reconcile};
+use crate::convergence::{Against, compare, hide_unconfigured};
 use crate::declaration::{OnConflict, OnDestroy};
 use crate::exchange::{Exchange, fitting};
 use crate::failure::Failure;
@@ -252,7 +251,7 @@ impl RestResource {
                 put_into(attributes, &mut start, name, value.clone());
             }
         }
-        reconcile(attributes, &start, &answer, Against::State).value
+        compare(attributes, &start, &answer, Against::State).value
     }
 
     /// Whether an update can make of `prior` what is planned.

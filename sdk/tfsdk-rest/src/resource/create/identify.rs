@@ -3,7 +3,7 @@
 use super::conflict::Before;
 use super::response::is_open;
 use super::{Creation, LOOK};
-use crate::convergence::reconcile::{Against, reconcile};
+use crate::convergence::{Against, compare};
 use crate::declaration::Step;
 use crate::exchange::{Accepted, Exchange, fitting};
 use crate::failure::Failure;
@@ -117,7 +117,7 @@ impl RestResource {
             .as_ref()
             .map_or_else(|| nothing(attributes), |one| one.value.clone());
         self.add_told(exchange, operation, accepted, plan, &mut known);
-        let mut state = reconcile(attributes, plan, &known, Against::Plan).value;
+        let mut state = compare(attributes, plan, &known, Against::Plan).value;
         if operation.path.contains('{') || binding.element.is_some() {
             fill(&mut state, &self.identity(), plan);
         }

@@ -8,8 +8,7 @@ use super::members::Applied;
 use super::settle::Written;
 use super::then::Main;
 use super::{RestResource, versions};
-use crate::convergence::keep_secrets;
-use crate::convergence::reconcile::{Against, reconcile};
+use crate::convergence::{Against, compare, keep_secrets};
 use crate::declaration::{Argument, Attribute, Clear, Operation, Presence, Sent, Step, When};
 use crate::exchange::{Accepted, Exchange, fitting, other_forms};
 use crate::failure::Failure;
@@ -401,7 +400,7 @@ pub(super) fn settled(attributes: &'static [Attribute], plan: &Value, prior: &Va
     let mut state = plan.clone();
     fill_unknown(&mut state, prior);
     let answer = state.clone();
-    reconcile(attributes, &state, &answer, Against::Plan).value
+    compare(attributes, &state, &answer, Against::Plan).value
 }
 
 /// Fills in what the plan leaves open of `names`.

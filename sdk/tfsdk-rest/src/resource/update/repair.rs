@@ -2,8 +2,7 @@
 
 use crate::convergence::findings::Mismatch;
 use crate::convergence::plan::follow_server;
-use crate::convergence::reconcile::{Against, Difference, reconcile};
-use crate::convergence::{restore_blanked, restore_filled};
+use crate::convergence::{Against, Difference, compare, restore_blanked, restore_filled};
 use crate::declaration::{Attribute, Body, Operation, Step};
 use crate::exchange::fitting;
 use crate::failure::Failure;
@@ -44,7 +43,7 @@ impl RestResource {
             return None;
         }
         let content = written.content;
-        let planned = reconcile(
+        let planned = compare(
             attributes,
             &self.with_removals(content),
             &observed.recalled,
@@ -67,7 +66,7 @@ impl RestResource {
             return None;
         }
         let differences =
-            reconcile(attributes, &target, &observed.recalled, Against::Plan).differences;
+            compare(attributes, &target, &observed.recalled, Against::Plan).differences;
         let removal = self.removal(update, &memory, content.prior);
         let first = removal.first(&restored);
         let plan = removal.second(&restored, &observed.recalled);
@@ -106,7 +105,7 @@ impl RestResource {
             }
         }
         for object in [&mut repair.plan, &mut repair.prior] {
-            restore_filled(attributes, &observed.memory, &target, object);
+            restore_filled(attributes, &observed.compared.learned, &target, object);
         }
         if !repair.lost.is_empty() || memory.blanks_omitted() {
             let resent = self.resent(

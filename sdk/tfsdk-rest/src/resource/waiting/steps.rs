@@ -1,7 +1,7 @@
 //! What waiting means for each step of an object's life.
 
 use super::{Done, Underway, state_of};
-use crate::convergence::reconcile::{Against, reconcile};
+use crate::convergence::{Against, compare};
 use crate::declaration::{Sign, Step};
 use crate::exchange::Exchange;
 use crate::exchange::poll::WaitFailure;
@@ -73,7 +73,7 @@ impl RestResource {
                 if let Some(mut object) = object {
                     fill(&mut object.value, &self.identity(), first);
                     let attributes = self.declaration.attributes;
-                    let state = reconcile(attributes, first, &object.value, Against::State);
+                    let state = compare(attributes, first, &object.value, Against::State);
                     response.created(state.value);
                 }
                 Err(failure)

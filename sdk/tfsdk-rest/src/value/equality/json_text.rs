@@ -1,6 +1,7 @@
 //! Compares strings that contain JSON: their canonical spelling, and the subset that a configuration states.
 
-use crate::declaration::Equality;
+use crate::declaration::{Equality, Kind};
+use crate::value::{decode_quietly, untyped};
 use std::collections::BTreeMap;
 use tfsdk::Value;
 use tfsdk::value::json::Json;
@@ -47,7 +48,7 @@ fn sorted(json: Json) -> Json {
 
 /// What `response` has of what `stated` has: of objects the members with these names, one by one of
 /// arrays of one length, else all of it. A member that is stated as null may be absent.
-pub(crate) fn part(stated: &Json, response: Json) -> Json {
+fn part(stated: &Json, response: Json) -> Json {
     match (stated, response) {
         (Json::Object(stated), Json::Object(members)) => {
             let mut members: BTreeMap<_, _> = members.into_iter().collect();
@@ -66,5 +67,20 @@ pub(crate) fn part(stated: &Json, response: Json) -> Json {
                 .collect()
         }
         (_, response) => response,
+    }
+}
+
+/// `stored` without what `expected` does not state; `None` unless both are JSON documents.
+pub(crate) fn stated_part(kind: &Kind, expected: &Value, stored: &Value) -> Option<Value> {
+    match (kind, expected, stored) {
+        (Kind::Json | Kind::String, Value::String(expected), Value::String(stored)) => {
+            let part = part(&Json::parse(expected).ok()?, Json::parse(stored).ok()?);
+            Some(Value::String(part.to_string()))
+        }
+        (Kind::Dynamic, Value::Dynamic(_), Value::Dynamic(_)) => {
+            let part = part(&untyped::json(expected).ok()?, untyped::json(stored).ok()?);
+            Some(decode_quietly(kind, &part))
+        }
+        _ => None,
     }
 }

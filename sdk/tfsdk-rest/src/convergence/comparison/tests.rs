@@ -1,8 +1,8 @@
-//! Tests of the five rules.
+//! Tests of the comparison by the declaration alone.
 
 use super::*;
 use crate::declaration::{
-    STRING, integer, json, list, list_of, map, object, object_of, set, string,
+    Equality, Kind, STRING, integer, json, list, list_of, map, object, object_of, set, string,
 };
 
 static RULES: &[Attribute] = &[
@@ -66,7 +66,7 @@ fn rule(id: Value, name: &str, secret: Value, level: Value) -> Value {
 fn one(name: &str, expected: Value, response: Value, against: Against) -> (Value, Vec<Difference>) {
     let expected = values(&[(name, expected)]);
     let response = values(&[(name, response)]);
-    let done = reconcile(ATTRIBUTES, &expected, &response, against);
+    let done = compare(ATTRIBUTES, &expected, &response, against);
     assert!(done.value.is_wholly_known());
     (
         done.value.attribute(name).unwrap().clone(),
@@ -385,14 +385,14 @@ mod properties {
     proptest! {
         #[test]
         fn a_known_plan_comes_back((attributes, plan, response) in two_objects()) {
-            let done = reconcile(attributes, &plan, &response, Against::Plan);
+            let done = compare(attributes, &plan, &response, Against::Plan);
             prop_assert_eq!(done.value, plan);
         }
 
         #[test]
         fn a_faithful_answer_is_quiet((attributes, plan, _) in two_objects()) {
             for against in BOTH {
-                let done = reconcile(attributes, &plan, &plan, against);
+                let done = compare(attributes, &plan, &plan, against);
                 prop_assert_eq!(&done.value, &plan);
                 prop_assert_eq!(done.differences, []);
             }
@@ -400,8 +400,8 @@ mod properties {
 
         #[test]
         fn reading_twice_changes_nothing_more((attributes, prior, response) in two_objects()) {
-            let once = reconcile(attributes, &prior, &response, Against::State).value;
-            let twice = reconcile(attributes, &once, &response, Against::State).value;
+            let once = compare(attributes, &prior, &response, Against::State).value;
+            let twice = compare(attributes, &once, &response, Against::State).value;
             prop_assert_eq!(twice, once);
         }
 
@@ -418,7 +418,7 @@ mod properties {
             if attributes.iter().any(|a| elements_hold_sets(&a.kind)) {
                 return Ok(());
             }
-            let done = reconcile(attributes, &plan, &response, Against::Plan);
+            let done = compare(attributes, &plan, &response, Against::Plan);
             prop_assert_eq!(done.differences, [], "{:?}", plan);
         }
 
@@ -432,7 +432,7 @@ mod properties {
             let plan = Value::object(plan.as_object().unwrap().iter().map(|(name, member)| {
                 (name.clone(), random::with_unknown(member, &mut pick))
             }));
-            let done = reconcile(attributes, &plan, &response, Against::Plan).value;
+            let done = compare(attributes, &plan, &response, Against::Plan).value;
             prop_assert!(done.is_wholly_known());
             prop_assert_ne!(plan.known_equal(&done), Some(false), "{:?} became {:?}", plan, done);
         }

@@ -1,7 +1,7 @@
 //! Null, absent, empty and a value: each cell of the first table in the runtime's documentation.
 
 use super::*;
-use crate::declaration::{STRING, list, map, object, set, string};
+use crate::declaration::{Kind, STRING, list, map, object, set, string};
 
 static INSIDE: &[Attribute] = &[string("email").optional()];
 static PLAIN: &[Attribute] = &[
@@ -91,7 +91,7 @@ fn check(attributes: &'static [Attribute], against: Against, rows: &[(Has, Has, 
                     (one.name, value(&one.kind, has))
                 }))
             };
-            let found = reconcile(attributes, &object(*expected), &object(*answered), against);
+            let found = compare(attributes, &object(*expected), &object(*answered), against);
             let place = format!("{} {against:?} {expected:?} × {answered:?}", attribute.name);
             let stored = value(&attribute.kind, *stored);
             assert_eq!(

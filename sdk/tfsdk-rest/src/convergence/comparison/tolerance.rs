@@ -1,10 +1,11 @@
 //! Distinguishes a value that the server normalised or completed from a write that it refused.
 
 use crate::declaration::{Attribute, Kind, Presence};
-use crate::value::{decode_value, elements, enum_members, is_zero, member};
+use crate::value::{decode_quietly, elements, enum_members, is_zero, member};
 use std::collections::BTreeSet;
+use tfsdk::Value;
 use tfsdk::value::json::Json;
-use tfsdk::{AttributePath, Value};
+use tfsdk_conventions::secret;
 
 /// Whether two strings differ only in letter case, spaces, or a final dot or slash.
 pub(crate) fn is_respelled(left: &Value, right: &Value) -> bool {
@@ -124,8 +125,7 @@ impl Write<'_> {
                 names.all(|name| {
                     let own = self.member(name);
                     let is_withheld = own.stored.is_null() && own.stored_before.is_null();
-                    is_withheld && crate::wire::redaction::is_telling(name)
-                        || own.is_tolerable(is_enum)
+                    is_withheld && secret::mentions_credential(name) || own.is_tolerable(is_enum)
                 })
             }
             (Value::List(_) | Value::Set(_), Value::List(_) | Value::Set(_)) => {
@@ -181,11 +181,5 @@ impl Write<'_> {
 
 fn parsed(text: &Value) -> Value {
     let json = text.as_str().and_then(|text| Json::parse(text).ok());
-    decode_value(
-        &Kind::Dynamic,
-        &json.unwrap_or_default(),
-        &AttributePath::root(),
-        "",
-        &mut Vec::new(),
-    )
+    decode_quietly(&Kind::Dynamic, &json.unwrap_or_default())
 }

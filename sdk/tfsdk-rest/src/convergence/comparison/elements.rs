@@ -1,0 +1,177 @@
+//! Walks lists and sets: pairs each expected element with a stored one, and compares the pairs.
+
+use super::node::{Node, UNKNOWN, element_of};
+use super::rules::{configures_objects, has_keyed_parts};
+use super::walk::known;
+use super::{Against, Comparison};
+use crate::declaration::{Equality, Kind};
+use crate::value::pairing::{Pairing, pair};
+use crate::value::{collection, elements};
+use tfsdk::Value;
+
+/// The configuration and the prior state of each expected element, for the memory of a list of objects.
+struct Origins<'a> {
+    configs: Vec<Value>,
+    priors: &'a [Value],
+    /// The positions in `priors`.
+    before: Vec<Option<usize>>,
+}
+
+impl Comparison<'_> {
+    pub(super) fn elements(&mut self, node: &Node<'_>) -> Value {
+        let (expected, stored) = (elements(node.expected), elements(node.stored));
+        if node.expected.is_unknown() {
+            let all = stored.iter().enumerate();
+            let all = all.map(|(index, one)| self.value(&node.element(index, &UNKNOWN, one)));
+            return collection(node.kind, all.collect());
+        }
+        let origins = self.origins(node);
+        let (pairing, exact) = pairing(node, origins.as_ref());
+        let (partners, mut added) = (&pairing.partners, pairing.unpaired());
+        let mut keeps_order = node.is_ordered();
+        if let Some(origins) = &origins {
+            if keeps_order && self.is_learning() && self.reorders(partners, &origins.before) {
+                self.learn_unordered(node);
+                keeps_order = false;
+            }
+            keeps_order &= !self.is_unordered(node);
+            self.drop_server_additions(node, origins, &mut added);
+        }
+        let is_complete = added.is_empty() && partners.iter().all(Option::is_some);
+        let mut differs = !is_complete || keeps_order && !partners.iter().flatten().is_sorted();
+
+        let start = self.result.differences.len();
+        let mut compared = Vec::new();
+        for (index, (own, partner)) in expected.iter().zip(partners).enumerate() {
+            let Some(at) = *partner else {
+                if self.against == Against::Plan {
+                    let kind = element_of(node.kind).unwrap_or(node.kind);
+                    compared.push((index, known(kind, own, &Value::Null)));
+                }
+                continue;
+            };
+            let mut element = node.element(index, own, &stored[at]);
+            if let Some((origins, keys)) = origins.as_ref().zip(node.keys.as_ref()) {
+                let before = origins.before[index];
+                element.keys = Some(keys.element(index, before));
+                element.config = &origins.configs[index];
+                element.prior = before
+                    .and_then(|at| origins.priors.get(at))
+                    .unwrap_or(&Value::Null);
+            }
+            let count = self.result.differences.len();
+            compared.push((at, self.value(&element)));
+            // A similar element that differs may be another one, so the collection is reported instead.
+            let is_certain =
+                exact[index] || node.is_ordered() && is_complete || !own.is_wholly_known();
+            if !is_certain && self.result.differences.len() > count {
+                self.result.differences.truncate(count);
+                differs = true;
+            }
+        }
+
+        if self.against == Against::State {
+            for at in added {
+                compared.push((at, self.value(&node.element(at, &UNKNOWN, &stored[at]))));
+            }
+            if keeps_order {
+                compared.sort_by_key(|(at, _)| *at);
+            }
+        } else if differs {
+            added.extend(partners.iter().flatten());
+            added.sort_unstable();
+            self.report(node, start, select(node, &added));
+        }
+        collection(
+            node.kind,
+            compared.into_iter().map(|(_, one)| one).collect(),
+        )
+    }
+
+    /// `None` if the memory does not apply to the elements.
+    fn origins<'a>(&self, node: &Node<'a>) -> Option<Origins<'a>> {
+        let expected = elements(node.expected);
+        node.keys.as_ref().filter(|_| has_keyed_parts(node.kind))?;
+        if !self.is_learning() {
+            return Some(Origins {
+                configs: expected.to_vec(),
+                priors: &[],
+                before: (0..expected.len()).map(Some).collect(),
+            });
+        }
+        configures_objects(node).then(|| {
+            let (configs, priors) = (elements(node.config), elements(node.prior));
+            let configs = match node.kind {
+                Kind::List(_) if configs.len() == expected.len() => configs.to_vec(),
+                // Computed members can give a planned set another order.
+                _ => (expected.iter().zip(pair(expected, configs)))
+                    .map(|(own, at)| at.map_or(own, |at| &configs[at]).clone())
+                    .collect(),
+            };
+            Origins {
+                before: pair(&configs, priors),
+                configs,
+                priors,
+            }
+        })
+    }
+
+    /// Empties `added` if the server added those elements by itself.
+    fn drop_server_additions(
+        &mut self,
+        node: &Node<'_>,
+        origins: &Origins<'_>,
+        added: &mut Vec<usize>,
+    ) {
+        let Some(keys) = node.keys.as_ref().filter(|_| !added.is_empty()) else {
+            return;
+        };
+        let (key, values) = (format!("{}/-", keys.new), select(node, added));
+        let priors = origins.priors.iter().enumerate();
+        let removed = priors.filter(|(at, _)| !origins.before.contains(&Some(*at)));
+        let removed: Vec<_> = removed.map(|(_, prior)| prior).collect();
+        if self.are_added_by_server((node.kind, &key), &values, &removed) {
+            added.clear();
+            if self.is_learning() {
+                let learned = &mut self.result.learned;
+                learned.record(
+                    &key,
+                    node.kind,
+                    [&Value::Null, &values],
+                    node.holds_secret(),
+                );
+            }
+        }
+    }
+}
+
+/// Pairs as the declaration says, and returns which pairs that has found. Where the server may have normalised the
+/// elements, the others are then paired by similarity.
+fn pairing<'a>(node: &Node<'a>, origins: Option<&Origins<'_>>) -> (Pairing<'a>, Vec<bool>) {
+    let (expected, stored) = (elements(node.expected), elements(node.stored));
+    let kind = element_of(node.kind).unwrap_or(node.kind);
+    let mut pairing = Pairing::new(kind, node.equality, expected, stored);
+    let is_tracked = origins.is_some();
+    match (node.kind, node.equality) {
+        (Kind::List(_), Equality::KeyedBy(key) | Equality::MatchedBy(key)) => {
+            pairing.by_key(key, !is_tracked)
+        }
+        _ if node.is_ordered() && expected.len() == stored.len() => {
+            pairing.by_position(!is_tracked)
+        }
+        _ => pairing.by_content(!is_tracked),
+    }
+    let exact = pairing.partners.iter().map(Option::is_some).collect();
+    if let Some(origins) = origins {
+        pairing.by_similarity(&origins.configs);
+    }
+    (pairing, exact)
+}
+
+fn select(node: &Node<'_>, positions: &[usize]) -> Value {
+    let stored = elements(node.stored);
+    collection(
+        node.kind,
+        positions.iter().map(|at| stored[*at].clone()).collect(),
+    )
+}

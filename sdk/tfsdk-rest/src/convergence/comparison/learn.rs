@@ -1,0 +1,85 @@
+//! Writes into the memory what the comparison of a write has shown.
+
+use super::Comparison;
+use super::node::{Keys, Node};
+use crate::convergence::memory::Fact;
+use crate::declaration::{Kind, Presence};
+use crate::value::{elements, is_empty};
+use std::collections::BTreeMap;
+use tfsdk::Value;
+
+impl Comparison<'_> {
+    /// Notes whether an argument is configured or has a default, and whether it is the server's to choose.
+    pub(super) fn learn_argument(&mut self, parent: &Node<'_>, node: &mut Node<'_>) {
+        let attribute = node.attribute;
+        let Some(keys) = node.keys.take() else {
+            return;
+        };
+        self.learn_default(node, &keys);
+        let is_computed = attribute.presence == Presence::OptionalComputed;
+        if is_computed && attribute.is_reset() && !node.config.is_null() {
+            self.result.learned.mark(&keys.new, Fact::Configured);
+        }
+        let is_hidden =
+            || node.prior.is_null() && self.memory.filled(&keys.old, node.kind).is_some();
+        node.is_left_to_server = node.config.is_null()
+            && (is_computed && !is_hidden() || attribute.is_form() || parent.config.is_null());
+        if !node.is_left_to_server || matches!(node.kind, Kind::Object(_)) {
+            node.keys = Some(keys);
+        }
+        // The defaults inside count once the object is configured.
+        if node.expected.is_null() && matches!(node.stored, Value::Object(_)) {
+            self.parts(&node.open());
+        }
+    }
+
+    fn learn_default(&mut self, node: &Node<'_>, keys: &Keys) {
+        if node.holds_secret() {
+            return;
+        }
+        let attribute = node.attribute;
+        let is_chosen =
+            node.config.is_null() && node.prior != node.stored && !is_empty(node.stored);
+        let is_needed = attribute.is_reset() || attribute.presence == Presence::Optional;
+        let default = match is_chosen && is_needed {
+            true => Some(node.stored.clone()),
+            false => self.memory.value(&keys.old, Fact::Default, node.kind),
+        };
+        if let Some(default) =
+            default.filter(|value| attribute.server_default().as_ref() != Some(value))
+        {
+            self.result.learned.set(&keys.new, Fact::Default, &default);
+        }
+    }
+
+    /// Records that the server stores the node's value for `sent`.
+    pub(super) fn learn_normalisation(&mut self, node: &Node<'_>, sent: &Value) {
+        let Some(keys) = node.keys.as_ref().filter(|_| self.is_learning()) else {
+            return;
+        };
+        if matches!(node.kind, Kind::List(_))
+            && (!node.is_ordered() || is_reordered(sent, node.stored))
+        {
+            self.learn_unordered(node);
+        }
+        let learned = &mut self.result.learned;
+        learned.record(
+            &keys.new,
+            node.kind,
+            [sent, node.stored],
+            node.holds_secret(),
+        );
+    }
+
+    pub(super) fn learn_unordered(&mut self, node: &Node<'_>) {
+        if let Some(keys) = node.keys.as_ref().filter(|_| self.is_learning()) {
+            self.result.learned.mark(&keys.new, Fact::Unordered);
+        }
+    }
+}
+
+fn is_reordered(sent: &Value, stored: &Value) -> bool {
+    let positions: BTreeMap<_, _> = elements(stored).iter().zip(0_usize..).collect();
+    let kept = elements(sent).iter().filter_map(|one| positions.get(one));
+    !kept.is_sorted()
+}

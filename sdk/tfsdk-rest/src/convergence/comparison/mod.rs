@@ -1,0 +1,133 @@
+//! The one comparison of an object on the server with what Terraform expects of it.
+//!
+//! `walk` visits each value once, and `rules` gives it a verdict. The verdict decides what the state has, what is
+//! reported, and what the memory learns. Reads and writes differ only in that last step: a read stores drift, while
+//! after a write the plan is the contract, so the planned value stays and the difference is reported.
+
+mod elements;
+mod learn;
+mod node;
+mod rules;
+mod tolerance;
+mod walk;
+
+pub(crate) use tolerance::is_respelled;
+
+use super::Memory;
+use super::findings::Difference;
+use crate::declaration::Attribute;
+use node::Node;
+use tfsdk::Value;
+
+/// What the expected object is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Against {
+    /// The plan of a create or update.
+    Plan,
+    /// The state before a read.
+    State,
+}
+
+/// Which doubtful differences count as normalisations.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Leniency {
+    /// None: a new string that the server stored as an unrelated one may have been ignored.
+    BeforeRepair,
+    /// That string, which is an alias if a repair does not change it.
+    Usual,
+    /// Also a removed value that the server keeps: a nullable one, or a string in a map or a list element. An import
+    /// cannot distinguish what the server filled in.
+    AfterImport,
+}
+
+/// The result of a comparison.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Compared {
+    /// The new state. Nothing in it is unknown.
+    pub value: Value,
+    /// Where the server differs from the plan.
+    pub differences: Vec<Difference>,
+    /// What a write has shown.
+    pub learned: Memory,
+}
+
+/// A comparison in progress.
+struct Comparison<'a> {
+    against: Against,
+    /// As it was before this RPC.
+    memory: &'a Memory,
+    /// `None` unless the comparison learns from a write.
+    leniency: Option<Leniency>,
+    result: Compared,
+}
+
+/// Compares by the declaration alone.
+pub(crate) fn compare(
+    attributes: &'static [Attribute],
+    expected: &Value,
+    stored: &Value,
+    against: Against,
+) -> Compared {
+    let root = Node::root(expected, stored);
+    Comparison::new(against, &Memory::default(), None).run(attributes, &root)
+}
+
+/// The state after a read. Only what `memory` does not explain is drift.
+pub(crate) fn compare_read(
+    attributes: &'static [Attribute],
+    memory: &Memory,
+    state: &Value,
+    stored: &Value,
+) -> Value {
+    let mut root = Node::root(state, stored);
+    if memory.covers("/") {
+        root = root.tracked();
+    }
+    let comparison = Comparison::new(Against::State, memory, None);
+    comparison.run(attributes, &root).value
+}
+
+/// Compares the object after a write, and learns how the server normalises it. `prior` is the state that `memory`
+/// belongs to; null after a create.
+pub(crate) fn compare_write(
+    attributes: &'static [Attribute],
+    memory: &Memory,
+    [config, plan, prior, stored]: [&Value; 4],
+    leniency: Leniency,
+) -> Compared {
+    let root = Node {
+        config,
+        prior,
+        ..Node::root(plan, stored).tracked()
+    };
+    let mut comparison = Comparison::new(Against::Plan, memory, Some(leniency));
+    if memory.blanks_omitted() {
+        comparison.result.learned.mark_blanks_omitted();
+    }
+    comparison.run(attributes, &root)
+}
+
+impl<'a> Comparison<'a> {
+    fn new(against: Against, memory: &'a Memory, leniency: Option<Leniency>) -> Self {
+        Self {
+            against,
+            memory,
+            leniency,
+            result: Compared::default(),
+        }
+    }
+
+    fn run(mut self, attributes: &'static [Attribute], root: &Node<'_>) -> Compared {
+        self.result.value = self.object(attributes, root);
+        self.result
+    }
+
+    fn is_learning(&self) -> bool {
+        self.leniency.is_some()
+    }
+}
+
+#[cfg(test)]
+mod nothing_tests;
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,211 @@
+//! One value in a comparison, with its counterparts and its position in the object.
+
+use crate::convergence::visit::{NEW, attribute_key, entry_key};
+use crate::declaration::{Attribute, Equality, Kind, Presence, string};
+use crate::value::{holds_secrets, member, of_elements};
+use std::sync::LazyLock;
+use tfsdk::{AttributePath, Value};
+use tfsdk_conventions::secret;
+
+static ROOT: Attribute = string("");
+pub(super) static UNKNOWN: LazyLock<Value> = LazyLock::new(Value::unknown);
+
+#[derive(Clone)]
+pub(super) struct Node<'a> {
+    /// The attribute that the value is, or is an element of.
+    pub attribute: &'static Attribute,
+    pub kind: &'static Kind,
+    pub equality: Equality,
+    /// The plan that a write sent, or the state before a read. Unknown accepts any value.
+    pub expected: &'a Value,
+    /// What the server returned.
+    pub stored: &'a Value,
+    /// The configuration and the prior state of a write; otherwise null.
+    pub config: &'a Value,
+    pub prior: &'a Value,
+    /// `None` where the memory does not apply.
+    pub keys: Option<Keys>,
+    /// The server chooses this object, so only the defaults of its members are learned.
+    pub is_left_to_server: bool,
+    pub within: Within,
+    pub parent: Option<(&'a Node<'a>, Step<'a>)>,
+}
+
+/// Where the memory has the facts of a value. The two differ where an element has moved.
+#[derive(Clone, Default)]
+pub(super) struct Keys {
+    pub old: String,
+    pub new: String,
+}
+
+/// What a value inherits from the attributes and collections around it.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Within {
+    pub sensitive: bool,
+    /// Sensitive, or under a map key that names a credential.
+    pub secret: bool,
+    pub create_only: bool,
+    pub collection: bool,
+    /// A configurable collection of collections, where Terraform has no computed members.
+    pub plain_type: bool,
+}
+
+#[derive(Clone, Copy)]
+pub(super) enum Step<'a> {
+    Attribute,
+    Key(&'a str),
+    Index(usize),
+}
+
+impl<'a> Node<'a> {
+    pub(super) fn root(expected: &'a Value, stored: &'a Value) -> Self {
+        Self {
+            attribute: &ROOT,
+            kind: &ROOT.kind,
+            equality: Equality::Exact,
+            expected,
+            stored,
+            config: &Value::Null,
+            prior: &Value::Null,
+            keys: None,
+            is_left_to_server: false,
+            within: Within::default(),
+            parent: None,
+        }
+    }
+
+    pub(super) fn tracked(mut self) -> Self {
+        self.keys = Some(Keys::default());
+        self
+    }
+
+    /// The member of an object, whose chosen variant is in `stored`.
+    pub(super) fn member(&'a self, attribute: &'static Attribute, stored: &'a Value) -> Self {
+        let is_nested = element_of(&attribute.kind).and_then(element_of).is_some();
+        let is_plain = is_nested && attribute.presence != Presence::Computed;
+        let keys = self.keys.as_ref().filter(|_| attribute.is_argument());
+        Self {
+            attribute,
+            kind: &attribute.kind,
+            equality: attribute.sameness(),
+            stored: member(stored, attribute.name),
+            keys: keys.map(|keys| keys.below(|key| attribute_key(key, attribute))),
+            within: Within {
+                sensitive: self.within.sensitive || attribute.sensitive,
+                secret: self.within.secret || attribute.sensitive,
+                create_only: self.within.create_only || attribute.replaces,
+                plain_type: self.within.plain_type || is_plain,
+                ..self.within
+            },
+            parent: Some((self, Step::Attribute)),
+            ..self.named(attribute.name)
+        }
+    }
+
+    pub(super) fn entry(&'a self, name: &'a str) -> Self {
+        let keys = self.keys.as_ref();
+        let mut entry = Self {
+            keys: keys.map(|keys| keys.below(|key| entry_key(key, name))),
+            ..self.named(name)
+        };
+        entry.within.secret |= keys.is_some() && secret::mentions_credential(name);
+        entry.inside(self, Step::Key(name))
+    }
+
+    /// An element of a list or set, to which the memory does not apply.
+    pub(super) fn element(&'a self, index: usize, expected: &'a Value, stored: &'a Value) -> Self {
+        let element = Self {
+            within: self.within,
+            ..Self::root(expected, stored)
+        };
+        element.inside(self, Step::Index(index))
+    }
+
+    /// The same node, accepting whatever is stored.
+    pub(super) fn open(&self) -> Self {
+        Self {
+            expected: &UNKNOWN,
+            ..self.clone()
+        }
+    }
+
+    /// The same node as if the server had returned `stored`, which the memory must not explain again.
+    pub(super) fn storing(&self, stored: &'a Value) -> Self {
+        Self {
+            stored,
+            keys: None,
+            ..*self
+        }
+    }
+
+    /// Whether the value must be remembered as a digest.
+    pub(super) fn holds_secret(&self) -> bool {
+        self.within.secret || holds_secrets(self.kind)
+    }
+
+    /// Whether the declaration gives the order of the elements a meaning.
+    pub(super) fn is_ordered(&self) -> bool {
+        let by_content = matches!(
+            self.equality,
+            Equality::Unordered | Equality::KeyedBy(_) | Equality::MatchedBy(_)
+        );
+        matches!(self.kind, Kind::List(_)) && !by_content
+    }
+
+    pub(super) fn path(&self) -> AttributePath {
+        match self.parent {
+            None => AttributePath::root(),
+            Some((parent, Step::Attribute)) => parent.path().attribute(self.attribute.name),
+            Some((parent, Step::Key(key))) => parent.path().key(key.to_owned()),
+            Some((parent, Step::Index(index))) => parent.path().index(index as i64),
+        }
+    }
+
+    fn named(&self, name: &str) -> Self {
+        Self {
+            expected: match self.expected {
+                Value::Unknown(_) => self.expected,
+                expected => member(expected, name),
+            },
+            stored: member(self.stored, name),
+            config: member(self.config, name),
+            prior: member(self.prior, name),
+            keys: None,
+            is_left_to_server: false,
+            ..*self
+        }
+    }
+
+    fn inside(mut self, collection: &'a Self, step: Step<'a>) -> Self {
+        self.attribute = collection.attribute;
+        self.kind = element_of(collection.kind).unwrap_or(collection.kind);
+        self.equality = of_elements(collection.equality);
+        self.within.collection = true;
+        self.parent = Some((collection, step));
+        self
+    }
+}
+
+impl Keys {
+    fn below(&self, key: impl Fn(&str) -> String) -> Self {
+        Self {
+            old: key(&self.old),
+            new: key(&self.new),
+        }
+    }
+
+    /// The keys of the element at `position`, which the prior state has at `before`.
+    pub(super) fn element(&self, position: usize, before: Option<usize>) -> Self {
+        Self {
+            old: before.map_or_else(|| NEW.to_owned(), |at| format!("{}/{at}", self.old)),
+            new: format!("{}/{position}", self.new),
+        }
+    }
+}
+
+pub(super) fn element_of(kind: &Kind) -> Option<&Kind> {
+    match kind {
+        Kind::List(element) | Kind::Set(element) | Kind::Map(element) => Some(element),
+        _ => None,
+    }
+}

@@ -1,0 +1,198 @@
+//! Walks objects and maps, and turns the verdict on each value into state and differences.
+
+use super::node::{Node, element_of};
+use super::rules::Verdict;
+use super::{Against, Comparison};
+use crate::convergence::findings::{Difference, Mismatch};
+use crate::declaration::{Attribute, Equality, Kind, Presence};
+use crate::value::{chosen, collection, configured, holds_secrets, is_empty, is_zero, member};
+use std::collections::{BTreeMap, BTreeSet};
+use tfsdk::Value;
+
+impl Comparison<'_> {
+    pub(super) fn value(&mut self, node: &Node<'_>) -> Value {
+        let verdict = self.classify(node);
+        self.resolve(verdict, node)
+    }
+
+    fn resolve(&mut self, verdict: Verdict, node: &Node<'_>) -> Value {
+        if self.is_learning() && self.is_unordered(node) {
+            self.learn_unordered(node);
+        }
+        match verdict {
+            Verdict::Same => node.expected.clone(),
+            Verdict::Normalised(sent) => {
+                self.learn_normalisation(node, &sent);
+                self.value(&node.storing(&sent))
+            }
+            Verdict::Subset(part) => self.value(&Node {
+                equality: Equality::Json,
+                ..node.storing(&part)
+            }),
+            Verdict::Chosen | Verdict::ByParts => self.parts(node),
+            Verdict::Drift => self.drift(node),
+        }
+    }
+
+    pub(super) fn parts(&mut self, node: &Node<'_>) -> Value {
+        match (node.kind, node.stored) {
+            (Kind::Object(attributes), Value::Object(_)) => self.object(attributes, node),
+            (Kind::Map(_), Value::Map(stored)) => self.map(stored, node),
+            (Kind::List(_) | Kind::Set(_), Value::List(_) | Value::Set(_)) => self.elements(node),
+            (_, Value::Unknown(_)) => Value::Null,
+            (_, stored) => stored.clone(),
+        }
+    }
+
+    fn drift(&mut self, node: &Node<'_>) -> Value {
+        let found = self.parts(&node.open());
+        let has_only_filled_parts = is_empty(&found) && !is_empty(node.stored);
+        if has_only_filled_parts && is_zero(node.expected) {
+            return node.expected.clone();
+        }
+        if self.against == Against::State {
+            return found;
+        }
+        self.report(node, self.result.differences.len(), found);
+        known(node.kind, node.expected, &Value::Null)
+    }
+
+    /// Adds the difference between the plan and `found` at position `at` of the list.
+    pub(super) fn report(&mut self, node: &Node<'_>, at: usize, found: Value) {
+        let is_shown = !node.within.sensitive && !holds_secrets(node.kind);
+        let difference = Difference {
+            path: node.path(),
+            mismatch: match node.expected {
+                Value::Null => Mismatch::Kept,
+                _ if is_zero(&found) => Mismatch::Missing,
+                _ => Mismatch::Changed,
+            },
+            values: is_shown.then(|| (node.expected.clone(), found)),
+        };
+        self.result.differences.insert(at, difference);
+    }
+
+    pub(super) fn object(&mut self, attributes: &'static [Attribute], node: &Node<'_>) -> Value {
+        let stored = chosen(attributes, node.expected, node.stored);
+        // A variant that responses cannot show may come back as another one, which is no drift.
+        let has_unreturned_variant = attributes.iter().any(|one| {
+            let expected = member(node.expected, one.name);
+            one.is_form() && !one.returned && !expected.is_null() && !expected.is_unknown()
+        });
+        let shown = attributes.iter().filter(|attribute| attribute.is_shown());
+        Value::object(shown.map(|attribute| {
+            let config = self
+                .is_learning()
+                .then(|| configured(attribute, node.config));
+            let mut own = node.member(attribute, &stored);
+            if let Some(config) = config.as_deref() {
+                own.config = config;
+                if attribute.returned && !attribute.write_only {
+                    self.learn_argument(node, &mut own);
+                }
+            } else {
+                own.keys.take_if(|keys| !self.memory.covers(&keys.old));
+            }
+            let is_computed = matches!(
+                attribute.presence,
+                Presence::Computed | Presence::OptionalComputed
+            );
+            let stays_null = node.within.plain_type && is_computed
+                || has_unreturned_variant && attribute.is_form();
+            let value = match stays_null && own.expected.is_null() {
+                true => Value::Null,
+                false => self.attribute(&own, node.expected.is_unknown()),
+            };
+            (attribute.name, value)
+        }))
+    }
+
+    /// `is_new` if nothing was expected of the whole object.
+    fn attribute(&mut self, node: &Node<'_>, is_new: bool) -> Value {
+        let attribute = node.attribute;
+        let is_first_read = self.against == Against::State && (is_new || node.expected.is_null());
+        if attribute.write_only || is_first_read && !attribute.returned {
+            Value::Null
+        } else if !attribute.returned {
+            // A value that only the response to the create shows fills in an unknown one.
+            known(node.kind, node.expected, node.stored)
+        } else if is_first_read {
+            first_read(attribute, self.value(&node.open()))
+        } else {
+            self.value(node)
+        }
+    }
+
+    fn map(&mut self, stored: &BTreeMap<String, Value>, node: &Node<'_>) -> Value {
+        let expected = node.expected.as_map();
+        let names: BTreeSet<_> = expected
+            .into_iter()
+            .flat_map(BTreeMap::keys)
+            .chain(stored.keys())
+            .collect();
+        let entries = names.into_iter().filter_map(|name| {
+            let entry = node.entry(name);
+            let mut verdict = self.classify(&entry);
+            let is_stored = match &verdict {
+                Verdict::Normalised(sent) => !sent.is_null(),
+                _ => stored.contains_key(name),
+            };
+            let is_expected = expected.map_or(is_stored, |expected| expected.contains_key(name));
+            if is_expected != is_stored && !matches!(verdict, Verdict::Normalised(_)) {
+                verdict = Verdict::Drift;
+            }
+            let value = self.resolve(verdict, &entry);
+            let stays = match self.against {
+                Against::Plan => is_expected,
+                Against::State => is_stored,
+            };
+            stays.then(|| (name.clone(), value))
+        });
+        Value::Map(entries.collect())
+    }
+}
+
+/// What a read stores for an attribute without a value in the state, as after an import. A required collection must
+/// have been configured as empty. An empty optional value counts as omitted, unless it is the chosen variant.
+fn first_read(attribute: &Attribute, found: Value) -> Value {
+    let is_rest = matches!(attribute.kind, Kind::Map(_)) && !attribute.whole;
+    let is_variant = attribute.inline && !is_rest;
+    match (attribute.presence, &attribute.kind) {
+        (Presence::Required, Kind::Map(_)) if found.is_null() => Value::Map(BTreeMap::new()),
+        (Presence::Required, kind) if found.is_null() && element_of(kind).is_some() => {
+            collection(kind, Vec::new())
+        }
+        (Presence::Optional, _)
+            if attribute.provider_default().is_none() && !is_variant && is_empty(&found) =>
+        {
+            Value::Null
+        }
+        _ => found,
+    }
+}
+
+/// `expected`, with its unknown values taken from `stored`, or else null.
+pub(super) fn known(kind: &Kind, expected: &Value, stored: &Value) -> Value {
+    let inside = |element, value| known(element, value, &Value::Null);
+    match (kind, expected) {
+        (_, Value::Unknown(_)) if stored.is_wholly_known() => stored.clone(),
+        (_, Value::Unknown(_)) => Value::Null,
+        (_, expected) if expected.is_wholly_known() => expected.clone(),
+        (Kind::Object(attributes), expected) => {
+            let stored = chosen(attributes, expected, stored);
+            let shown = attributes.iter().filter(|attribute| attribute.is_shown());
+            Value::object(shown.map(|one| {
+                let (expected, stored) = (member(expected, one.name), member(&stored, one.name));
+                (one.name, known(&one.kind, expected, stored))
+            }))
+        }
+        (Kind::List(element) | Kind::Set(element), Value::List(all) | Value::Set(all)) => {
+            collection(kind, all.iter().map(|one| inside(element, one)).collect())
+        }
+        (Kind::Map(element), Value::Map(all)) => Value::map(
+            all.iter()
+                .map(|(key, one)| (key.clone(), inside(element, one))),
+        ),
+        (_, expected) => expected.clone(),
+    }
+}
