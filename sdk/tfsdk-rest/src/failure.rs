@@ -31,6 +31,8 @@ pub(crate) struct Failure {
     describes_state: bool,
     /// Whether it may pass by itself.
     passing: bool,
+    /// Whether the API says that another object has the name.
+    is_conflict: bool,
     /// The headline, where the kind of failure has one of its own.
     summary: Option<&'static str>,
 }
@@ -45,6 +47,7 @@ impl Failure {
             status: None,
             describes_state: false,
             passing: false,
+            is_conflict: false,
             summary: None,
         }
     }
@@ -103,6 +106,16 @@ impl Failure {
     pub(crate) fn passing(mut self) -> Self {
         self.passing = true;
         self
+    }
+
+    #[must_use]
+    pub(crate) fn conflicting(mut self, is_conflict: bool) -> Self {
+        self.is_conflict = is_conflict;
+        self
+    }
+
+    pub(crate) fn is_conflict(&self) -> bool {
+        self.is_conflict
     }
 
     /// Whether asking again later may help.

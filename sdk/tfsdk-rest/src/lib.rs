@@ -47,6 +47,7 @@ mod failure;
 pub mod hooks;
 #[cfg(test)]
 mod mock;
+mod private_state;
 mod provider;
 #[cfg(test)]
 mod random;

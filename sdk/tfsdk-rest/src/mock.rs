@@ -164,6 +164,8 @@ pub(crate) struct Front {
     pub resource: Box<dyn tfsdk::resource::Resource>,
     pub context: Context,
     pub declaration: &'static Resource,
+    /// Of the last read. Terraform passes it to the next write.
+    pub private: Mutex<PrivateState>,
 }
 
 impl Front {
@@ -173,6 +175,7 @@ impl Front {
             resource: RestResourceType::new(declaration).resource(Some(client)),
             context: Context::default(),
             declaration,
+            private: Mutex::default(),
         }
     }
 
@@ -231,6 +234,7 @@ impl Front {
             identity: &Value::Null,
         };
         self.resource.read(request, &mut response).await;
+        self.private.lock().unwrap().clone_from(&response.private);
         response
     }
 
@@ -243,6 +247,7 @@ impl Front {
         let config = self.object(given);
         let mut response = UpdateResponse {
             state: prior.clone(),
+            private: self.private.lock().unwrap().clone(),
             ..UpdateResponse::default()
         };
         let request = UpdateRequest {
@@ -258,7 +263,7 @@ impl Front {
 
     pub(crate) async fn delete(&self, prior: &Value) -> Diagnostics {
         let mut response = DeleteResponse::default();
-        let private = PrivateState::default();
+        let private = self.private.lock().unwrap().clone();
         let request = DeleteRequest {
             context: &self.context,
             prior,

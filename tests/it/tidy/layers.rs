@@ -53,7 +53,7 @@ fn code(text: &str) -> impl Iterator<Item = (usize, &str)> {
         .filter(|(_, line)| !line.trim_start().starts_with("//"))
 }
 
-fn is_test(name: &str) -> bool {
+pub(super) fn is_test(name: &str) -> bool {
     name.ends_with("tests.rs") || name.contains("/tests/")
 }
 
@@ -157,18 +157,6 @@ fn the_wire_is_named_at_its_edge_only() {
         if !edge {
             let rule = "only `proto6` and `serve` see the protocol";
             faults.extend(word_faults(&name, &text, "tfplugin6", rule));
-        }
-    }
-    for (name, text) in files("sdk/tfsdk-rest/src", ".rs") {
-        let inside = name.trim_start_matches("sdk/tfsdk-rest/src/");
-        let pure = ["declaration", "request", "response", "reconcile", "schema"]
-            .iter()
-            .any(|module| inside.starts_with(module));
-        if pure && !is_test(&name) {
-            for word in ["reqwest", "tokio::", "std::fs", "std::net"] {
-                let rule = "this module does no IO; move it to `client`";
-                faults.extend(word_faults(&name, &text, word, rule));
-            }
         }
     }
     assert!(faults.is_empty(), "{}", faults.join("\n"));

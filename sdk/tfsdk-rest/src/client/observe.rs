@@ -1,6 +1,6 @@
 //! Watching and guarding a provider's requests, for tools that run it against a real API.
 
-use crate::Client;
+use super::Client;
 use crate::declaration::{Method, Signing};
 use crate::failure::Failure;
 use crate::value::secrets::Secrets;
@@ -61,7 +61,7 @@ pub struct HttpResponse {
 
 /// Whether a property or header of this name is masked in logs.
 pub fn is_secret_name(name: &str) -> bool {
-    crate::wire::redaction::is_telling(name)
+    tfsdk_conventions::secret::is_masked(name)
 }
 
 fn observed(response: &Response) -> HttpResponse {

@@ -3,6 +3,7 @@
 
 use super::endpoint::Endpoint;
 use super::{SendError, Settings};
+use crate::client::crypto::crypto_provider;
 use crate::declaration::Method;
 use crate::failure::{Failure, RETRY};
 use crate::value::secrets::{Secrets, Shown};
@@ -56,7 +57,7 @@ fn encryption(endpoint: &Endpoint, settings: &Settings) -> Result<ClientConfig, 
         config.alpn_protocols = vec![b"h2".to_vec(), b"http/1.1".to_vec()];
         return Ok(config);
     }
-    let provider = Arc::new(crate::crypto_provider());
+    let provider = Arc::new(crypto_provider());
     let builder = ClientConfig::builder_with_provider(provider)
         .with_safe_default_protocol_versions()
         .map_err(wrong)?;

@@ -2,10 +2,7 @@
 
 use crate::declaration::{Attribute, Kind, Presence, Resource};
 use crate::failure::FOR_MAINTAINER;
-use tfsdk::value::json::Json;
-use tfsdk::{AttributePath, PrivateState, Step, Value};
-
-const KEY: &str = "findings";
+use tfsdk::{AttributePath, Step, Value};
 
 /// How a response differs from the plan.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -18,12 +15,6 @@ pub enum Mismatch {
     /// The API has another value.
     Changed,
 }
-
-const NAMES: [(Mismatch, &str); 3] = [
-    (Mismatch::Kept, "kept"),
-    (Mismatch::Missing, "missing"),
-    (Mismatch::Changed, "changed"),
-];
 
 /// A value that differs from the plan.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -47,55 +38,6 @@ pub struct Finding {
 }
 
 impl Finding {
-    /// The findings in an object's private state.
-    pub fn load(private: &PrivateState) -> Vec<Self> {
-        let stored = private.get_key(KEY).ok().flatten();
-        let json = stored
-            .and_then(|bytes| Json::parse_bytes(bytes).ok())
-            .unwrap_or_default();
-        let findings = json
-            .as_array()
-            .unwrap_or_default()
-            .iter()
-            .filter_map(|one| {
-                let text = |name| one.get(name).and_then(Json::as_str);
-                Some(Self {
-                    attribute: text("attribute")?.to_owned(),
-                    mismatch: NAMES
-                        .iter()
-                        .find(|(_, name)| text("mismatch") == Some(name))?
-                        .0,
-                    mapping: text("mapping")?.to_owned(),
-                })
-            });
-        findings.collect()
-    }
-
-    pub(crate) fn save(findings: &[Self], private: &mut PrivateState) {
-        let all = findings.iter().map(|one| {
-            let mismatch = NAMES
-                .iter()
-                .find(|(known, _)| *known == one.mismatch)
-                .map_or("", |(_, name)| name);
-            let members = [
-                ("attribute", one.attribute.as_str()),
-                ("mismatch", mismatch),
-                ("mapping", &one.mapping),
-            ];
-            members
-                .into_iter()
-                .map(|(name, text)| (name, Json::from(text)))
-                .collect()
-        });
-        let text = if findings.is_empty() {
-            String::new()
-        } else {
-            Json::Array(all.collect()).to_string()
-        };
-        // The key is ours and the text is JSON, or empty to remove the key.
-        let _ = private.set_key(KEY, text.as_bytes());
-    }
-
     pub(crate) fn of(resource: &Resource, difference: &Difference, is_configured: bool) -> Self {
         let chain = chain(resource.attributes, difference.path.steps());
         let names: Vec<_> = chain.iter().map(|one| one.name).collect();

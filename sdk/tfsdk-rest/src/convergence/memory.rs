@@ -3,10 +3,8 @@
 use crate::declaration::{Equality, Kind};
 use crate::value::{View, canonical, decode_quietly, digest, untyped};
 use std::collections::BTreeMap;
+use tfsdk::Value;
 use tfsdk::value::json::Json;
-use tfsdk::{PrivateState, Value};
-
-const KEY: &str = "observed";
 
 /// A fact about one value. The names are part of the stored format.
 #[derive(Clone, Copy, Debug)]
@@ -48,21 +46,16 @@ impl Fact {
 pub(crate) struct Memory(BTreeMap<String, Json>);
 
 impl Memory {
-    pub(crate) fn load(private: &PrivateState) -> Self {
-        let stored = private.get_key(KEY).ok().flatten();
-        match stored.map(Json::parse_bytes) {
-            Some(Ok(Json::Object(facts))) => Self(facts.into_iter().collect()),
+    pub(crate) fn decode(json: Json) -> Self {
+        match json {
+            Json::Object(facts) => Self(facts.into_iter().collect()),
             _ => Self::default(),
         }
     }
 
-    pub(crate) fn save(self, private: &mut PrivateState) {
-        let text = match self.0.is_empty() {
-            true => String::new(),
-            false => self.0.into_iter().collect::<Json>().to_string(),
-        };
-        // The key is ours and the text is JSON, or empty to remove the key.
-        let _ = private.set_key(KEY, text.as_bytes());
+    /// `None` if there are no facts.
+    pub(crate) fn encode(&self) -> Option<Json> {
+        (!self.0.is_empty()).then(|| self.0.clone().into_iter().collect())
     }
 
     pub(crate) fn of_import() -> Self {
@@ -87,6 +80,16 @@ impl Memory {
     pub(super) fn covers(&self, key: &str) -> bool {
         let next = self.0.range(key.to_owned()..).next();
         next.is_some_and(|(found, _)| found.starts_with(key))
+    }
+
+    /// Whether a normalisation is recorded below `key`.
+    pub(super) fn has_normalised_parts(&self, key: &str) -> bool {
+        let prefix = format!("{key}/");
+        let mut below = self
+            .0
+            .range(prefix.clone()..)
+            .take_while(|(found, _)| found.starts_with(&prefix));
+        below.any(|(found, _)| self.has(found, Fact::Stored) || self.has(found, Fact::Digest))
     }
 
     pub(super) fn has(&self, key: &str, fact: Fact) -> bool {

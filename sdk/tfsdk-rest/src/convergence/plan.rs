@@ -8,9 +8,7 @@ use crate::value::{changed, is_zero, look_up, member};
 use crate::wire::identity;
 use crate::wire::request::{parameter_attribute, path};
 use tfsdk::Value;
-
-/// Members that name the target of a reference.
-const NAMING: [&str; 7] = ["id", "uuid", "url", "href", "name", "slug", "key"];
+use tfsdk_conventions::id;
 
 /// Plans the default for each optional and computed argument that was removed, or has drifted from its default.
 pub(crate) fn reset_removed(
@@ -98,25 +96,25 @@ pub(super) fn stale_members(
         (Kind::Object(members), Value::Object(_), Value::Object(_)) if !attribute.inline => members,
         _ => &[],
     };
-    let changes = |names: &[&str]| {
+    let changes = |is_named: fn(&str) -> bool| {
         let mut named = members
             .iter()
-            .filter(|one| one.is_argument() && names.contains(&one.name));
+            .filter(|one| one.is_argument() && is_named(one.name));
         named.any(|one| {
             !member(plan, one.name).is_null() && member(plan, one.name) != member(prior, one.name)
         })
     };
     let is_reference = members
         .iter()
-        .any(|one| one.is_argument() && NAMING[..2].contains(&one.name));
+        .any(|one| one.is_argument() && id::PLAIN.contains(&one.name));
     let (retargeted, renamed, retyped) = (
-        changes(&NAMING[..2]),
-        is_reference && changes(&NAMING),
-        changes(&["type", "kind"]),
+        changes(|name| id::PLAIN.contains(&name)),
+        is_reference && changes(id::names_target),
+        changes(|name| matches!(name, "type" | "kind")),
     );
     members.iter().filter(move |one| {
         retargeted
-            || renamed && NAMING.contains(&one.name)
+            || renamed && id::names_target(one.name)
             || retyped && matches!(one.kind, Kind::Object(_))
     })
 }

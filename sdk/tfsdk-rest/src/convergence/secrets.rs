@@ -5,6 +5,7 @@ use crate::declaration::{Attribute, Kind, Presence};
 use crate::value::secrets::mask;
 use crate::value::{is_empty, member};
 use tfsdk::Value;
+use tfsdk_conventions::secret;
 
 /// Takes out of a request the masks that the state has for secrets which nobody configured.
 pub(crate) fn drop_masks(attributes: &'static [Attribute], config: &Value, object: &mut Value) {
@@ -66,7 +67,6 @@ pub(crate) fn keep_secrets(attributes: &'static [Attribute], known: &Value, stor
 
 /// Documents often fail to mark a secret, and a lost one costs more than an outdated value.
 fn has_secret(attribute: &Attribute, value: &Value) -> bool {
-    const NOUNS: [&str; 6] = ["key", "token", "secret", "password", "credentials", "codes"];
     let noun = attribute.name.rsplit('_').next().unwrap_or_default();
     let is_token = |text: &str| {
         text.len() >= 32
@@ -76,7 +76,7 @@ fn has_secret(attribute: &Attribute, value: &Value) -> bool {
     };
     !is_empty(value)
         && match attribute.kind {
-            _ if attribute.sensitive || NOUNS.contains(&noun) => true,
+            _ if attribute.sensitive || secret::may_be_generated(attribute.name) => true,
             Kind::Object(members) => members
                 .iter()
                 .any(|one| has_secret(one, member(value, one.name))),

@@ -1,6 +1,6 @@
 //! One call of the API.
 
-use crate::Client;
+use crate::client::Client;
 use crate::declaration::{Operation, delete, get, patch, post, put};
 use crate::failure::Failure;
 use crate::value::secrets::Secrets;

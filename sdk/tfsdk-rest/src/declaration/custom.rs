@@ -1,6 +1,6 @@
 //! What the provider's author has written by hand, offered beside what is declared.
 
-use crate::Client;
+use crate::client::Client;
 use tfsdk::data_source::DataSourceType;
 use tfsdk::function::Function;
 use tfsdk::resource::ResourceType;

@@ -9,6 +9,7 @@ use crate::client::{Client, parameters};
 use crate::declaration::{self, Operation};
 use crate::exchange::{Accepted, Exchange, Reply, fitting};
 use crate::failure::Failure;
+use crate::private_state::Record;
 use crate::schema;
 use crate::value::{computed_object, pointer, with_defaults};
 use crate::wire::request::{Content, Phase};
@@ -89,7 +90,7 @@ impl EphemeralResource for RestEphemeral {
     }
 
     async fn close(&self, request: CloseRequest<'_>, response: &mut CloseResponse) {
-        let known = private::recall(self.declaration, request.private);
+        let known = private::decode(self.declaration, &Record::load(request.private));
         if let Err(failure) = self.give_back(request.context, &known).await {
             let failure = failure.and(LEFT);
             self.report("Cannot close", failure, &mut response.diagnostics);
@@ -169,7 +170,7 @@ impl RestEphemeral {
                 ),
             );
         }
-        private::remember(declaration, &known, &mut response.private);
+        private::record(declaration, &known).save(&Record::default(), &mut response.private);
         response.result = known;
         Ok(())
     }
@@ -196,7 +197,7 @@ impl RestEphemeral {
         let Some(renew) = &declaration.renew else {
             return Ok(());
         };
-        let mut known = private::recall(declaration, request.private);
+        let mut known = private::decode(declaration, &Record::load(request.private));
         let exchange = self.exchange(request.context, &known)?;
         let accepted = match call(&exchange, renew, &known).await? {
             Reply::Gone(failure) => {
@@ -219,7 +220,7 @@ impl RestEphemeral {
         let expires = declaration.expires;
         response.renew_at =
             expires.and_then(|expires| expiry::renew_at(expires, &known, SystemTime::now()));
-        private::remember(declaration, &known, &mut response.private);
+        private::record(declaration, &known).save(&Record::default(), &mut response.private);
         Ok(())
     }
 

@@ -1,20 +1,15 @@
 //! What is remembered of an open one: the values that `renew` and `close` send, and no others.
 
 use crate::declaration::{self, Attribute, Body, Expires, Operation};
+use crate::private_state::Record;
 use crate::schema::plain_type;
 use crate::wire::request::{self, Phase, parameter_attribute};
 use std::collections::BTreeMap;
+use tfsdk::Value;
 use tfsdk::value::json::{Json, Members, from_json, to_json};
-use tfsdk::{PrivateState, Value};
 
-const KEY: &str = "open";
-
-/// Remembers it. Terraform keeps it in memory and stores it nowhere.
-pub(super) fn remember(
-    declaration: &declaration::Ephemeral,
-    known: &Value,
-    private: &mut PrivateState,
-) {
+/// The values of `known` that are needed later.
+pub(super) fn record(declaration: &declaration::Ephemeral, known: &Value) -> Record {
     let mut json = Json::object();
     for attribute in needed(declaration) {
         let value = known.attribute(attribute.name).unwrap_or(&Value::Null);
@@ -22,16 +17,19 @@ pub(super) fn remember(
             json.insert(&format!("/{}", attribute.name), value);
         }
     }
-    // Text that was just made is JSON, and the key is one of ours.
-    let _ = private.set_key(KEY, json.to_string().as_bytes());
+    Record {
+        open: Some(json),
+        ..Record::default()
+    }
 }
 
 /// What was remembered; all else is null.
-pub(super) fn recall(declaration: &declaration::Ephemeral, private: &PrivateState) -> Value {
-    let text = private.get_key(KEY).ok().flatten();
-    let json = text.and_then(|text| Json::parse_bytes(text).ok());
+pub(super) fn decode(declaration: &declaration::Ephemeral, record: &Record) -> Value {
     let members = declaration.attributes.iter().map(|attribute| {
-        let known = json.as_ref().and_then(|json| json.get(attribute.name));
+        let known = record
+            .open
+            .as_ref()
+            .and_then(|json| json.get(attribute.name));
         let wanted = plain_type(&attribute.kind);
         let value = known.and_then(|json| from_json(json.clone(), &wanted, Members::Lenient).ok());
         (attribute.name.to_owned(), value.unwrap_or(Value::Null))

@@ -1,6 +1,6 @@
 //! Conditional requests: sending `If-Match` and recording the `ETag` of the response.
 
-use super::{Exchange, Reply, tag};
+use super::{Exchange, Reply, etag};
 use crate::declaration::{IfMatch, Operation};
 use crate::failure::Failure;
 use crate::wire::request::Request;
@@ -14,11 +14,11 @@ impl Exchange<'_> {
         operation: &Operation,
         mut request: Request,
     ) -> Result<Reply, Failure> {
-        let Some((binding, tag)) = &self.object else {
+        let Some((binding, private)) = &self.object else {
             return self.send(&request).await;
         };
         // A proxy that compresses a response weakens its ETag.
-        if tag::is_used(binding) {
+        if etag::is_used(binding) {
             request
                 .headers
                 .push((ACCEPT_ENCODING, HeaderValue::from_static("identity")));
@@ -26,9 +26,9 @@ impl Exchange<'_> {
         let version = operation
             .if_match
             .filter(IfMatch::is_tag)
-            .and_then(|_| tag.version());
+            .and_then(|_| private.etag());
         let mut condition = version.and_then(|version| Some((IF_MATCH, version.parse().ok()?)));
-        if !tag::is_withheld(operation, tag) {
+        if !etag::is_withheld(operation, private) {
             request.headers.extend(condition.take());
         }
         let response = loop {
@@ -40,7 +40,7 @@ impl Exchange<'_> {
         };
         let reply = self.reply(&request, response);
         if let Reply::Accepted(accepted) = &reply {
-            tag.learn(binding, operation, &accepted.response);
+            etag::learn(private, binding, operation, &accepted.response);
         }
         Ok(reply)
     }
@@ -63,7 +63,7 @@ pub(super) fn not_the_version(failure: Failure, request: &Request, response: &Re
     let is_conditional = request.headers.iter().any(|(name, _)| name == IF_MATCH);
     match (is_conditional, response.doubtful) {
         (false, _) => failure,
-        (true, false) => failure.advise(tag::CHANGED),
+        (true, false) => failure.advise(etag::CHANGED),
         (true, true) => failure.advise(
             "The object has changed since Terraform last read it, either by an earlier attempt \
              of this request or outside Terraform. Plan again to see its current state, then \

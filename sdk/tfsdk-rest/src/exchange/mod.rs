@@ -2,22 +2,22 @@
 
 mod conditional;
 pub(crate) mod elements;
+pub(crate) mod etag;
 pub(crate) mod further_reads;
 mod misfits;
 mod not_found;
 pub(crate) mod poll;
 mod rejected;
 mod reply;
-pub(crate) mod tag;
 
 pub(crate) use misfits::{fitting, other_forms};
 pub(crate) use reply::{Accepted, Refusal, Reply};
 
 use crate::client::Client;
 use crate::declaration::{Attribute, Binding, Operation, Whole};
-use crate::exchange::tag::Tag;
 use crate::failure::{Failure, REPORT, RETRY};
 use crate::hooks::{self, Known, Owner};
+use crate::private_state::Private;
 use crate::value::Misfit;
 use crate::value::secrets::{Secrets, Shown};
 use crate::wire::request::{Content, Request, Source, whole};
@@ -47,7 +47,7 @@ pub(crate) struct Exchange<'a> {
     /// The values of the last decoded object that do not match the schema.
     misfits: Arc<Mutex<Vec<Misfit>>>,
     /// The object's version, where calls may name it.
-    object: Option<(&'static Binding, Tag)>,
+    object: Option<(&'static Binding, Private)>,
 }
 
 impl<'a> Exchange<'a> {
@@ -203,9 +203,9 @@ impl<'a> Exchange<'a> {
         self.send_about(operation, request).await
     }
 
-    /// The same for calls that are about one object, whose version `tag` is.
-    pub(crate) fn about(mut self, binding: &'static Binding, tag: Tag) -> Self {
-        self.object = Some((binding, tag));
+    /// The same for calls that are about one object, whose `ETag` is in `private`.
+    pub(crate) fn about(mut self, binding: &'static Binding, private: Private) -> Self {
+        self.object = Some((binding, private));
         self
     }
 

@@ -1,6 +1,6 @@
 //! The `main` function of a provider crate.
 
-use crate::RestProvider;
+use super::RestProvider;
 use crate::declaration::{Extensions, Provider};
 use std::process::ExitCode;
 

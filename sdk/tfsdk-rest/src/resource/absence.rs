@@ -2,7 +2,6 @@
 
 use super::RestResource;
 use super::read::Lookup;
-use crate::convergence::Memory;
 use crate::declaration::{Method, Operation};
 use crate::exchange::{Accepted, Exchange};
 use crate::failure::Failure;
@@ -12,53 +11,32 @@ use crate::wire::response::{Decoded, Response, parse_quietly, reports_error};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use ring::digest::{SHA256, digest};
-use tfsdk::{PrivateState, Value};
-
-/// Private state: a digest of the base URL at which the object was last seen.
-const SEEN_AT: &str = "endpoint";
+use tfsdk::Value;
 
 /// Phrases of gateways that return their own 404 as JSON.
 const GATEWAY: [&str; 5] = ["route", "backend", "upstream", "gateway", "proxy"];
 
-/// Whether this runtime has never seen the object.
-pub(crate) fn is_foreign(private: &PrivateState) -> bool {
-    !was_seen(private) && !Memory::load(private).is_imported()
-}
-
-/// Whether the object was imported and has not been read yet.
-pub(super) fn is_being_imported(private: &PrivateState) -> bool {
-    !was_seen(private) && Memory::load(private).is_imported()
-}
-
-fn was_seen(private: &PrivateState) -> bool {
-    matches!(private.get_key(SEEN_AT), Ok(Some(_)))
-}
-
 impl RestResource {
     /// Records that the object exists at the configured endpoint.
-    pub(super) fn remember_endpoint(&self, private: &mut PrivateState) {
+    pub(super) fn remember_endpoint(&self) {
         if let Some(digest) = self.endpoint_digest() {
-            // Neither the key nor the JSON can be refused.
-            let _ = private.set_key(SEEN_AT, digest.as_bytes());
+            self.private.get().endpoint = Some(digest);
         }
     }
 
-    /// A JSON string. The URL itself is not stored, because its path may hold a secret.
+    /// The URL itself is not stored, because its path may hold a secret.
     fn endpoint_digest(&self) -> Option<String> {
         let binding = self.declaration.binding;
         let operation = binding.read.as_ref().or(binding.delete.as_ref())?;
         let url = self.client().ok()?.base_url(operation)?;
         let digest = digest(&SHA256, url.as_bytes());
-        Some(format!(
-            "\"{}\"",
-            URL_SAFE_NO_PAD.encode(&digest.as_ref()[..9])
-        ))
+        Some(URL_SAFE_NO_PAD.encode(&digest.as_ref()[..9]))
     }
 
-    fn endpoint_changed(&self, private: &PrivateState) -> bool {
-        let seen = private.get_key(SEEN_AT).ok().flatten();
+    fn endpoint_changed(&self) -> bool {
+        let seen = self.private.get().endpoint.clone();
         seen.zip(self.endpoint_digest())
-            .is_some_and(|(seen, now)| seen != now.as_bytes())
+            .is_some_and(|(seen, now)| seen != now)
     }
 
     /// Reads the object; `None` only on evidence that it is gone.
@@ -66,19 +44,16 @@ impl RestResource {
         &self,
         exchange: &Exchange<'_>,
         known: &Value,
-        private: &PrivateState,
     ) -> Result<Option<Decoded>, Failure> {
         let lookup = self.look_up(exchange, known).await?;
         let (Lookup::NotFound, Some(read)) = (&lookup, &self.declaration.binding.read) else {
             return Ok(lookup.found());
         };
         let missing = exchange.take_not_found();
-        let Some(missing) = missing.filter(|missing| self.is_suspect(exchange, missing, private))
-        else {
+        let Some(missing) = missing.filter(|missing| self.is_suspect(exchange, missing)) else {
             return Ok(None);
         };
-        self.reach_api(exchange, read, &missing, known, private)
-            .await?;
+        self.reach_api(exchange, read, &missing, known).await?;
         // The route may have come back between the read and the probe.
         self.fetch(exchange, known).await
     }
@@ -89,15 +64,13 @@ impl RestResource {
         exchange: &Exchange<'_>,
         write: &'static Operation,
         known: &Value,
-        private: &PrivateState,
         not_found: Failure,
     ) -> Result<(), Failure> {
         let Some(missing) = exchange.take_not_found() else {
             return Ok(());
         };
-        if self.is_suspect(exchange, &missing, private) {
-            self.reach_api(exchange, write, &missing, known, private)
-                .await?;
+        if self.is_suspect(exchange, &missing) {
+            self.reach_api(exchange, write, &missing, known).await?;
         }
         // A singleton stays readable. Some APIs return 404 for a missing permission.
         if !self.is_keyed() {
@@ -146,12 +119,11 @@ impl RestResource {
         &self,
         exchange: &Exchange<'_>,
         (request, response): &(Request, Response),
-        private: &PrivateState,
     ) -> bool {
         // A list without parents is a cheap witness: it cannot be missing because its parent is.
         self.collection()
             .is_some_and(|list| !list.path.contains('{'))
-            || self.endpoint_changed(private)
+            || self.endpoint_changed()
             || !Wording::of(exchange, response, &request.path).is_like_an_api()
     }
 
@@ -162,9 +134,8 @@ impl RestResource {
         operation: &Operation,
         (request, response): &(Request, Response),
         known: &Value,
-        private: &PrivateState,
     ) -> Result<(), Failure> {
-        let moved = self.endpoint_changed(private);
+        let moved = self.endpoint_changed();
         let mut tried = String::new();
         for probe in self.probes(exchange, operation, request, known) {
             let Ok(other) = exchange.response(&probe).await else {
@@ -185,7 +156,7 @@ impl RestResource {
             }
             tried += &format!(", {} returned {}", exchange.describe(&probe), other.status);
         }
-        if let Some(advice) = self.import_advice(private) {
+        if let Some(advice) = self.import_advice() {
             return Err(Failure::new(format!(
                 "{} returned 404 Not Found, so nothing was imported. {advice} If the ID is \
                  correct, check the provider's `{}`.",

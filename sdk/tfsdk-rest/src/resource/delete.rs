@@ -67,7 +67,7 @@ impl RestResource {
                     reply = send().await?;
                 }
                 if let Reply::Gone(failure) = reply {
-                    self.confirm_deleted(&exchange, delete, &known, request.private, failure)
+                    self.confirm_deleted(&exchange, delete, &known, failure)
                         .await?;
                 } else {
                     let accepted = reply.carried_out()?;
@@ -139,9 +139,7 @@ impl RestResource {
         if let Some(update) = self.update_to_send(content)? {
             match self.send_update(exchange, update, prior, content).await? {
                 Reply::Gone(failure) => {
-                    return self
-                        .confirm_deleted(exchange, update, prior, request.private, failure)
-                        .await;
+                    return self.confirm_deleted(exchange, update, prior, failure).await;
                 }
                 reply => {
                     let accepted = reply.carried_out()?;
@@ -153,8 +151,7 @@ impl RestResource {
             main = Main::Called;
         }
         let mut state = prior.clone();
-        let unstored = (&mut state, &mut tfsdk::PrivateState::default());
-        let followed = self.then_after_update(exchange, content, prior, main, unstored);
+        let followed = self.then_after_update(exchange, content, prior, main, &mut state);
         followed.await.map(|_| ())
     }
 }

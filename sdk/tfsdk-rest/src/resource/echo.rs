@@ -43,9 +43,11 @@ impl RestResource {
         content: Content<'_>,
     ) -> Result<Reply, Failure> {
         // The body is the plan, which has not seen a later version that this read may find.
-        let planned = self.tag.version();
+        let planned = self.private.etag();
         let completed = self.completed(exchange, update, arguments, content).await;
-        self.tag.return_to(planned);
+        if planned.is_some() {
+            self.private.get().etag = planned;
+        }
         let completed = completed?;
         let content = match &completed {
             Some(completed) => Content {

@@ -4,7 +4,7 @@
 use super::RestResource;
 use crate::convergence::{Against, compare};
 use crate::declaration::{Attribute, IfMatch, Operation};
-use crate::exchange::{Accepted, Exchange, Refusal, Reply, fitting, tag};
+use crate::exchange::{Accepted, Exchange, Refusal, Reply, etag, fitting};
 use crate::failure::Failure;
 use crate::value::{at, changed, put};
 use crate::wire::request::{Content, Phase, carries};
@@ -66,7 +66,7 @@ impl RestResource {
     ) -> Result<Reply, Failure> {
         let operation = write.operation();
         self.know_version(exchange, operation, arguments).await?;
-        if tag::is_withheld(operation, &self.tag) {
+        if etag::is_withheld(operation, &self.private) {
             Box::pin(self.check_weak_tag(exchange, arguments, content)).await?;
         }
         let mut prior = Cow::Borrowed(content.prior);
@@ -90,7 +90,7 @@ impl RestResource {
                 Reply::Refused(failure, refusal) if retries.next().is_some() => (failure, refusal),
                 reply => return Ok(reply),
             };
-            let sent = self.tag.version();
+            let sent = self.private.etag();
             let recovery = self.recover(exchange, write, arguments, content, (failure, refusal));
             match Box::pin(recovery).await {
                 Recovery::Retry(current) => {
@@ -101,7 +101,7 @@ impl RestResource {
                 Recovery::Done(reply) => return Ok(reply),
                 Recovery::Failed(failure) => {
                     // The state has not seen the newer version, so it must not be stored with it.
-                    self.tag.reset(sent);
+                    self.private.get().etag = sent;
                     return Ok(Reply::Refused(failure, refusal));
                 }
             }
@@ -127,7 +127,7 @@ impl RestResource {
         if !(is_stale || may_be_applied) || self.declaration.binding.read.is_none() {
             return Recovery::Failed(failure);
         }
-        let sent = self.tag.version();
+        let sent = self.private.etag();
         let current = match self.current(exchange, arguments).await {
             Ok(Some(current)) => current,
             Ok(None) if is_update => return Recovery::Failed(failure),
@@ -146,7 +146,7 @@ impl RestResource {
             Some(IfMatch::Field(name)) => {
                 ![&Value::Null, at(content.prior, name)].contains(&at(&current, name))
             }
-            _ => ![None, sent].contains(&self.tag.version()),
+            _ => ![None, sent].contains(&self.private.etag()),
         };
         if !(is_stale && has_moved) {
             return Recovery::Failed(failure);
@@ -164,15 +164,15 @@ impl RestResource {
         arguments: &Value,
         content: Content<'_>,
     ) -> Result<(), Failure> {
-        let planned = self.tag.version();
+        let planned = self.private.etag();
         let checked = self.current(exchange, arguments).await.and_then(|current| {
-            let moved = current.filter(|_| self.tag.version() != planned);
+            let moved = current.filter(|_| self.private.etag() != planned);
             let changes = moved.and_then(|current| self.concurrent_changes(content, &current));
             changes.map_or(Ok(()), |changes| {
-                Err(Failure::new(tag::CHANGED).and(&changes))
+                Err(Failure::new(etag::CHANGED).and(&changes))
             })
         });
-        checked.inspect_err(|_| self.tag.reset(planned))
+        checked.inspect_err(|_| self.private.get().etag = planned)
     }
 
     async fn current(
@@ -237,7 +237,7 @@ impl RestResource {
         let Some(read) = &self.declaration.binding.read else {
             return Ok(());
         };
-        if !tag::is_missing(operation, &self.tag) {
+        if !etag::is_missing(operation, &self.private) {
             return Ok(());
         }
         let read = match exchange.call(read, known, None).await? {
@@ -245,7 +245,7 @@ impl RestResource {
             Reply::Gone(_) => return Ok(()),
             reply => reply.accepted()?,
         };
-        match tag::is_missing(operation, &self.tag) {
+        match etag::is_missing(operation, &self.private) {
             false => Ok(()),
             true => Err(Failure::new(format!(
                 "{} returned no `ETag` header, which the provider needs for `If-Match`. Nothing \

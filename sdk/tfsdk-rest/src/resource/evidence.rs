@@ -7,26 +7,7 @@ use crate::wire::request::{argument, parameter_attribute, path};
 use crate::wire::{location, response};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
-
-/// Properties that wrap the object or its links. Others, such as `owner`, hold other objects.
-const ENVELOPES: [&str; 12] = [
-    "data", "result", "response", "item", "object", "resource", "entity", "created", "metadata",
-    "meta", "links", "self",
-];
-const SELF_LINKS: [&str; 9] = [
-    "self",
-    "selflink",
-    "href",
-    "url",
-    "uri",
-    "location",
-    "id",
-    "resourcelocation",
-    "targetlink",
-];
-/// `key` is missing because it is often a secret, which must not reach a URL.
-const IDS: [&str; 7] = ["id", "uuid", "uid", "guid", "pk", "identifier", "slug"];
-const NAMES: [&str; 5] = ["name", "key", "slug", "code", "label"];
+use tfsdk_conventions::{envelope, fold, id};
 
 /// How directly a value points at the object; the best first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -187,7 +168,7 @@ impl Evidence {
                 _ if self.is_noun(&name) || name == "result" => {
                     self.search(value, &pointer, Source::Id)
                 }
-                _ if ENVELOPES.contains(&name.as_str()) => self.search(value, &pointer, weight),
+                _ if envelope::may_hold_id(&name) => self.search(value, &pointer, weight),
                 _ if members.len() == 1 => self.search(value, &pointer, Source::Hint),
                 _ => {}
             }
@@ -198,13 +179,13 @@ impl Evidence {
         let Some(text) = value.scalar_text() else {
             return;
         };
-        let mut owners = IDS.iter().filter_map(|id| name.strip_suffix(id));
+        let mut owners = id::in_responses().filter_map(|id| name.strip_suffix(id));
         let is_own = owners.any(|owner| {
             self.is_noun(owner) || matches!(owner, "resource" | "object" | "entity" | "target")
         });
-        let is_plain = IDS.contains(&name);
+        let is_plain = id::in_responses().any(|id| id == name);
         if let Some(id) = self.id_in(&text) {
-            let is_self = SELF_LINKS.contains(&name) && weight == Source::Id;
+            let is_self = id::is_self_link(name) && weight == Source::Id;
             self.add(
                 id,
                 if is_self { Source::Link } else { Source::Hint },
@@ -221,7 +202,7 @@ impl Evidence {
 
     /// Some APIs call the parameter `id` and take the name.
     pub(super) fn add_names(&mut self, object: &Value) {
-        for name in NAMES {
+        for name in id::alternatives() {
             let attribute = declared(self.resource.attributes, name).filter(|one| !one.sensitive);
             let configured = attribute.filter(|one| one.presence != Presence::Computed);
             if let Some(text) = configured
@@ -279,10 +260,4 @@ impl Likeness {
             Source::Name => self.different == 0,
         }
     }
-}
-
-/// Letters and digits in lower case, so that spellings and normalised values compare equal.
-fn fold(text: &str) -> String {
-    let kept = text.chars().filter(|c| c.is_alphanumeric());
-    kept.flat_map(char::to_lowercase).collect()
 }

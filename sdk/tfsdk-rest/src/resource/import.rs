@@ -1,6 +1,6 @@
 //! Import by a text such as `north/7`, as the resource's template says.
 
-use super::{RestResource, absence};
+use super::RestResource;
 use crate::client::parameters;
 use crate::convergence::{Against, compare};
 use crate::declaration::{Presence, Resource};
@@ -12,8 +12,8 @@ use crate::value::{declared, look_up, put, put_into, typed};
 use crate::wire::location;
 use crate::wire::request::parameter_attribute;
 use crate::wire::request::path::{self, next_parameter};
+use tfsdk::Value;
 use tfsdk::resource::{ImportRequest, ImportResponse};
-use tfsdk::{PrivateState, Value};
 
 impl RestResource {
     /// Starts the state from the id. Where there is a single object any text stands for it, and
@@ -47,15 +47,14 @@ impl RestResource {
         let attributes = self.declaration.attributes;
         let found = compare(attributes, &response.state, &decoded.value, Against::State);
         response.state = found.value;
-        // Every attribute may be null, and an import must store something. This key and value are valid.
-        let _ = response.private.set_key("singleton", b"true");
+        self.private.get().singleton = true;
         Ok(())
     }
 
     /// Advice for when the first read after an import fails; `None` for any other read.
-    pub(super) fn import_advice(&self, private: &PrivateState) -> Option<String> {
+    pub(super) fn import_advice(&self) -> Option<String> {
         let binding = self.declaration.binding;
-        if binding.import_id.is_empty() || !absence::is_being_imported(private) {
+        if binding.import_id.is_empty() || !self.private.get().is_being_imported() {
             return None;
         }
         let formats = [&[binding.import_id], binding.other_import_ids].concat();

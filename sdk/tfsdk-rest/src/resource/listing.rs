@@ -22,9 +22,7 @@ use std::sync::Arc;
 use tfsdk::list_resource::{ListItem, ListRequest, ListResource, ListResourceType, ListResults};
 use tfsdk::schema::{Presence, Schema};
 use tfsdk::{Diagnostics, Value};
-
-/// Attributes that people know an object by, best first.
-const NAMES: &[&str] = &["display_name", "name", "title", "label"];
+use tfsdk_conventions::id;
 
 /// Lists the objects of one kind.
 #[derive(Clone, Copy, Debug)]
@@ -87,12 +85,7 @@ impl ListResourceType<Client> for RestListResourceType {
 
     fn list_resource(&self, data: Option<Arc<Client>>) -> Box<dyn ListResource> {
         Box::new(RestListResource {
-            resource: RestResource {
-                memory: std::sync::Arc::default(),
-                tag: Default::default(),
-                declaration: self.declaration,
-                client: data,
-            },
+            resource: RestResource::new(self.declaration, data),
             list: self.list,
             translator: self
                 .layout
@@ -245,7 +238,7 @@ impl RestListResource {
                 names.join(", ")
             )));
         }
-        let mut known = NAMES.iter().filter_map(|name| {
+        let mut known = id::DISPLAYED.iter().filter_map(|name| {
             let attribute = named(attributes, name).filter(|one| !one.sensitive)?;
             state.attribute(attribute.name)?.as_str()
         });

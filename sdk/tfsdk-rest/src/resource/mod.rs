@@ -31,20 +31,19 @@ mod upgrade;
 mod versions;
 mod waiting;
 
-pub(crate) use absence::is_foreign;
 pub(crate) use import::parse_template;
 pub(crate) use upgrade::move_state;
 
 use crate::client::Client;
-use crate::convergence::{Memory, make_configurable, plan, presume_defaults, variants};
+use crate::convergence::{Memory, make_configurable, plan, presume_defaults, takeover, variants};
 use crate::declaration;
-use crate::exchange::tag::Tag;
 use crate::failure::Failure;
 use crate::hooks::{self, Known};
+use crate::private_state::{Private, Record};
 use crate::schema::{self, timeouts};
 use crate::value::put;
 use async_trait::async_trait;
-use std::sync::{Arc, Mutex};
+use std::sync::Arc;
 use std::time::Duration;
 use tfsdk::identity::IdentitySchema;
 use tfsdk::resource::{
@@ -84,12 +83,7 @@ impl ResourceType<Client> for RestResourceType {
     }
 
     fn resource(&self, data: Option<Arc<Client>>) -> Box<dyn Resource> {
-        Box::new(RestResource {
-            declaration: self.declaration,
-            client: data,
-            tag: Tag::default(),
-            memory: Arc::default(),
-        })
+        Box::new(RestResource::new(self.declaration, data))
     }
 }
 
@@ -98,12 +92,21 @@ impl ResourceType<Client> for RestResourceType {
 pub struct RestResource {
     declaration: &'static declaration::Resource,
     client: Option<Arc<Client>>,
-    /// The version of the object that one call is about.
-    tag: Tag,
-    memory: Arc<Mutex<Arc<Memory>>>,
+    /// Whether another provider may have written the state.
+    has_predecessor: bool,
+    private: Private,
 }
 
 impl RestResource {
+    fn new(declaration: &'static declaration::Resource, client: Option<Arc<Client>>) -> Self {
+        Self {
+            declaration,
+            client,
+            has_predecessor: false,
+            private: Private::default(),
+        }
+    }
+
     fn client(&self) -> Result<&Client, Failure> {
         self.client.as_deref().ok_or_else(|| {
             Failure::new(
@@ -121,18 +124,41 @@ impl RestResource {
         }
     }
 
-    fn plan_update(&self, request: &ModifyPlanRequest<'_>, response: &mut ModifyPlanResponse) {
-        let (attributes, memory) = (self.declaration.attributes, Memory::load(&response.private));
+    fn plan_update(
+        &self,
+        record: &Record,
+        request: &ModifyPlanRequest<'_>,
+        response: &mut ModifyPlanResponse,
+    ) {
+        let (attributes, memory) = (self.declaration.attributes, &record.memory);
         let objects = [request.config, request.prior];
-        replacement::spare_unchanged(self.declaration, &memory, request, response);
-        plan::reset_removed(attributes, &memory, objects, &mut response.plan);
-        for name in plan::removed_create_only(attributes, &memory, objects) {
+        replacement::spare_unchanged(self.declaration, record, request, response);
+        plan::reset_removed(attributes, memory, objects, &mut response.plan);
+        for name in plan::removed_create_only(attributes, memory, objects) {
             put(&mut response.plan, name, Value::unknown());
             response
                 .requires_replace
                 .push(AttributePath::root().attribute(name));
         }
         plan::predict_computed(self.declaration, objects, &mut response.plan);
+    }
+
+    /// Moves values that no configuration should have from the state into the memory: after an import, or in the first
+    /// read of the state of a `predecessor`.
+    fn hide_inherited(&self, predecessor: Option<&Value>, state: &mut Value) {
+        let (resource, mut record) = (self.declaration, self.private.get());
+        if record.memory.is_imported() {
+            let memory = Arc::make_mut(&mut record.memory);
+            make_configurable(resource, memory, state);
+            presume_defaults(resource, !self.is_keyed(), memory, state);
+        } else if let Some(prior) = predecessor {
+            takeover::hide_filled(
+                resource.attributes,
+                Arc::make_mut(&mut record.memory),
+                prior,
+                state,
+            );
+        }
     }
 
     /// `Cannot create kiosk_drink`
@@ -147,18 +173,19 @@ mod tests;
 #[async_trait]
 impl Resource for RestResource {
     async fn modify_plan(&self, request: ModifyPlanRequest<'_>, response: &mut ModifyPlanResponse) {
+        let record = Record::load(&response.private);
         if response.plan.is_null()
             && let Err(failure) = self.may_be_destroyed(request.prior)
         {
             failure.report(self.cannot("destroy"), &mut response.diagnostics);
         }
         if !request.prior.is_null() && !response.plan.is_null() {
-            self.plan_update(&request, response);
+            self.plan_update(&record, &request, response);
         }
         if let Err(failure) = self.plan_provided(&request, response) {
             failure.report(self.cannot("plan"), &mut response.diagnostics);
         }
-        versions::count(self.declaration, &request, response);
+        versions::count(self.declaration, &record.write_only, &request, response);
         let attributes = self.declaration.attributes;
         variants::drop_other_variants(attributes, request.config, &mut response.plan);
         if let Err(failure) = hooks::planned(self.declaration, &request, response) {
@@ -171,13 +198,19 @@ impl Resource for RestResource {
     }
 
     async fn create(&self, request: CreateRequest<'_>, response: &mut CreateResponse) {
-        let binding = self.declaration.binding;
+        let open = self
+            .private
+            .open(response, |response| &mut response.private);
+        let response = &mut *open.response;
+        // The plan of a replacement may have the private state of the old object.
+        *self.private.get() = Record::default();
         let limits = timeouts::given(self.declaration, request.plan);
         let config = request.config;
         match self.create_object(request, response).await {
             Ok(()) => {
-                versions::remember(self.declaration, config, &mut response.private);
-                unreturned::note_created(self.declaration, config, &mut response.private);
+                let mut record = self.private.get();
+                versions::remember(self.declaration, config, &mut record.write_only);
+                record.created = unreturned::needs_record(self.declaration, config);
             }
             Err(failure) => {
                 let is_saved = response.state().is_some_and(|state| !state.is_null());
@@ -189,7 +222,6 @@ impl Resource for RestResource {
             timeouts::keep(&mut state, limits);
             response.created(state);
         }
-        self.tag.keep(binding, &mut response.private);
         if let Some(state) = response.state() {
             response.identity = named::of_state(self.declaration, state);
         }
@@ -197,8 +229,12 @@ impl Resource for RestResource {
 
     async fn read(&self, request: ReadRequest<'_>, response: &mut ReadResponse) {
         let limits = timeouts::given(self.declaration, request.prior);
-        self.use_memory(Memory::load(&response.private));
-        let import_advice = self.import_advice(&response.private);
+        let open = self
+            .private
+            .open(response, |response| &mut response.private);
+        let response = &mut *open.response;
+        let (import_advice, prior) = (self.import_advice(), request.prior);
+        let takes_over = self.has_predecessor && self.private.get().is_foreign();
         match (self.refresh(request, response).await, import_advice) {
             (Err(failure), None) => failure.report(self.cannot("read"), &mut response.diagnostics),
             (Err(failure), Some(advice)) => {
@@ -215,18 +251,9 @@ impl Resource for RestResource {
             ),
             (Ok(()), _) => {}
         }
-        if let Some(state) = response
-            .state
-            .as_mut()
-            .filter(|_| self.memory().is_imported())
-        {
-            let mut memory = Memory::clone(&self.memory());
-            make_configurable(self.declaration, &mut memory, state);
-            presume_defaults(self.declaration, !self.is_keyed(), &mut memory, state);
-            memory.save(&mut response.private);
+        if let Some(state) = &mut response.state {
+            self.hide_inherited(takes_over.then_some(prior), state);
         }
-        self.tag
-            .keep(self.declaration.binding, &mut response.private);
         if let Some((state, limits)) = response.state.as_mut().zip(limits) {
             timeouts::keep(state, limits);
         }
@@ -236,16 +263,18 @@ impl Resource for RestResource {
     }
 
     async fn update(&self, request: UpdateRequest<'_>, response: &mut UpdateResponse) {
-        let binding = self.declaration.binding;
-        self.tag.recall(binding, &response.private);
-        self.use_memory(Memory::load(&response.private));
+        let open = self
+            .private
+            .open(response, |response| &mut response.private);
+        let response = &mut *open.response;
         let limits = timeouts::given(self.declaration, request.plan);
         let config = request.config;
         match self.update_object(request, response).await {
-            Ok(()) => versions::remember(self.declaration, config, &mut response.private),
+            Ok(()) => {
+                versions::remember(self.declaration, config, &mut self.private.get().write_only)
+            }
             Err(failure) => failure.report(self.cannot("update"), &mut response.diagnostics),
         }
-        self.tag.keep(binding, &mut response.private);
         if let Some(limits) = limits {
             timeouts::keep(&mut response.state, limits);
         }
@@ -253,8 +282,7 @@ impl Resource for RestResource {
     }
 
     async fn delete(&self, request: DeleteRequest<'_>, response: &mut DeleteResponse) {
-        self.tag.recall(self.declaration.binding, request.private);
-        self.use_memory(Memory::load(request.private));
+        *self.private.get() = Record::load(request.private);
         let known = Known::nothing().prior(request.prior);
         match self.delete_object(request, response).await {
             Ok(()) => hooks::deleted(self.declaration, known, &mut response.diagnostics),
@@ -293,10 +321,14 @@ impl Resource for RestResource {
     }
 
     async fn import_state(&self, request: ImportRequest<'_>, response: &mut ImportResponse) {
+        let open = self
+            .private
+            .open(response, |response| &mut response.private);
+        let response = &mut *open.response;
         if let Err(failure) = self.import_object(request, response).await {
             failure.report(self.cannot("import"), &mut response.diagnostics);
         }
-        Memory::of_import().save(&mut response.private);
+        self.private.get().memory = Memory::of_import().into();
         self.protect(&mut response.state);
         if let Some(limits) = timeouts::given(self.declaration, &Value::Null) {
             timeouts::keep(&mut response.state, limits);

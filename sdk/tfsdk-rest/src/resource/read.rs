@@ -44,14 +44,11 @@ impl RestResource {
             return Ok(());
         };
         let prior = &resumed;
-        let Some(mut decoded) = self
-            .fetch_unless_gone(&exchange, prior, &response.private)
-            .await?
-        else {
+        let Some(mut decoded) = self.fetch_unless_gone(&exchange, prior).await? else {
             response.state = None;
             return Ok(());
         };
-        self.remember_endpoint(&mut response.private);
+        self.remember_endpoint();
         fitting(&exchange, &decoded)?;
         other_forms(&exchange, &decoded, &mut response.diagnostics);
         // The object was found by these, so they hold, however the API spells them itself.

@@ -1,8 +1,8 @@
 //! Differences inside an object or a list that are no reason to replace the resource.
 
-use super::unreturned;
 use crate::convergence::{Against, Memory, compare};
 use crate::declaration::{Attribute, Kind, Presence, Resource};
+use crate::private_state::Record;
 use crate::value::{declared, look_up};
 use crate::wire::identity;
 use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
@@ -14,17 +14,17 @@ type Values<'a> = [&'a Value; 3];
 /// Withdraws replacements caused only by members that the API computes, or that an import could not read.
 pub(super) fn spare_unchanged(
     resource: &Resource,
-    memory: &Memory,
+    record: &Record,
     request: &ModifyPlanRequest<'_>,
     response: &mut ModifyPlanResponse,
 ) {
-    let imported = !unreturned::was_created(&response.private);
+    let imported = !record.created;
     let values = [request.config, request.prior, &response.plan];
     response.requires_replace.retain(|path| {
         changes_at(resource.attributes, path.steps(), values, imported)
             && !fits_import(
                 resource,
-                memory,
+                &record.memory,
                 &path.to_string(),
                 [&response.plan, request.prior],
             )

@@ -9,8 +9,8 @@ use crate::convergence::{
 use crate::exchange::Exchange;
 use crate::value::{fill, member};
 use crate::wire::request::{Content, Phase, Sending};
-use std::sync::{Arc, PoisonError};
-use tfsdk::{Diagnostics, PrivateState, Value};
+use std::sync::Arc;
+use tfsdk::{Diagnostics, Value};
 
 /// An accepted create or update.
 #[derive(Clone, Copy)]
@@ -33,16 +33,9 @@ pub(super) struct Observed {
 }
 
 impl RestResource {
-    /// The memory at the start of this RPC.
+    /// The memory of the last write that has settled.
     pub(super) fn memory(&self) -> Arc<Memory> {
-        self.memory
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner)
-            .clone()
-    }
-
-    pub(super) fn use_memory(&self, memory: Memory) {
-        *self.memory.lock().unwrap_or_else(PoisonError::into_inner) = Arc::new(memory);
+        self.private.get().memory.clone()
     }
 
     /// The state after a read.
@@ -58,7 +51,6 @@ impl RestResource {
         &self,
         written: Written<'_>,
         stored: Value,
-        private: &mut PrivateState,
         diagnostics: &mut Diagnostics,
     ) -> Value {
         let is_create = written.content.phase == Phase::Create;
@@ -97,8 +89,9 @@ impl RestResource {
         let findings: Vec<_> = differences
             .map(|one| self.warn(written, one, diagnostics))
             .collect();
-        Finding::save(&findings, private);
-        learned.save(private);
+        let mut record = self.private.get();
+        record.findings = findings;
+        record.memory = learned.into();
         value
     }
 

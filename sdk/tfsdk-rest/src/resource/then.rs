@@ -9,7 +9,7 @@ use crate::exchange::{Exchange, Reply, further_reads};
 use crate::failure::Failure;
 use crate::value::{changed, configured, put};
 use crate::wire::request::{Content, Phase, carries};
-use tfsdk::{PrivateState, Value};
+use tfsdk::Value;
 
 /// Whether the main call was made.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -108,7 +108,7 @@ impl RestResource {
         content: Content<'_>,
         arguments: &Value,
         main: Main,
-        (state, private): (&mut Value, &mut PrivateState),
+        state: &mut Value,
     ) -> Result<bool, Failure> {
         let due: Vec<_> = self
             .after(When::Update)
@@ -153,7 +153,7 @@ impl RestResource {
                 // The API goes on with it: an object that it renames would be lost under its old name.
                 Err(error) => {
                     *state = truth(done + 1);
-                    underway.remember(private);
+                    self.private.get().underway = Some(underway.clone());
                     let failure = error.failure();
                     return Err(failure.and(
                         "The update was accepted and may still complete. The \

@@ -2,26 +2,15 @@
 //! created, and "nobody knows" of one that it has imported.
 
 use crate::declaration::{Kind, Resource};
-use tfsdk::{PrivateState, Value};
+use tfsdk::Value;
 
-/// Creates are marked and not imports, so that a state of unknown origin is never replaced for this.
-const CREATED: &str = "created";
-
-/// Remembers that what the configuration of a new object leaves out is not set.
-pub(super) fn note_created(resource: &Resource, config: &Value, private: &mut PrivateState) {
+/// Whether the private state must record that what the configuration of a new object leaves out is not set.
+pub(super) fn needs_record(resource: &Resource, config: &Value) -> bool {
     let is_nested = resource
         .attributes
         .iter()
         .any(|one| has_unreturned(&one.kind));
-    if is_nested || unset(resource, config).next().is_some() {
-        // Neither the key nor the JSON can be refused.
-        let _ = private.set_key(CREATED, b"true");
-    }
-}
-
-/// Whether a null in the state is known to mean "not set".
-pub(super) fn was_created(private: &PrivateState) -> bool {
-    matches!(private.get_key(CREATED), Ok(Some(_)))
+    is_nested || unset(resource, config).next().is_some()
 }
 
 fn has_unreturned(kind: &Kind) -> bool {

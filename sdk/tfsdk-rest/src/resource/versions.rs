@@ -6,21 +6,19 @@ use crate::value::{at, declared, digest, put, untyped};
 use crate::wire::request::kind;
 use std::collections::BTreeMap;
 use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
-use tfsdk::value::json::Json;
-use tfsdk::{AttributePath, Number, PrivateState, Value};
+use tfsdk::{AttributePath, Number, Value};
 
-const KEY: &str = "write_only";
 /// Plans the next number where a value is another one than the API was told last. A number that is
 /// configured is the practitioner's own affair.
 pub(super) fn count(
     declaration: &Resource,
+    digests: &BTreeMap<String, String>,
     request: &ModifyPlanRequest<'_>,
     response: &mut ModifyPlanResponse,
 ) {
     if response.plan.is_null() || declaration.binding.versions.is_empty() {
         return;
     }
-    let digests = recall(&response.private);
     for (secret, version) in declaration.binding.versions {
         if !at(request.config, version).is_null() {
             continue;
@@ -51,30 +49,28 @@ pub(super) fn count(
     }
 }
 
-/// Remembers what the API was told.
-pub(super) fn remember(declaration: &Resource, config: &Value, private: &mut PrivateState) {
-    if declaration.binding.versions.is_empty() {
-        return;
-    }
-    let known = recall(private);
-    let mut json = Json::object();
-    for (secret, version) in declaration.binding.versions {
-        let Some(text) = text(at(config, secret)) else {
-            continue;
-        };
-        if !at(config, version).is_null() {
-            continue;
-        }
-        let digest = match known.get(*secret) {
-            Some(digest) if digest::matches(digest, &text) => Some(digest.clone()),
-            _ => digest::of(&text),
-        };
-        if let (Some(digest), Some(members)) = (digest, json.as_object_mut()) {
-            members.insert((*secret).to_owned(), Json::String(digest));
-        }
-    }
-    // The key is one of ours, and the text that of a JSON value.
-    let _ = private.set_key(KEY, json.to_string().as_bytes());
+/// Replaces `digests` by those of the values that were sent.
+pub(super) fn remember(
+    declaration: &Resource,
+    config: &Value,
+    digests: &mut BTreeMap<String, String>,
+) {
+    let counted = declaration
+        .binding
+        .versions
+        .iter()
+        .filter(|(_, version)| at(config, version).is_null());
+    let sent = counted.filter_map(|(secret, _)| {
+        let text = text(at(config, secret))?;
+        let known = digests
+            .get(*secret)
+            .filter(|digest| digest::matches(digest, &text));
+        Some((
+            (*secret).to_owned(),
+            known.cloned().or_else(|| digest::of(&text))?,
+        ))
+    });
+    *digests = sent.collect();
 }
 
 /// The configuration without the values that a partial update need not repeat: their numbers stay.
@@ -114,34 +110,5 @@ fn text(value: &Value) -> Option<String> {
         Value::Null => None,
         value if !value.is_wholly_known() => None,
         value => Some(untyped::json(value).ok()?.to_string()),
-    }
-}
-
-fn recall(private: &PrivateState) -> BTreeMap<String, String> {
-    let read = || {
-        let json = Json::parse_bytes(private.get_key(KEY).ok()??).ok()?;
-        let members = json.as_object()?.iter().filter_map(|(name, digest)| {
-            let digest = digest
-                .as_str()
-                .filter(|text| digest::is_valid(text))?
-                .to_owned();
-            Some((name.clone(), digest))
-        });
-        Some(members.collect())
-    };
-    read().unwrap_or_default()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn what_makes_no_sense_is_nothing() {
-        for text in ["7", "[]", r#"{"pin": 7}"#, r#"{"pin": "*"}"#] {
-            let mut private = PrivateState::new();
-            private.set_key(KEY, text.as_bytes()).unwrap();
-            assert!(recall(&private).is_empty(), "{text}");
-        }
     }
 }

@@ -83,7 +83,7 @@ fn names(attribute: &Attribute) -> Vec<String> {
         _ => {
             let pointer = pointer::of_attribute(attribute);
             let first = pointer.split('/').nth(1).unwrap_or_default();
-            vec![first.replace("~1", "/").replace("~0", "~")]
+            vec![pointer::unescape(first)]
         }
     }
 }

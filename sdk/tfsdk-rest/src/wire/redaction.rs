@@ -9,25 +9,10 @@ use crate::value::secrets::{MASK, Secrets};
 use http::header::{HeaderName, HeaderValue};
 use std::collections::BTreeSet;
 use tfsdk::value::json::Json;
+use tfsdk_conventions::secret;
 
 /// Terraform splits longer lines of its plugins' logs and takes the parts for plain text.
 const LIMIT: usize = 16 << 10;
-
-/// Parts of names under which secrets are found, in lower case and without marks between words.
-const TELLING: &[&str] = &[
-    "apikey",
-    "accesskey",
-    "authorization",
-    "cookie",
-    "credential",
-    "passphrase",
-    "passwd",
-    "password",
-    "privatekey",
-    "secret",
-    "signature",
-    "token",
-];
 
 /// A body as text.
 pub(crate) fn body(bytes: &[u8], secrets: &Secrets) -> String {
@@ -83,29 +68,25 @@ pub(crate) fn query<'a>(
 }
 
 fn pair(name: &str, value: &str, secrets: &Secrets) -> String {
-    let value = match is_telling(name) {
+    let value = match secret::is_masked(name) {
         true => MASK.to_owned(),
         false => secrets.mask(value),
     };
     format!("{name}={value}")
 }
 
-pub(crate) fn is_telling(name: &str) -> bool {
-    let letters = name.chars().filter(|c| c.is_alphanumeric());
-    let plain: String = letters.flat_map(char::to_lowercase).collect();
-    TELLING.iter().any(|part| plain.contains(part))
-}
-
-/// The API's names of all sensitive attributes at any depth.
+/// The API's names of all sensitive attributes and likely secrets, at any depth.
 fn hidden(attributes: &[Attribute], names: &mut BTreeSet<String>) {
     for attribute in attributes {
-        if attribute.sensitive || attribute.write_only {
+        let is_likely = !matches!(attribute.kind, Kind::Boolean | Kind::Integer | Kind::Number)
+            && secret::is_masked_attribute(attribute.name, attribute.doc);
+        if attribute.sensitive || attribute.write_only || is_likely {
             for pointer in [
                 pointer::of_attribute(attribute),
                 pointer::in_request(attribute),
             ] {
                 let last = pointer.rsplit('/').next().unwrap_or_default();
-                names.insert(last.replace("~1", "/").replace("~0", "~"));
+                names.insert(pointer::unescape(last));
             }
         }
         hidden_inside(&attribute.kind, names);
@@ -130,7 +111,7 @@ fn mask(json: &mut Json, names: &BTreeSet<String>) {
                 if member.is_null() {
                     continue;
                 }
-                if names.contains(name) || is_telling(name) {
+                if names.contains(name) || secret::is_masked(name) {
                     *member = Json::from(MASK);
                 } else {
                     mask(member, names);

@@ -1,6 +1,7 @@
 //! `private_key_jwt`: a JWT that proves the client's identity at the token endpoint (RFC 7523).
 
 use crate::client::connection::private_key;
+use crate::client::crypto::crypto_provider;
 use crate::failure::Failure;
 use crate::value::secrets::Secrets;
 use base64::Engine as _;
@@ -45,7 +46,7 @@ impl ClientKey {
         secrets: &mut Secrets,
     ) -> Result<Self, Failure> {
         let der = private_key(attribute, text, secrets)?;
-        let loader = crate::crypto_provider().key_provider;
+        let loader = crypto_provider().key_provider;
         let key = loader.load_private_key(der.clone_key()).ok();
         let chosen = ALGORITHMS.iter().find_map(|(scheme, name, half)| {
             Some((key.as_ref()?.choose_scheme(&[*scheme])?, *name, *half))

@@ -1,5 +1,6 @@
 //! ECDSA verification over P-521, which ring lacks.
 
+use crate::client::crypto::crypto_provider;
 use p521::ecdsa::signature::hazmat::PrehashVerifier;
 use p521::ecdsa::{Signature, VerifyingKey};
 use ring::digest::{self, SHA256, SHA384, SHA512};
@@ -21,7 +22,7 @@ static ALGORITHMS: &[&dyn SignatureVerificationAlgorithm] = &[
 
 /// [`crate::crypto_provider`] with P-521 added.
 pub(super) static PROVIDER: LazyLock<Arc<CryptoProvider>> = LazyLock::new(|| {
-    let mut provider = crate::crypto_provider();
+    let mut provider = crypto_provider();
     let ring = provider.signature_verification_algorithms;
     let scheme = (SignatureScheme::ECDSA_NISTP521_SHA512, &ALGORITHMS[..1]);
     provider.signature_verification_algorithms = WebPkiSupportedAlgorithms {

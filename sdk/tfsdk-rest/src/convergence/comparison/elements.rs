@@ -26,7 +26,7 @@ impl Comparison<'_> {
             return collection(node.kind, all.collect());
         }
         let origins = self.origins(node);
-        let (pairing, exact) = pairing(node, origins.as_ref());
+        let (pairing, exact) = self.pairing(node, origins.as_ref());
         let (partners, mut added) = (&pairing.partners, pairing.unpaired());
         let mut keeps_order = node.is_ordered();
         if let Some(origins) = &origins {
@@ -88,6 +88,48 @@ impl Comparison<'_> {
         )
     }
 
+    /// Pairs as the declaration says, and returns which pairs that has found. Where the server may have normalised the
+    /// elements, the others are then paired by similarity.
+    fn pairing<'a>(
+        &self,
+        node: &Node<'a>,
+        origins: Option<&Origins<'_>>,
+    ) -> (Pairing<'a>, Vec<bool>) {
+        let (expected, stored) = (elements(node.expected), elements(node.stored));
+        let kind = element_of(node.kind).unwrap_or(node.kind);
+        let mut pairing = Pairing::new(kind, node.equality, expected, stored);
+        let is_tracked = origins.is_some();
+        match (node.kind, node.equality) {
+            (Kind::List(_), Equality::KeyedBy(key) | Equality::MatchedBy(key)) => {
+                pairing.by_key(key, !is_tracked)
+            }
+            _ if node.is_ordered() && expected.len() == stored.len() => {
+                pairing.by_position(!is_tracked)
+            }
+            _ => {
+                pairing.by_content(!is_tracked);
+                // A read cannot return a normalised element as it is in the state, so an equal one is another element.
+                if let Some(keys) = node
+                    .keys
+                    .as_ref()
+                    .filter(|_| is_tracked && !self.is_learning())
+                {
+                    for (index, partner) in pairing.partners.iter_mut().enumerate() {
+                        partner.take_if(|_| {
+                            self.memory
+                                .has_normalised_parts(&format!("{}/{index}", keys.old))
+                        });
+                    }
+                }
+            }
+        }
+        let exact = pairing.partners.iter().map(Option::is_some).collect();
+        if let Some(origins) = origins {
+            pairing.by_similarity(&origins.configs);
+        }
+        (pairing, exact)
+    }
+
     /// `None` if the memory does not apply to the elements.
     fn origins<'a>(&self, node: &Node<'a>) -> Option<Origins<'a>> {
         let expected = elements(node.expected);
@@ -143,29 +185,6 @@ impl Comparison<'_> {
             }
         }
     }
-}
-
-/// Pairs as the declaration says, and returns which pairs that has found. Where the server may have normalised the
-/// elements, the others are then paired by similarity.
-fn pairing<'a>(node: &Node<'a>, origins: Option<&Origins<'_>>) -> (Pairing<'a>, Vec<bool>) {
-    let (expected, stored) = (elements(node.expected), elements(node.stored));
-    let kind = element_of(node.kind).unwrap_or(node.kind);
-    let mut pairing = Pairing::new(kind, node.equality, expected, stored);
-    let is_tracked = origins.is_some();
-    match (node.kind, node.equality) {
-        (Kind::List(_), Equality::KeyedBy(key) | Equality::MatchedBy(key)) => {
-            pairing.by_key(key, !is_tracked)
-        }
-        _ if node.is_ordered() && expected.len() == stored.len() => {
-            pairing.by_position(!is_tracked)
-        }
-        _ => pairing.by_content(!is_tracked),
-    }
-    let exact = pairing.partners.iter().map(Option::is_some).collect();
-    if let Some(origins) = origins {
-        pairing.by_similarity(&origins.configs);
-    }
-    (pairing, exact)
 }
 
 fn select(node: &Node<'_>, positions: &[usize]) -> Value {

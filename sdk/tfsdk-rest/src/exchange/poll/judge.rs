@@ -107,6 +107,19 @@ pub(crate) fn at<'a>(json: &'a Json, place: &str) -> Vec<&'a Json> {
     found
 }
 
+/// Whether the status and message of a failed operation say that the name is taken.
+pub(crate) fn says_taken(text: &str) -> bool {
+    const PHRASES: [&str; 6] = [
+        "already exist",
+        "already_exist",
+        "exists already",
+        "taken",
+        "duplicate",
+        "conflict",
+    ];
+    let text = text.to_lowercase();
+    PHRASES.iter().any(|phrase| text.contains(phrase))
+}
 #[cfg(test)]
 mod tests {
     use super::*;

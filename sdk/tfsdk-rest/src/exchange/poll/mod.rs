@@ -14,39 +14,28 @@ use crate::exchange::Exchange;
 use crate::failure::{Failure, RETRY, RUN_AGAIN};
 use crate::schema::timeouts::LIMIT;
 use crate::wire::response::Decoded;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
+use tfsdk::Diagnostics;
 use tfsdk::wait::{Poll, WaitError};
-use tfsdk::{Context, Diagnostics};
 
-/// Why waiting ended before that.
+/// Why a wait ended without success.
 #[derive(Debug)]
 pub(crate) enum WaitFailure {
     /// Terraform asked to stop.
     Stopped,
     /// Time ran out.
     Late(Failure),
-    /// It has failed, says the API; with the object as it is now.
+    /// The API reports a failure; with the object, if that reported it.
     Failed(Failure, Option<Box<Decoded>>),
-    /// The API cannot be asked.
+    /// The status cannot be read.
     Fault(Failure),
 }
 
 impl WaitFailure {
     /// Whether an operation failed because the name is taken.
     pub(crate) fn is_conflict(&self) -> bool {
-        const PHRASES: [&str; 6] = [
-            "already exist",
-            "already_exist",
-            "exists already",
-            "taken",
-            "duplicate",
-            "conflict",
-        ];
-        let Self::Failed(failure, None) = self else {
-            return false;
-        };
-        let text = failure.cause().to_lowercase();
-        PHRASES.iter().any(|phrase| text.contains(phrase))
+        matches!(self, Self::Failed(failure, None) if failure.is_conflict())
     }
 
     /// As an error of a step that cannot go on later.
@@ -58,24 +47,6 @@ impl WaitFailure {
             }
             Self::Late(failure) | Self::Failed(failure, _) | Self::Fault(failure) => failure,
         }
-    }
-}
-
-type Asked<T> = Result<Poll<Result<Option<T>, WaitFailure>>, Diagnostics>;
-
-pub(crate) fn pending<T>(exchange: &Exchange<'_>, state: String) -> Asked<T> {
-    let state = exchange.shown_text(&state).to_string();
-    Ok(match exchange.asked_pause() {
-        Some(pause) => Poll::Later(state, pause),
-        None => Poll::Pending(state),
-    })
-}
-
-/// A temporary failure of a poll does not end the operation.
-pub(crate) fn pending_or<T>(exchange: &Exchange<'_>, failure: Failure) -> Asked<T> {
-    match failure.is_passing() {
-        true => pending(exchange, format!("{UNREAD}: {}", failure.cause())),
-        false => Ok(Poll::Done(Err(WaitFailure::Fault(failure)))),
     }
 }
 
@@ -98,36 +69,74 @@ pub(crate) fn waiter(
     }
 }
 
-pub(crate) const UNREAD: &str = "the status could not be read";
-
 pub(crate) const FAILED: &str =
     "Correct the cause that the API reports, or ask the API's operator why the operation failed.";
 
-pub(crate) fn outcome<T>(
-    context: &Context,
-    outcome: Result<Result<Option<T>, WaitFailure>, WaitError>,
+/// The result of one poll.
+pub(crate) enum Polled<T> {
+    Done(Option<T>),
+    /// With the status, for the message when time runs out.
+    Pending(String),
+    /// The status cannot be read for the moment, and the operation goes on.
+    Unreadable(String),
+    Failed(WaitFailure),
+}
+
+impl<T> From<Failure> for Polled<T> {
+    fn from(failure: Failure) -> Self {
+        match failure.is_passing() {
+            true => Self::Unreadable(failure.cause()),
+            false => Self::Failed(WaitFailure::Fault(failure)),
+        }
+    }
+}
+
+/// Polls until the operation is done, has failed, or time runs out.
+pub(crate) async fn until<T, F: Future<Output = Polled<T>>>(
+    exchange: &Exchange<'_>,
+    waiter: tfsdk::wait::Wait,
+    poll: impl Fn() -> F,
 ) -> Result<Option<T>, WaitFailure> {
-    match outcome {
-        Ok(done) => done,
-        Err(WaitError::Cancelled { .. }) if !context.is_overdue() => Err(WaitFailure::Stopped),
+    let is_unreadable = AtomicBool::new(false);
+    let ask = || async {
+        let polled = poll().await;
+        is_unreadable.store(matches!(polled, Polled::Unreadable(_)), Ordering::Relaxed);
+        let status = match polled {
+            Polled::Done(result) => return Ok(Poll::Done(Ok(result))),
+            Polled::Failed(failure) => return Ok(Poll::Done(Err(failure))),
+            Polled::Pending(status) => status,
+            Polled::Unreadable(cause) => format!("the status could not be read: {cause}"),
+        };
+        let status = exchange.shown_text(&status).to_string();
+        Ok::<_, Diagnostics>(match exchange.asked_pause() {
+            Some(pause) => Poll::Later(status, pause),
+            None => Poll::Pending(status),
+        })
+    };
+    let failure = match waiter.until(exchange.context, ask).await {
+        Ok(result) => return result,
+        Err(WaitError::Cancelled { .. }) if !exchange.context.is_overdue() => {
+            return Err(WaitFailure::Stopped);
+        }
         // More time is not the likely remedy.
         Err(WaitError::TimedOut {
             what,
             limit,
             last: Some(last),
             ..
-        }) if last.starts_with(UNREAD) => {
+        }) if is_unreadable.load(Ordering::Relaxed) => {
             let limit = tfsdk::custom::Duration::from(limit);
             let text = format!("The provider waited {limit} for {what}, and at the end {last}");
-            Err(WaitFailure::Late(
-                Failure::new(text).or_advise(RETRY).under("Timed out"),
-            ))
+            Failure::new(text).or_advise(RETRY)
         }
         Err(error) => {
             let messages = Diagnostics::from(error);
-            let text = messages.iter().map(|message| message.detail.clone());
-            let text = text.collect::<Vec<_>>().join(" ");
-            Err(WaitFailure::Late(Failure::new(text).under("Timed out")))
+            let details: Vec<_> = messages
+                .iter()
+                .map(|message| message.detail.as_str())
+                .collect();
+            Failure::new(details.join(" "))
         }
-    }
+    };
+    Err(WaitFailure::Late(failure.under("Timed out")))
 }

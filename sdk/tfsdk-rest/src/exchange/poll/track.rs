@@ -1,7 +1,7 @@
 //! Polls one asynchronous operation until it ends.
 
 use super::judge::{self, Verdict};
-use super::{STANDARD, WaitFailure, outcome, pending, pending_or, undeclared};
+use super::{Polled, STANDARD, WaitFailure, undeclared, until};
 use crate::declaration::{Operation, Sign, Wait};
 use crate::exchange::{Exchange, Reply};
 use crate::failure::Failure;
@@ -11,7 +11,6 @@ use std::sync::Mutex;
 use std::sync::atomic::{AtomicU32, Ordering};
 use tfsdk::action::Progress;
 use tfsdk::value::json::Json;
-use tfsdk::wait::Poll;
 
 /// How often an operation may be unknown before it is taken for done and forgotten.
 const UNKNOWN: u32 = 3;
@@ -38,15 +37,15 @@ pub(crate) async fn track(
             Err(failure) | Ok(Reply::Refused(failure, _) | Reply::Gone(failure))
                 if is_undeclared && !failure.is_passing() =>
             {
-                return Ok(Poll::Done(Ok(Some(Json::Null))));
+                return Polled::Done(Some(Json::Null));
             }
-            Err(failure) => return pending_or(exchange, failure),
-            Ok(Reply::Refused(failure, _)) => return pending_or(exchange, failure),
+            Err(failure) => return failure.into(),
+            Ok(Reply::Refused(failure, _)) => return failure.into(),
             // Many servers forget an operation soon after its end, so the object decides.
             Ok(Reply::Gone(_)) if unknown.fetch_add(1, Ordering::Relaxed) >= UNKNOWN => {
-                return Ok(Poll::Done(Ok(None)));
+                return Polled::Done(None);
             }
-            Ok(Reply::Gone(failure)) => return pending(exchange, failure.cause()),
+            Ok(Reply::Gone(failure)) => return Polled::Pending(failure.cause()),
             Ok(Reply::Accepted(accepted)) => accepted,
         };
         unknown.store(0, Ordering::Relaxed);
@@ -63,7 +62,7 @@ pub(crate) async fn track(
             false => judge::of_operation(wait, accepted.response.status, json.as_ref()),
         };
         match verdict {
-            Verdict::Done => Ok(Poll::Done(Ok(Some(json.unwrap_or(Json::Null))))),
+            Verdict::Done => Polled::Done(Some(json.unwrap_or(Json::Null))),
             Verdict::Pending(state) => {
                 if let Some(progress) = progress {
                     tell(
@@ -74,7 +73,7 @@ pub(crate) async fn track(
                     )
                     .await;
                 }
-                pending(exchange, state)
+                Polled::Pending(state)
             }
             Verdict::Failed(state, message) => {
                 let message = message
@@ -86,17 +85,18 @@ pub(crate) async fn track(
                     accepted.call,
                     exchange.shown_text(&state)
                 ))
-                .or_advise(super::FAILED);
-                Ok(Poll::Done(Err(WaitFailure::Failed(failure, None))))
+                .or_advise(super::FAILED)
+                .conflicting(judge::says_taken(&format!("{state}{said}")));
+                Polled::Failed(WaitFailure::Failed(failure, None))
             }
             // Nobody has said that it would be there.
             Verdict::Silent if STANDARD.iter().any(|one| std::ptr::eq(one, wait)) => {
-                Ok(Poll::Done(Ok(None)))
+                Polled::Done(None)
             }
-            Verdict::Silent => Ok(Poll::Done(Err(no_status(&accepted.call, wait)))),
+            Verdict::Silent => Polled::Failed(no_status(&accepted.call, wait)),
         }
     };
-    outcome(exchange.context, waiter.until(exchange.context, ask).await)
+    until(exchange, waiter, ask).await
 }
 
 fn no_status(call: &str, wait: &Wait) -> WaitFailure {

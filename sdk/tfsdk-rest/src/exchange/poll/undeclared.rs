@@ -4,37 +4,10 @@ use super::judge::{Verdict, at};
 use crate::declaration::{Attribute, Wait, operation_in_header};
 use crate::wire::location;
 use tfsdk::value::json::Json;
+use tfsdk_conventions::status::{TASK_COLLECTIONS, is_failed, is_pending};
 
 /// Stands for such a task among the waits.
 pub(crate) static TASK: Wait = operation_in_header("Location");
-
-const COLLECTIONS: [&str; 5] = ["task", "job", "operation", "queue", "status"];
-const PENDING: [&str; 14] = [
-    "accepted",
-    "enqueued",
-    "executing",
-    "inprogress",
-    "new",
-    "notstarted",
-    "pending",
-    "processing",
-    "queued",
-    "running",
-    "scheduled",
-    "started",
-    "submitted",
-    "waiting",
-];
-const FAILED: [&str; 8] = [
-    "aborted",
-    "canceled",
-    "cancelled",
-    "error",
-    "errored",
-    "failed",
-    "failure",
-    "timedout",
-];
 
 /// The URL of the task, in the `Location` header or the body. The object's own URL, `item`, is none.
 pub(crate) fn task_url(
@@ -46,7 +19,7 @@ pub(crate) fn task_url(
     let named = members.filter(|(name, _)| {
         let name = name.to_lowercase();
         matches!(name.as_str(), "href" | "location" | "self")
-            || COLLECTIONS.iter().any(|word| name.starts_with(word))
+            || TASK_COLLECTIONS.iter().any(|word| name.starts_with(word))
     });
     let urls = named.filter_map(|(_, value)| {
         value
@@ -63,7 +36,7 @@ pub(crate) fn task_url(
             (url.starts_with('/') || url.starts_with("http"))
                 && segments.any(|segment| {
                     !item.split('/').any(|own| own == segment)
-                        && COLLECTIONS.iter().any(|word| {
+                        && TASK_COLLECTIONS.iter().any(|word| {
                             segment == *word || segment.trim_end_matches('s').ends_with(word)
                         })
                 })
@@ -101,13 +74,12 @@ pub(crate) fn judge(status: u16, body: Option<&Json>) -> Verdict {
         "job.status",
     ])
     .unwrap_or_default();
-    let word = state.to_lowercase().replace(['_', '-', ' '], "");
-    if FAILED.contains(&word.as_str()) {
+    if is_failed(&state) {
         Verdict::Failed(
             state,
             text(&["error.message", "error.description", "error", "message"]),
         )
-    } else if PENDING.contains(&word.as_str()) {
+    } else if is_pending(&state) {
         Verdict::Pending(state)
     } else if status == 202 {
         Verdict::Pending("202 Accepted".to_owned())

@@ -173,11 +173,8 @@ impl RestResource {
         fitting(exchange, &decoded)?;
         self.take_foreign(request.plan, &mut decoded.value);
         let mut prior = self.known(request.plan, &decoded);
-        self.use_memory(hide_unconfigured(
-            self.declaration.attributes,
-            request.plan,
-            &mut prior,
-        ));
+        let memory = hide_unconfigured(self.declaration.attributes, request.plan, &mut prior);
+        self.private.get().memory = memory.into();
         let which = self.told(exchange, &prior);
         self.changeable(request.plan, &prior, &which)?;
         let mut plan = request.plan.clone();
@@ -195,7 +192,6 @@ impl RestResource {
         };
         let mut updated = UpdateResponse {
             state: prior.clone(),
-            private: response.private.clone(),
             ..UpdateResponse::default()
         };
         self.update_locked(update, &mut updated)
@@ -206,7 +202,6 @@ impl RestResource {
                  not in the state, and the next apply tries again."
                 ))
             })?;
-        response.private = updated.private;
         response.diagnostics.extend(updated.diagnostics);
         response.diagnostics.warning(
             format!(

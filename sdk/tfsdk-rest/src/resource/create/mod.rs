@@ -44,7 +44,7 @@ impl RestResource {
             self.declaration.binding.path_parameters,
             &known.values(),
         )
-        .about(self.declaration.binding, self.tag.clone())
+        .about(self.declaration.binding, self.private.clone())
         .hooked(Owner::Resource(self.declaration), known)
     }
 
@@ -72,7 +72,7 @@ impl RestResource {
             plan: request.plan,
             prior: &Value::Null,
         };
-        self.remember_endpoint(&mut response.private);
+        self.remember_endpoint();
         let before = self.look_first(&exchange, &request, response).await?;
         if before == Before::Adopted {
             return Ok(());

@@ -43,14 +43,7 @@ impl RestResource {
             known: first,
             requests: &sent,
         };
-        let state = self
-            .settle(
-                written,
-                last,
-                &mut response.private,
-                &mut response.diagnostics,
-            )
-            .await;
+        let state = self.settle(written, last, &mut response.diagnostics).await;
         response.created(state);
     }
 

@@ -3,10 +3,10 @@
 use super::Translator;
 use super::zeros::{Known, restore};
 use crate::client::Client;
-use crate::convergence::{Memory, takeover};
+use crate::convergence::takeover;
 use crate::declaration::{self, Layout};
 use crate::hooks;
-use crate::resource::{RestResourceType, is_foreign, move_state};
+use crate::resource::{RestResource, RestResourceType, move_state};
 use crate::value::is_zero;
 use async_trait::async_trait;
 use std::mem::take;
@@ -74,14 +74,17 @@ impl ResourceType<Client> for LaidOutType {
 
     fn resource(&self, data: Option<Arc<Client>>) -> Box<dyn Resource> {
         Box::new(LaidOut {
-            inner: self.inner.resource(data),
+            inner: RestResource {
+                has_predecessor: self.layout.predecessor.is_some(),
+                ..RestResource::new(self.declaration, data)
+            },
             translator: self.translator().clone(),
         })
     }
 }
 
 struct LaidOut {
-    inner: Box<dyn Resource>,
+    inner: RestResource,
     translator: Arc<Translator>,
 }
 
@@ -205,24 +208,13 @@ impl Resource for LaidOut {
             let summary = format!("Cannot read {}", translator.resource.type_name);
             return failure.report(summary, &mut response.diagnostics);
         }
-        let takes_over = translator.layout.predecessor.is_some() && is_foreign(&response.private);
         response.state = Some(prior.clone());
         let declared = ReadRequest {
             prior: &prior,
             ..request
         };
         self.inner.read(declared, response).await;
-        if let Some(mut state) = response.state.take() {
-            if takes_over {
-                let mut memory = Memory::load(&response.private);
-                takeover::hide_filled(
-                    translator.resource.attributes,
-                    &mut memory,
-                    &prior,
-                    &mut state,
-                );
-                memory.save(&mut response.private);
-            }
+        if let Some(state) = response.state.take() {
             let mut state = translator.presented(state, request.prior);
             if translator.stores_zeros() {
                 restore(&translator.blocks, Known::State, request.prior, &mut state);

@@ -187,7 +187,11 @@ async fn a_failed_import_names_the_format_of_the_id() {
     ];
     for (server, summary) in servers {
         let mut private = PrivateState::new();
-        crate::convergence::Memory::of_import().save(&mut private);
+        crate::private_state::Record {
+            memory: crate::convergence::Memory::of_import().into(),
+            ..Default::default()
+        }
+        .save(&Default::default(), &mut private);
         let text = text(&refreshed(&BY_PATCH, server, private).await.diagnostics);
         assert!(text.starts_with(summary), "{text}");
         assert!(

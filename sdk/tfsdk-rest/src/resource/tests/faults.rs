@@ -63,6 +63,7 @@ impl Server {
     async fn front(&self) -> Front {
         let client = client_that_waits(&self.address, Some("t"), Duration::from_millis(300)).await;
         Front {
+            private: Default::default(),
             resource: RestResourceType::new(&BY_PATCH).resource(Some(client)),
             context: Context::default(),
             declaration: &BY_PATCH,

@@ -154,7 +154,7 @@ proptest! {
 
     #[test]
     fn no_candidate_leaves_the_collection(link in "(https://h)?(/(cups|\\.\\.|%2e%2e|%2F|a|é|\\?|)){0,5}") {
-        let resource = crate::resource::RestResource { declaration: &BY_ID, client: None, memory: std::sync::Arc::default(), tag: Default::default() };
+        let resource = crate::resource::RestResource::new(&BY_ID, None);
         let mut evidence = resource.evidence().unwrap();
         evidence.add_link(&link, "");
         evidence.add_body(&Json::String(link), "", crate::resource::evidence::Source::Id);

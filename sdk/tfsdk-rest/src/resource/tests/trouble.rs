@@ -89,6 +89,7 @@ async fn nobody_at_the_endpoint_is_explained() {
     drop(listener);
     let client = client(&address, None).await;
     let front = Front {
+        private: Default::default(),
         resource: RestResourceType::new(&BY_PATCH).resource(Some(client)),
         context: Context::default(),
         declaration: &BY_PATCH,

@@ -95,8 +95,7 @@ impl RestResource {
             new_id: None,
         };
 
-        self.finish_earlier(&exchange, request.prior, &mut response.private)
-            .await?;
+        self.finish_earlier(&exchange, request.prior).await?;
         self.check_new_name(&exchange, &request).await?;
         if let Some(update) = sending.operation {
             let accepted = self
@@ -120,9 +119,14 @@ impl RestResource {
             }
         }
         let main = sending.operation.map_or(Main::NotNeeded, |_| Main::Called);
-        let stored = (&mut response.state, &mut response.private);
         if self
-            .then_after_update(&exchange, content, &progress.arguments, main, stored)
+            .then_after_update(
+                &exchange,
+                content,
+                &progress.arguments,
+                main,
+                &mut response.state,
+            )
             .await?
         {
             progress.returned = None;
@@ -149,12 +153,7 @@ impl RestResource {
             requests: &self.update_requests(sending),
         };
         response.state = self
-            .settle(
-                written,
-                stored.value,
-                &mut response.private,
-                &mut response.diagnostics,
-            )
+            .settle(written, stored.value, &mut response.diagnostics)
             .await;
         Ok(())
     }

@@ -2,18 +2,17 @@
 
 mod consistency;
 pub(super) use consistency::Sought;
-mod remembered;
 mod steps;
 
 use super::RestResource;
 use crate::declaration::{Sign, Step, Wait};
 use crate::exchange::poll::judge::{self, Verdict};
 use crate::exchange::poll::{
-    FAILED, STANDARD, UNREAD, WaitFailure, addresses, at, outcome, pending, pending_or, track,
-    undeclared, waiter,
+    FAILED, Polled, STANDARD, WaitFailure, addresses, at, track, undeclared, until, waiter,
 };
 use crate::exchange::{Accepted, Exchange};
 use crate::failure::Failure;
+use crate::private_state::Underway;
 use crate::value::{fill, from_text, look_up, put};
 use crate::wire::location;
 use crate::wire::request::{argument, parameter_attribute};
@@ -21,30 +20,6 @@ use crate::wire::response::{self, Decoded};
 use std::time::{Duration, Instant};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
-use tfsdk::wait::Poll;
-
-/// What a call has begun.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Underway {
-    pub step: Step,
-    /// Operations that are to be done: which wait, and the operation's address.
-    pub operations: Vec<(usize, String)>,
-    /// What the API asked for before the first question.
-    pub asked: Option<Duration>,
-    /// Whether its operations are done and have told of the object.
-    pub told: bool,
-}
-
-impl Default for Underway {
-    fn default() -> Self {
-        Self {
-            step: Step::Create,
-            operations: Vec::new(),
-            asked: None,
-            told: false,
-        }
-    }
-}
 
 /// What was waited for is done.
 #[derive(Debug, Default)]
@@ -61,13 +36,6 @@ pub(super) struct Done {
 
 /// How long an object that is being made may not be found, where nothing else is declared.
 const NOT_FOUND: Duration = Duration::from_secs(30);
-impl Underway {
-    /// Whether the answer to the call was about operations, perhaps of the past by now.
-    pub(super) fn has_operations(&self) -> bool {
-        self.told || !self.operations.is_empty()
-    }
-}
-
 impl RestResource {
     fn waits(&self, step: Step) -> impl Iterator<Item = (usize, &'static Wait)> + use<> {
         let waits = self.declaration.binding.waits.iter().enumerate();
@@ -230,29 +198,26 @@ impl RestResource {
         };
         let ask = || async {
             let decoded = match self.fetch_with(exchange, known, watched).await {
-                Err(failure) => return pending_or(exchange, failure),
-                Ok(None) if looks.step == Step::Delete => return Ok(Poll::Done(Ok(None))),
+                Err(failure) => return failure.into(),
+                Ok(None) if looks.step == Step::Delete => return Polled::Done(None),
                 Ok(None) if started.elapsed() < retry => {
-                    return pending(
-                        exchange,
-                        format!("{UNREAD}: the API does not find the object."),
-                    );
+                    return Polled::Unreadable("the API does not find the object.".to_owned());
                 }
                 Ok(None) => {
-                    return Ok(Poll::Done(Err(WaitFailure::Fault(Failure::new(
+                    return Polled::Failed(WaitFailure::Fault(Failure::new(
                         "The request was accepted, but the API reports that the object does not \
                          exist. Check in the API whether it failed or was deleted, and then run \
                          `terraform plan`.",
-                    )))));
+                    )));
                 }
                 Ok(Some(decoded)) => decoded,
             };
             match looks.judge(&decoded.value) {
-                Verdict::Done => Ok(Poll::Done(Ok(Some(decoded)))),
-                Verdict::Pending(state) => pending(exchange, state),
+                Verdict::Done => Polled::Done(Some(decoded)),
+                Verdict::Pending(state) => Polled::Pending(state),
                 Verdict::Failed(state, message) => {
                     let Sign::Attribute(name) = looks.wait.sign else {
-                        return pending(exchange, state);
+                        return Polled::Pending(state);
                     };
                     let said = message.map(|said| format!(": {}", exchange.shown_text(&said)));
                     let failure = Failure::new(format!(
@@ -262,12 +227,12 @@ impl RestResource {
                     ))
                     .or_advise(FAILED);
                     let error = WaitFailure::Failed(failure, Some(Box::new(decoded)));
-                    Ok(Poll::Done(Err(error)))
+                    Polled::Failed(error)
                 }
-                Verdict::Silent => pending(exchange, "still exists".to_owned()),
+                Verdict::Silent => Polled::Pending("still exists".to_owned()),
             }
         };
-        outcome(exchange.context, waiter.until(exchange.context, ask).await)
+        until(exchange, waiter, ask).await
     }
 
     /// In words that go on from "waited for".

@@ -1,18 +1,21 @@
 //! What waiting means for each step of an object's life.
 
-use super::{Done, Underway, state_of};
+use super::{Done, state_of};
 use crate::convergence::{Against, compare};
 use crate::declaration::{Sign, Step};
 use crate::exchange::Exchange;
 use crate::exchange::poll::WaitFailure;
 use crate::failure::Failure;
+use crate::private_state::Underway;
 use crate::resource::RestResource;
 use crate::resource::create::LOOK;
 use crate::resource::evidence::Source;
+use crate::schema::timeouts::LIMIT;
 use crate::value::{fill, put};
+use std::time::Duration;
 use tfsdk::resource::{CreateResponse, DeleteRequest, ReadResponse, UpdateRequest, UpdateResponse};
 use tfsdk::value::json::Json;
-use tfsdk::{Diagnostics, PrivateState, Value};
+use tfsdk::{Diagnostics, Value};
 
 const ACCEPTED: &str = "The update was accepted and may have been applied. The next plan shows \
     any remaining changes.";
@@ -40,7 +43,7 @@ impl RestResource {
             }
             Err(error) => {
                 if !matches!(error, WaitFailure::Failed(..)) {
-                    underway.remember(&mut response.private);
+                    self.private.get().underway = Some(underway.clone());
                     response.created(first.clone());
                 }
                 let failure = error.failure();
@@ -65,7 +68,7 @@ impl RestResource {
     ) -> Result<(), Failure> {
         match error {
             WaitFailure::Stopped => {
-                underway.remember(&mut response.private);
+                self.private.get().underway = Some(underway.clone());
                 self.warn_of_rest("created", &mut response.diagnostics);
                 Ok(())
             }
@@ -99,7 +102,7 @@ impl RestResource {
         };
         let (failure, object) = match error {
             WaitFailure::Stopped => {
-                underway.remember(&mut response.private);
+                self.private.get().underway = Some(underway.clone());
                 self.warn_of_rest("updated", &mut response.diagnostics);
                 return Ok(None);
             }
@@ -132,6 +135,10 @@ impl RestResource {
         Err(failure)
     }
 
+    fn earlier_wait(&self) -> Option<Underway> {
+        self.private.get().underway.clone()
+    }
+
     fn warn_of_rest(&self, done: &str, diagnostics: &mut Diagnostics) {
         let name = self.declaration.type_name;
         diagnostics.warning(
@@ -151,7 +158,7 @@ impl RestResource {
         response: &mut ReadResponse,
     ) -> Result<Option<Value>, Failure> {
         let mut known = prior.clone();
-        let Some(underway) = Underway::recall(&response.private) else {
+        let Some(underway) = self.earlier_wait() else {
             return Ok(Some(known));
         };
         let resumed = self.resume(exchange, &underway, prior).await;
@@ -198,7 +205,7 @@ impl RestResource {
         {
             fill(&mut known, &self.identity(), &found.value);
         }
-        Underway::forget(&mut response.private);
+        self.private.get().underway = None;
         let is_found = self.missing_identity(&known).is_empty();
         if !is_found && !failed {
             response.diagnostics.warning(format!("{} may exist outside Terraform", self.declaration.type_name), format!(
@@ -206,6 +213,26 @@ impl RestResource {
  {LOOK}."));
         }
         Ok(is_found.then_some(known))
+    }
+
+    /// Goes on with what an earlier run has left. Reading is dropped when its time is up, so this
+    /// ends a little earlier.
+    async fn resume(
+        &self,
+        exchange: &Exchange<'_>,
+        underway: &Underway,
+        known: &Value,
+    ) -> Result<Done, WaitFailure> {
+        let left = exchange.context.time_left().unwrap_or(LIMIT);
+        let limit = left.saturating_sub(Duration::from_secs(2));
+        let waiting = self.wait(exchange, underway, known, &Value::Null);
+        match tokio::time::timeout(limit, waiting).await {
+            Ok(outcome) => outcome,
+            Err(_) => Err(WaitFailure::Late(Failure::new(format!(
+                "An earlier operation on {} was still in progress when the read timed out.",
+                self.declaration.type_name
+            )))),
+        }
     }
 
     /// Completes an object without an id from whatever its finished operations have.
@@ -232,14 +259,13 @@ impl RestResource {
         &self,
         exchange: &Exchange<'_>,
         known: &Value,
-        private: &mut PrivateState,
     ) -> Result<(), Failure> {
-        let Some(underway) = Underway::recall(private) else {
+        let Some(underway) = self.earlier_wait() else {
             return Ok(());
         };
         match self.wait(exchange, &underway, known, &Value::Null).await {
             Ok(_) | Err(WaitFailure::Failed(..)) => {
-                Underway::forget(private);
+                self.private.get().underway = None;
                 Ok(())
             }
             Err(error) => Err(error.failure().advise(
@@ -260,7 +286,7 @@ impl RestResource {
         if self.missing_identity(&known).is_empty() {
             return Ok(Some(known));
         }
-        let Some(underway) = Underway::recall(request.private) else {
+        let Some(underway) = self.earlier_wait() else {
             return Ok(Some(known));
         };
         match self.wait_for_operations(exchange, &underway).await {
@@ -285,7 +311,7 @@ impl RestResource {
         request: &DeleteRequest<'_>,
         refusal: Failure,
     ) -> Result<bool, Failure> {
-        if let Some(underway) = Underway::recall(request.private) {
+        if let Some(underway) = self.earlier_wait() {
             let waited = self
                 .wait(exchange, &underway, request.prior, &Value::Null)
                 .await;
@@ -306,10 +332,7 @@ impl RestResource {
         if state_of(wait, &now.value).is_none_or(|state| rests(&state)) {
             return Err(refusal);
         }
-        let underway = Underway {
-            step: Step::Create,
-            ..Underway::default()
-        };
+        let underway = Underway::after(Step::Create);
         match self
             .wait(exchange, &underway, request.prior, &Value::Null)
             .await

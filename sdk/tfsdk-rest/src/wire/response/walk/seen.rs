@@ -34,7 +34,7 @@ impl Seen {
 }
 
 fn id(element: &Json) -> Option<String> {
-    ["id", "Id", "ID", "uuid", "uid"]
+    tfsdk_conventions::id::OF_ELEMENTS
         .iter()
         .find_map(|name| element.get(name)?.scalar_text())
 }

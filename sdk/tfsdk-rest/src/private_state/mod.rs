@@ -1,0 +1,176 @@
+//! What the provider keeps in Terraform's private state, as one typed record. An RPC loads it once and saves it once.
+//!
+//! The keys and their JSON are a stored format. An entry that cannot be read counts as absent, and the keys of other
+//! providers are left alone.
+
+mod findings;
+mod underway;
+
+pub(crate) use underway::Underway;
+
+use crate::convergence::Memory;
+use crate::convergence::findings::Finding;
+use crate::value::digest;
+use std::collections::BTreeMap;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use tfsdk::PrivateState;
+use tfsdk::value::json::Json;
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Record {
+    /// Terraform created the object, so an unreturned attribute that is null is not set. Creates are marked and not
+    /// imports, so that a state of unknown origin is never replaced for this.
+    pub created: bool,
+    /// A digest of the base URL at which the object was last seen.
+    pub endpoint: Option<String>,
+    pub etag: Option<String>,
+    /// The differences that remained after the last write.
+    pub findings: Vec<Finding>,
+    pub memory: Arc<Memory>,
+    /// The values that renew and close an ephemeral resource. Terraform never writes these to a file.
+    pub open: Option<Json>,
+    /// Set by the import of a singleton: every attribute may be null, and an import must store something.
+    pub singleton: bool,
+    /// What an interrupted run was waiting for.
+    pub underway: Option<Underway>,
+    /// Digests of the write-only values that were last sent, by address.
+    pub write_only: BTreeMap<String, String>,
+}
+
+impl Record {
+    pub(crate) fn load(private: &PrivateState) -> Self {
+        let json = |key| Json::parse_bytes(private.get_key(key).ok()??).ok();
+        let string = |key| Some(json(key)?.as_str()?.to_owned());
+        Self {
+            created: json("created").is_some(),
+            endpoint: string("endpoint"),
+            etag: string("etag"),
+            findings: json("findings").map(findings::decode).unwrap_or_default(),
+            memory: Arc::new(json("observed").map(Memory::decode).unwrap_or_default()),
+            open: json("open"),
+            singleton: json("singleton").is_some(),
+            underway: json("underway").and_then(Underway::decode),
+            write_only: json("write_only").map(digests).unwrap_or_default(),
+        }
+    }
+
+    /// Writes the entries that differ from those that were `loaded`.
+    pub(crate) fn save(&self, loaded: &Self, private: &mut PrivateState) {
+        // `None` removes the key. Null stays, because private state that was there must not become empty.
+        let mut set = |key, json: Option<Json>| {
+            let text = json.map(|json| json.to_string()).unwrap_or_default();
+            // The key is not reserved, and the text is JSON.
+            let _ = private.set_key(key, text.as_bytes());
+        };
+        let string = |text: &str| Json::from(text);
+        if self.created != loaded.created {
+            set("created", self.created.then_some(Json::Bool(true)));
+        }
+        if self.endpoint != loaded.endpoint {
+            set("endpoint", self.endpoint.as_deref().map(string));
+        }
+        if self.etag != loaded.etag {
+            set(
+                "etag",
+                Some(self.etag.as_deref().map_or(Json::Null, string)),
+            );
+        }
+        if self.findings != loaded.findings {
+            set("findings", findings::encode(&self.findings));
+        }
+        if self.memory != loaded.memory {
+            set("observed", self.memory.encode());
+        }
+        if self.open != loaded.open {
+            set("open", self.open.clone());
+        }
+        if self.singleton != loaded.singleton {
+            set("singleton", self.singleton.then_some(Json::Bool(true)));
+        }
+        if self.underway != loaded.underway {
+            set(
+                "underway",
+                Some(self.underway.as_ref().map_or(Json::Null, Underway::encode)),
+            );
+        }
+        if self.write_only != loaded.write_only {
+            let all = self.write_only.iter();
+            set(
+                "write_only",
+                Some(
+                    all.map(|(name, digest)| (name.as_str(), string(digest)))
+                        .collect(),
+                ),
+            );
+        }
+    }
+
+    /// Whether the object was imported and has not been read yet.
+    pub(crate) fn is_being_imported(&self) -> bool {
+        self.endpoint.is_none() && self.memory.is_imported()
+    }
+
+    /// Whether this runtime has never seen the object.
+    pub(crate) fn is_foreign(&self) -> bool {
+        self.endpoint.is_none() && !self.memory.is_imported()
+    }
+}
+
+fn digests(json: Json) -> BTreeMap<String, String> {
+    let all = json.as_object().into_iter().flatten();
+    let valid = all.filter_map(|(name, digest)| {
+        let digest = digest.as_str().filter(|text| digest::is_valid(text))?;
+        Some((name.clone(), digest.to_owned()))
+    });
+    valid.collect()
+}
+
+/// The record of the current RPC, which all its steps share.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Private(Arc<Mutex<Record>>);
+
+impl Private {
+    /// Locks the record, so a statement must not call this twice.
+    pub(crate) fn get(&self) -> MutexGuard<'_, Record> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    pub(crate) fn etag(&self) -> Option<String> {
+        self.get().etag.clone()
+    }
+
+    /// Loads the record from the `field` of an RPC's response, and saves it there when the result is dropped.
+    pub(crate) fn open<'a, R>(
+        &'a self,
+        response: &'a mut R,
+        field: fn(&mut R) -> &mut PrivateState,
+    ) -> Open<'a, R> {
+        let loaded = Record::load(field(response));
+        self.get().clone_from(&loaded);
+        Open {
+            response,
+            field,
+            private: self,
+            loaded,
+        }
+    }
+}
+
+/// Saves the record also if the RPC is cancelled or panics, because Terraform then still stores the response.
+pub(crate) struct Open<'a, R> {
+    pub response: &'a mut R,
+    field: fn(&mut R) -> &mut PrivateState,
+    private: &'a Private,
+    loaded: Record,
+}
+
+impl<R> Drop for Open<'_, R> {
+    fn drop(&mut self) {
+        self.private
+            .get()
+            .save(&self.loaded, (self.field)(self.response));
+    }
+}
+
+#[cfg(test)]
+mod tests;

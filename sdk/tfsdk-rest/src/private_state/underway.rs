@@ -1,0 +1,69 @@
+//! What a write has started and the provider waits for. An interrupted run leaves it to the next one.
+
+use crate::declaration::Step;
+use std::time::Duration;
+use tfsdk::value::json::Json;
+
+const STEPS: [(Step, &str); 3] = [
+    (Step::Create, "create"),
+    (Step::Update, "update"),
+    (Step::Delete, "delete"),
+];
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Underway {
+    pub step: Step,
+    /// The unfinished operations: the position of each one's wait, and its URL.
+    pub operations: Vec<(usize, String)>,
+    /// The pause that the API asked for before the first poll. It is not stored.
+    pub asked: Option<Duration>,
+    /// Whether the operations are done and have returned the object. It is not stored.
+    pub told: bool,
+}
+
+impl Underway {
+    /// Without asynchronous operations.
+    pub(crate) fn after(step: Step) -> Self {
+        Self {
+            step,
+            operations: Vec::new(),
+            asked: None,
+            told: false,
+        }
+    }
+
+    /// Whether the response to the write announced operations, which may be done by now.
+    pub(crate) fn has_operations(&self) -> bool {
+        self.told || !self.operations.is_empty()
+    }
+
+    pub(super) fn encode(&self) -> Json {
+        let operations = self
+            .operations
+            .iter()
+            .enumerate()
+            .map(|(position, (wait, url))| {
+                let members = [("wait", wait.to_string()), ("address", url.clone())];
+                let one = members.map(|(name, text)| (name, Json::String(text)));
+                (position.to_string(), one.into_iter().collect::<Json>())
+            });
+        let step = STEPS.iter().find(|(step, _)| *step == self.step);
+        let step = Json::from(step.map_or("read", |(_, name)| name));
+        [("after", step), ("operations", operations.collect())]
+            .into_iter()
+            .collect()
+    }
+
+    pub(super) fn decode(json: Json) -> Option<Self> {
+        let after = json.get("after")?.as_str()?;
+        let (step, _) = STEPS.iter().find(|(_, name)| *name == after)?;
+        let operations = json.get("operations")?.as_object()?.values().map(|one| {
+            let wait = one.get("wait")?.as_str()?.parse().ok()?;
+            Some((wait, one.get("address")?.as_str()?.to_owned()))
+        });
+        Some(Self {
+            operations: operations.collect::<Option<_>>()?,
+            ..Self::after(*step)
+        })
+    }
+}
