@@ -16,6 +16,7 @@ mod several_requests;
 mod unknown;
 pub(crate) mod widgets;
 
+use crate::cases::{self, Version};
 use generator::declared;
 use serde_json::{Map, Value as Json};
 use tests::mock_api::{Behaviour, MockApi};
@@ -28,8 +29,8 @@ struct Bench {
     core: Core,
 }
 
-async fn bench(case: &str, behaviour: Behaviour) -> Result<Bench, Failure> {
-    let model = super::lives::model(&tests::build::root().join("tests/cases").join(case));
+async fn bench(case: &str, version: Version, behaviour: Behaviour) -> Result<Bench, Failure> {
+    let model = cases::model(&cases::folder(case), version);
     let api = MockApi::start(behaviour);
     let service = tfsdk::serve::service(RestProvider::new(declared::provider(&model)));
     let mut core = Core::attach(service).await?;

@@ -6,60 +6,42 @@
 //! - `server`: members that the API then gives the object behind Terraform's back; it is read again.
 //! - `state`: values of the state, by JSON pointers. `planned: again`: the next plan changes something.
 //! - `refused`: words of the message that refuses this configuration. Nothing else happens.
+//! - `since v2`: keys that replace those of the step from that mapping version on.
 //!
 //! In the end the object is imported, which plans no change of the last configuration, and deleted.
+//! `import_updates: true` in the last step records the known fault that this plan is an update, which must converge.
 
+use crate::cases;
 use generator::declared;
-use generator::diagnostic::Sink;
-use generator::model::Provider;
-use generator::source::Sources;
-use generator::{Inputs, understand};
-use serde_json::{Value as Json, json};
-use std::path::{Path, PathBuf};
+use generator::mapping::version::Version;
+use serde_json::{Map, Value as Json, json};
+use std::path::Path;
 use tests::mock_api::{Behaviour, MockApi};
 use tfsdk_rest::RestProvider;
 use tfsdk_testing::{Action, Core, Failure, Refreshed};
 
-fn cases() -> Vec<PathBuf> {
-    let folder = tests::build::root().join("tests/cases");
-    let entries = std::fs::read_dir(folder).expect("tests/cases");
-    let mut cases: Vec<PathBuf> = entries
-        .map(|entry| entry.expect("readable").path())
-        .filter(|path| path.join("life.yaml").is_file())
-        .collect();
-    cases.sort();
-    cases
-}
-
-pub(crate) fn model(case: &Path) -> Provider {
-    let sources = Sources::default();
-    let read = |name: &str| {
-        let text = std::fs::read_to_string(case.join(name)).ok()?;
-        Some(sources.add(Path::new(name), text).expect("YAML"))
-    };
-    let inputs = Inputs {
-        document: read("openapi.yaml").expect("openapi.yaml"),
-        more_documents: read("second.yaml").into_iter().collect(),
-        mapping: read("mapping.yaml"),
-        fallback_name: "sample".to_owned(),
-        lock: generator::evolve::Lock::of_version(generator::mapping::version::Version::One),
-        ..Inputs::default()
-    };
-    let mut sink = Sink::default();
-    let (_, model) = understand(sources, &inputs, &mut sink);
-    model.unwrap_or_else(|_| panic!("{}: {:?}", case.display(), sink.diagnostics()))
-}
-
 /// Steps by type name, in the order of the file.
-fn lives(case: &Path) -> Vec<(String, Vec<Json>)> {
+fn lives(case: &Path, version: Version) -> Vec<(String, Vec<Json>)> {
     let text = std::fs::read_to_string(case.join("life.yaml")).expect("life.yaml");
     let lives: serde_yaml::Mapping = serde_yaml::from_str(&text).expect("steps by type name");
     let read = |(name, steps)| {
         let name: String = serde_yaml::from_value(name).expect("a type name");
-        let steps = serde_yaml::from_value(steps).expect("a list of steps");
-        (name, steps)
+        let steps: Vec<_> = serde_yaml::from_value(steps).expect("a list of steps");
+        let steps = steps.into_iter().map(|step| in_version(step, version));
+        (name, steps.collect())
     };
     lives.into_iter().map(read).collect()
+}
+
+fn in_version(mut step: Map<String, Json>, version: Version) -> Json {
+    for since in cases::VERSIONS.into_iter().rev() {
+        if let Some(keys) = step.remove(&format!("since v{}", since as u8))
+            && since <= version
+        {
+            step.extend(keys.as_object().expect("keys of a step").clone());
+        }
+    }
+    step.into()
 }
 
 struct Life<'a> {
@@ -72,12 +54,12 @@ struct Life<'a> {
 
 impl Life<'_> {
     async fn live(&mut self, steps: &[Json]) -> Result<(), String> {
-        let mut last = Json::Null;
+        let mut last = &Json::Null;
         for (number, step) in steps.iter().enumerate() {
             let done = self.step(step).await;
             done.map_err(|what| format!("{}, step {}: {what}", self.address, number + 1))?;
             if step.get("refused").is_none() {
-                last = step["config"].clone();
+                last = step;
             }
         }
         self.end(last)
@@ -86,7 +68,15 @@ impl Life<'_> {
     }
 
     async fn step(&mut self, step: &Json) -> Result<(), String> {
-        const KEYS: [&str; 6] = ["config", "sent", "server", "state", "planned", "refused"];
+        const KEYS: [&str; 7] = [
+            "config",
+            "sent",
+            "server",
+            "state",
+            "planned",
+            "refused",
+            "import_updates",
+        ];
         let known = step.as_object().expect("a step").keys();
         let unknown: Vec<_> = known.filter(|key| !KEYS.contains(&key.as_str())).collect();
         assert!(unknown.is_empty(), "{unknown:?}");
@@ -136,12 +126,21 @@ impl Life<'_> {
         }
     }
 
-    async fn end(&mut self, config: Json) -> Result<(), Failure> {
+    async fn end(&mut self, last: &Json) -> Result<(), Failure> {
         let (address, path) = (self.address.as_str(), self.object());
         let id = path.rsplit('/').next().unwrap_or_default().to_owned();
         self.core.set_state(address, None);
         self.core.import(address, &id).await?;
-        let plan = self.core.plan(address, config).await?;
+        let config = &last["config"];
+        let mut plan = self.core.plan(address, config.clone()).await?;
+        if last["import_updates"] == true {
+            if plan.action != Action::Update {
+                return Err(Failure::Refused("remove `import_updates`".to_owned()));
+            }
+            self.core.apply_plan(&plan, config.clone()).await?;
+            self.core.refresh(address).await?;
+            plan = self.core.plan(address, config.clone()).await?;
+        }
         if plan.action != Action::NoOp {
             return Err(Failure::Refused(format!("imported, it plans {plan:?}")));
         }
@@ -171,15 +170,15 @@ fn same(found: &Json, expected: &Json, what: &str) -> Result<(), String> {
     }
 }
 
-async fn lived(case: &Path) -> Result<(), String> {
-    let model = model(case);
+async fn lived(case: &Path, version: Version) -> Result<(), String> {
+    let model = cases::model(case, version);
     let api = MockApi::start(Behaviour::default());
     let service = tfsdk::serve::service(RestProvider::new(declared::provider(&model)));
     let told = |failure: Failure| failure.to_string();
     let mut core = Core::attach(service).await.map_err(told)?;
     let config = json!({"endpoint": api.url});
     core.configure(config).await.map_err(told)?;
-    for (name, steps) in lives(case) {
+    for (name, steps) in lives(case, version) {
         let resource = model.resources.get(&name).ok_or("no such resource")?;
         let mut life = Life {
             api: &api,
@@ -201,10 +200,15 @@ async fn lived(case: &Path) -> Result<(), String> {
 #[tokio::test]
 async fn resources_of_small_documents_live() {
     let mut faults = Vec::new();
-    for case in cases() {
-        if let Err(fault) = lived(&case).await {
+    let mut all = cases::all();
+    all.retain(|(case, _)| case.join("life.yaml").is_file());
+    assert!(!all.is_empty(), "no case has a life.yaml");
+    for (case, version) in all {
+        if let Err(fault) = lived(&case, version).await {
             let name = case.file_name().unwrap_or_default().to_string_lossy();
-            faults.push(format!("tests/cases/{name}/life.yaml: {fault}"));
+            faults.push(format!(
+                "tests/cases/{name}/life.yaml, version {version:?}: {fault}"
+            ));
         }
     }
     assert!(faults.is_empty(), "{}", faults.join("\n"));

@@ -3,6 +3,7 @@
 mod acceptance;
 mod authentication;
 mod awkward;
+mod cases;
 mod commands;
 mod compatibility;
 mod convergence;

@@ -3,28 +3,25 @@
 #[path = "../../generator/lower/tests/it/surface.rs"]
 pub mod surface;
 
+use crate::cases::{self, Version, versions};
 use generator::model;
 use generator::source::to_yaml;
 use generator::view::Sdk;
 use std::path::Path;
 
 /// The model of a case, after generating its crate.
-fn generated(case: &Path) -> model::Provider {
-    let model = crate::lives::model(case);
+fn generated(case: &Path, version: Version) -> model::Provider {
+    let model = cases::model(case, version);
     if let Err(bug) = generator::generate(&model, &Sdk::Version("1".to_owned())) {
-        panic!("{}: {bug}", case.display());
+        panic!("{}, version {version:?}: {bug}", case.display());
     }
     model
 }
 
 #[test]
 fn every_case_generates_a_crate() {
-    let entries = std::fs::read_dir(tests::build::root().join("tests/cases")).expect("tests/cases");
-    let paths = entries.map(|entry| entry.expect("readable").path());
-    let cases: Vec<_> = paths.filter(|path| path.is_dir()).collect();
-    assert!(cases.len() >= 100, "tests/cases/ lost its folders");
-    for case in cases {
-        generated(&case);
+    for (case, version) in cases::all() {
+        generated(&case, version);
     }
 }
 
@@ -52,16 +49,18 @@ fn circles(count: usize, order: impl Fn(usize) -> usize) -> String {
 #[test]
 #[ignore = "slow: lowers the largest attribute trees"]
 fn schemas_that_all_contain_each_other_stay_small() {
-    let printed = |text: String| {
-        let folder = tempfile::tempdir().expect("a folder");
-        std::fs::write(folder.path().join("openapi.yaml"), text).expect("written");
-        to_yaml(&generated(folder.path())).expect("YAML")
-    };
-    let model = printed(circles(10, |index| index));
-    assert!(model.len() < 2_000_000, "{} bytes", model.len());
-    assert!(model.contains("the schema would have too many attributes"));
-    let reversed = printed(circles(10, |index| 9 - index));
-    assert!(model == reversed, "the order of keys decides what is cut");
-    let small = printed(circles(4, |index| index));
-    assert!(!small.contains("too many attributes"));
+    for version in versions() {
+        let printed = |text: String| {
+            let folder = tempfile::tempdir().expect("a folder");
+            std::fs::write(folder.path().join("openapi.yaml"), text).expect("written");
+            to_yaml(&generated(folder.path(), version)).expect("YAML")
+        };
+        let model = printed(circles(10, |index| index));
+        assert!(model.len() < 2_000_000, "{} bytes", model.len());
+        assert!(model.contains("the schema would have too many attributes"));
+        let reversed = printed(circles(10, |index| 9 - index));
+        assert!(model == reversed, "the order of keys decides what is cut");
+        let small = printed(circles(4, |index| index));
+        assert!(!small.contains("too many attributes"));
+    }
 }

@@ -1,4 +1,3 @@
-version: 1
 resources:
   plant:
     variants: {split: {herb: kitchen_herb}}

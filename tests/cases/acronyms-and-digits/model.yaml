@@ -12,36 +12,39 @@ resources:
       a_b_c:
         wire: "a b\tc"
         kind: string
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
       all_caps_name:
         wire: ALL_CAPS_NAME
         kind: string
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
       double_under:
         wire: double__under
         kind: string
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
       etag:
         wire: eTag
         kind: string
@@ -58,25 +61,27 @@ resources:
       groesse:
         wire: größe
         kind: string
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
       https_x_example_ev:
         wire: https://x.example/ev
         kind: string
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
       id:
         wire: id
         kind: string
@@ -95,14 +100,15 @@ resources:
       ios_version:
         wire: iOSVersion
         kind: string
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
       is_ipv6_only:
         wire: isIPv6Only
         kind: boolean
@@ -110,32 +116,37 @@ resources:
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset: server
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.flag
+          because: removing it restores the server's default, or else false
       k8s_version:
         wire: k8sVersion
         kind: string
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
       mac_address:
         wire: MACAddress
         kind: string
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
       n2fa_enabled:
         wire: 2faEnabled
         kind: boolean
@@ -143,21 +154,25 @@ resources:
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset: server
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.flag
+          because: removing it restores the server's default, or else false
       naive:
         wire: naïve
         kind: string
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
       name:
         wire: name
         kind: string
@@ -172,14 +187,15 @@ resources:
       oauth2_client:
         wire: OAuth2Client
         kind: string
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
       oauth_token2:
         wire: oauthToken2
         kind: string
@@ -197,60 +213,67 @@ resources:
       s3_bucket:
         wire: s3Bucket
         kind: string
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
       sha256:
         wire: sha256
         kind: string
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
       trailing:
         wire: trailing_
         kind: string
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
       urls:
         wire: URLs
         kind:
           list: string
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
       user_ids:
         wire: userIDs
         kind:
-          list: string
-        presence: optional_computed
-        plan: keeps_prior_value
+          set: string
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
+        - rule: collection.unordered
+          because: servers often reorder collections of this name
       vcpus:
         wire: vCPUs
         kind: integer
@@ -258,21 +281,25 @@ resources:
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset: server
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
       x509_cert:
         wire: x509Cert
         kind: string
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
     operations:
       create:
         method: POST

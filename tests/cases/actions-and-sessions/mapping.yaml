@@ -1,4 +1,3 @@
-version: 1
 provider: {name: kiosk}
 generate: {actions: auto}
 actions:

@@ -1,7 +1,7 @@
 # warning[G202]: the document has no GET at `/jobs/{job.id}`
-#  --> mapping.yaml:7:29
+#  --> mapping.yaml:6:29
 #   |
-# 7 |     wait: {operation: {url: "/jobs/{job.id}", field: state, done: [DONE]}}
+# 6 |     wait: {operation: {url: "/jobs/{job.id}", field: state, done: [DONE]}}
 #   |                             ^^^^^^^^^^^^^^^^ polled for the operation's status
 #   |
 #   = help: use the path of a GET operation; nothing needs doing if the API has it and only the document omits it

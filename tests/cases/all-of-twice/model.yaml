@@ -76,18 +76,22 @@ resources:
                 plan: keeps_prior_value
                 sent: always
                 returned: always
+                reset: server
                 equality: exact
                 reasons:
                 - rule: presence.optional_in_answer
                   because: it is optional in requests, and responses return the server's value if it is omitted
-        presence: optional_computed
-        plan: keeps_prior_value
+                - rule: removal.resets
+                  because: removing it lets the server choose the value again
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
       soil:
         wire: soil
         kind:
@@ -99,10 +103,13 @@ resources:
               plan: keeps_prior_value
               sent: always
               returned: always
+              reset: server
               equality: exact
               reasons:
               - rule: presence.optional_in_answer
                 because: it is optional in requests, and responses return the server's value if it is omitted
+              - rule: removal.flag
+                because: removing it restores the server's default, or else false
             depth:
               wire: depth
               kind: integer
@@ -110,6 +117,7 @@ resources:
               plan: keeps_prior_value
               sent: always
               returned: always
+              reset: server
               equality: exact
               validators:
               - at_least: '1'
@@ -117,6 +125,8 @@ resources:
               reasons:
               - rule: presence.optional_in_answer
                 because: it is optional in requests, and responses return the server's value if it is omitted
+              - rule: removal.resets
+                because: removing it lets the server choose the value again
             kind:
               wire: kind
               kind: string
@@ -132,10 +142,13 @@ resources:
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset: server
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
       state:
         wire: state
         kind: string

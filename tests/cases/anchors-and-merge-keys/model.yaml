@@ -48,6 +48,9 @@ resources:
         replaces: true
         sent: always
         returned: always
+        reset:
+          to:
+            string: 2020-01-01
         equality:
           form: date
         reasons:
@@ -55,6 +58,8 @@ resources:
           because: the document specifies a default, which the server fills in
         - rule: replace.create_only
           because: the create request accepts it, and the update request does not
+        - rule: removal.default
+          because: removing it restores the documented default
         - rule: format.date
           because: many servers also accept a time of day, so values are only compared as dates
       state:
@@ -65,6 +70,9 @@ resources:
         replaces: true
         sent: always
         returned: always
+        reset:
+          to:
+            string: off
         equality: exact
         validators:
         - one_of:
@@ -80,6 +88,8 @@ resources:
           because: the document specifies a default, which the server fills in
         - rule: replace.create_only
           because: the create request accepts it, and the update request does not
+        - rule: removal.default
+          because: removing it restores the documented default
       width:
         wire: width
         kind: integer
@@ -88,6 +98,9 @@ resources:
         replaces: true
         sent: always
         returned: always
+        reset:
+          to:
+            number: '7'
         equality: exact
         validators:
         - at_most: '16'
@@ -97,6 +110,8 @@ resources:
           because: the document specifies a default, which the server fills in
         - rule: replace.create_only
           because: the create request accepts it, and the update request does not
+        - rule: removal.default
+          because: removing it restores the documented default
     operations:
       create:
         method: POST

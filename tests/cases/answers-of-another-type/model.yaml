@@ -49,29 +49,32 @@ resources:
         - rule: presence.required
           because: the create request requires it
       owner:
-        wire: owner
+        wire: /owner/name
+        sent_at: /owner
         kind: string
         presence: optional
         plan: as_configured
         sent: always
-        returned: never
+        returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.request_only
-          because: it is optional in requests and never returned
-        - rule: kind.disagrees
-          because: its type differs between requests and responses
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
+        - rule: field.expanded
+          because: responses have it at `owner.name`
       size:
         wire: size
         kind: string
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
       soil:
         wire: soil
         kind:
@@ -115,24 +118,31 @@ resources:
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset: server
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
       tags:
-        wire: tags
+        wire: /tags/*/tag
+        sent_at: /tags
         kind:
-          list: string
+          set: string
         presence: optional
         plan: as_configured
         sent: always
-        returned: never
+        returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.request_only
-          because: it is optional in requests and never returned
-        - rule: kind.disagrees
-          because: its type differs between requests and responses
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
+        - rule: collection.unordered
+          because: servers often reorder collections of this name
+        - rule: field.expanded
+          because: responses have it at `tags.*.tag`
     operations:
       create:
         method: POST

@@ -97,85 +97,6 @@ resources:
       because: no status code or status property indicates an asynchronous operation
     - rule: pagination.none
       because: the list has no recognized pagination
-  garden_bed_star_association:
-    at: /beds/{bed_id}/stars
-    attributes:
-      bed_id:
-        wire: bed_id
-        kind: string
-        presence: required
-        plan: as_configured
-        replaces: true
-        sent: never
-        returned: never
-        equality: exact
-        reasons:
-        - rule: attribute.path_parameter
-          because: it is a path parameter and appears in no body
-        - rule: parent.path_parameter
-          because: it fills the path parameter `{bed_id}`
-      guest_id:
-        wire: guest_id
-        kind: string
-        presence: required
-        plan: as_configured
-        replaces: true
-        sent: never
-        returned: never
-        equality: exact
-        reasons:
-        - rule: attribute.path_parameter
-          because: it is a path parameter and appears in no body
-        - rule: identity.path_parameter
-          because: it fills the path parameter `{guest_id}`
-    operations:
-      create:
-        method: PUT
-        path: /beds/{bed_id}/stars/{guest_id}
-        path_parameters:
-          bed_id: bed_id
-          guest_id: guest_id
-        body: by_method
-      read:
-        method: GET
-        path: /beds/{bed_id}/stars/{guest_id}
-        path_parameters:
-          bed_id: bed_id
-          guest_id: guest_id
-        body: by_method
-      delete:
-        method: DELETE
-        path: /beds/{bed_id}/stars/{guest_id}
-        path_parameters:
-          bed_id: bed_id
-          guest_id: guest_id
-        body: by_method
-    import:
-    - bed_id
-    - guest_id
-    on_destroy: delete
-    schema_version: 0
-    reasons:
-    - rule: group.item
-      because: '`/beds/{bed_id}/stars/{guest_id}` is one item of a collection'
-    - rule: create.association
-      because: '`PUT /beds/{bed_id}/stars/{guest_id}` scores 4: a request without a body that a DELETE reverses (4)'
-    - rule: read.get_item
-      because: '`GET /beds/{bed_id}/stars/{guest_id}` scores 10: GET on the item (10)'
-    - rule: delete.item
-      because: '`DELETE /beds/{bed_id}/stars/{guest_id}` scores 10: DELETE on the item (10)'
-    - rule: name.association
-      because: '`bed_star_association` names both sides of an association and creates neither'
-    - rule: update.none
-      because: no operation is used to update it
-    - rule: unwrap.none
-      because: requests and responses have no envelope
-    - rule: parent.path_parameter
-      because: '`bed_id` fills `{bed_id}`'
-    - rule: identity.path_parameter
-      because: '`guest_id` fills `{guest_id}`'
-    - rule: wait.none
-      because: no status code or status property indicates an asynchronous operation
 data_sources:
   garden_bed_keeper_associations:
     lookup:
@@ -225,33 +146,21 @@ data_sources:
     reasons:
     - rule: data_source.list
       because: the collection can be listed
-  garden_bed_star_association:
-    lookup: one
-    arguments:
-      bed_id:
-        wire: bed_id
-        kind: string
-        presence: required
-        plan: as_configured
-        sent: never
-        returned: never
-        equality: exact
-      guest_id:
-        wire: guest_id
-        kind: string
-        presence: required
-        plan: as_configured
-        sent: never
-        returned: never
-        equality: exact
-    attributes: garden_bed_star_association
-    read:
-      method: GET
-      path: /beds/{bed_id}/stars/{guest_id}
-      path_parameters:
-        bed_id: bed_id
-        guest_id: guest_id
-      body: by_method
-    reasons:
-    - rule: data_source.resource
-      because: it uses the read operation of the resource
+candidates:
+  bed_star_association:
+    at: /beds/{bed_id}/stars
+    doubts:
+    - rule: create.event
+      because: '`PUT /beds/{bed_id}/stars/{guest_id}` records an event or starts a job'
+      confidence: low
+      alternatives:
+      - 'create: PUT /beds/{bed_id}/stars/{guest_id}'
+skipped:
+- subject: /beds/{bed_id}/stars/{guest_id}
+  reason: 'neither resource nor data source: confidence is low, because `PUT /beds/{bed_id}/stars/{guest_id}` records an event or starts a job; `bed_star_association: /beds/{bed_id}/stars` under `resources` confirms it'
+- subject: DELETE /beds/{bed_id}/stars/{guest_id}
+  reason: '`bed_star_association` cannot be a resource: confidence is low, because `PUT /beds/{bed_id}/stars/{guest_id}` records an event or starts a job; `bed_star_association: /beds/{bed_id}/stars` under `resources` confirms it'
+- subject: GET /beds/{bed_id}/stars/{guest_id}
+  reason: the response of its GET has no JSON schema
+- subject: PUT /beds/{bed_id}/stars/{guest_id}
+  reason: '`bed_star_association` cannot be a resource: confidence is low, because `PUT /beds/{bed_id}/stars/{guest_id}` records an event or starts a job; `bed_star_association: /beds/{bed_id}/stars` under `resources` confirms it'

@@ -218,15 +218,15 @@ resources:
         wire: url
         kind: string
         presence: computed
-        plan: keeps_prior_value
+        plan: changes_on_update
         sent: always
         returned: always
         equality: exact
         reasons:
         - rule: presence.answer_only
           because: no request accepts it
-        - rule: plan.stable_name
-          because: servers set properties of this name only once
+        - rule: plan.volatile
+          because: an update of the object may change it
     operations:
       create:
         method: POST

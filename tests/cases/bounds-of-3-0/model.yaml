@@ -16,6 +16,7 @@ resources:
         plan: as_configured
         sent: always
         returned: always
+        reset: 'null'
         equality: exact
         validators:
         - greater_than: '-1.5'
@@ -45,6 +46,7 @@ resources:
         plan: as_configured
         sent: always
         returned: always
+        reset: 'null'
         equality: exact
         validators:
         - at_most: '9'

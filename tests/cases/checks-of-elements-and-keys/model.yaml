@@ -12,11 +12,12 @@ resources:
       colours:
         wire: colours
         kind:
-          list: string
+          set: string
         presence: optional
         plan: as_configured
         sent: always
         returned: always
+        reset: 'null'
         equality: exact
         validators:
         - size_at_least: 1
@@ -27,6 +28,8 @@ resources:
         reasons:
         - rule: presence.nullable
           because: it is optional in requests, and null means unset
+        - rule: collection.unordered
+          because: its elements are enum values
       grid:
         wire: grid
         kind:
@@ -36,6 +39,7 @@ resources:
         plan: as_configured
         sent: always
         returned: always
+        reset: 'null'
         equality: exact
         validators:
         - at_most: '9'
@@ -49,6 +53,7 @@ resources:
         plan: as_configured
         sent: always
         returned: always
+        reset: 'null'
         equality: exact
         validators:
         - greater_than: '-1.5'
@@ -79,6 +84,7 @@ resources:
         plan: as_configured
         sent: always
         returned: always
+        reset: 'null'
         equality: exact
         validators:
         - size_at_least: 1
@@ -98,6 +104,7 @@ resources:
         plan: as_configured
         sent: always
         returned: always
+        reset: 'null'
         equality: exact
         validators:
         - at_least: '1'

@@ -123,6 +123,7 @@ resources:
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset: server
         equality: exact
         validators:
         - one_of:
@@ -131,6 +132,8 @@ resources:
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
       tone:
         wire: tone
         kind: string

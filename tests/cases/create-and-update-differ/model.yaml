@@ -46,14 +46,15 @@ resources:
                   colour:
                     wire: colour
                     kind: string
-                    presence: optional_computed
-                    plan: keeps_prior_value
+                    presence: optional
+                    plan: as_configured
                     sent: always
                     returned: always
+                    reset: empty
                     equality: exact
                     reasons:
-                    - rule: presence.optional_in_answer
-                      because: it is optional in requests, and responses return the server's value if it is omitted
+                    - rule: removal.clears
+                      because: it is empty unless it is configured, so removing it clears it
                   size:
                     wire: size
                     kind: integer
@@ -90,10 +91,13 @@ resources:
                     plan: keeps_prior_value
                     sent: always
                     returned: always
+                    reset: server
                     equality: exact
                     reasons:
                     - rule: presence.optional_in_answer
                       because: it is optional in requests, and responses return the server's value if it is omitted
+                    - rule: removal.resets
+                      because: removing it lets the server choose the value again
                   size:
                     wire: size
                     kind: integer
@@ -101,10 +105,13 @@ resources:
                     plan: keeps_prior_value
                     sent: always
                     returned: always
+                    reset: server
                     equality: exact
                     reasons:
                     - rule: presence.optional_in_answer
                       because: it is optional in requests, and responses return the server's value if it is omitted
+                    - rule: removal.resets
+                      because: removing it lets the server choose the value again
               presence: optional
               plan: as_configured
               sent: always
@@ -116,14 +123,15 @@ resources:
                 because: another variant may be set instead
               - rule: kind.variant
                 because: it is one of the object's variants
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
       ghost:
         wire: ghost
         kind: json
@@ -219,6 +227,7 @@ resources:
               plan: keeps_prior_value
               sent: always
               returned: always
+              reset: server
               equality: exact
               validators:
               - one_of:
@@ -229,6 +238,8 @@ resources:
               reasons:
               - rule: presence.optional_in_answer
                 because: it is optional in requests, and responses return the server's value if it is omitted
+              - rule: removal.resets
+                because: removing it lets the server choose the value again
             setup:
               wire: setup
               kind:
@@ -240,37 +251,47 @@ resources:
                     plan: keeps_prior_value
                     sent: always
                     returned: always
+                    reset: server
                     equality: exact
                     reasons:
                     - rule: presence.optional_in_answer
                       because: it is optional in requests, and responses return the server's value if it is omitted
+                    - rule: removal.resets
+                      because: removing it lets the server choose the value again
                   tap:
                     wire: tap
                     kind: string
-                    presence: optional_computed
-                    plan: keeps_prior_value
+                    presence: optional
+                    plan: as_configured
                     sent: always
                     returned: always
+                    reset: empty
                     equality: exact
                     reasons:
-                    - rule: presence.optional_in_answer
-                      because: it is optional in requests, and responses return the server's value if it is omitted
+                    - rule: removal.clears
+                      because: it is empty unless it is configured, so removing it clears it
               presence: optional_computed
               plan: keeps_prior_value
               sent: always
               returned: always
+              reset: server
               equality: exact
               reasons:
               - rule: presence.optional_in_answer
                 because: it is optional in requests, and responses return the server's value if it is omitted
+              - rule: removal.resets
+                because: removing it lets the server choose the value again
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset: server
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
       width:
         wire: width
         kind: integer
@@ -278,6 +299,7 @@ resources:
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset: server
         equality: exact
         validators:
         - at_least: '1'
@@ -285,6 +307,8 @@ resources:
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
     operations:
       create:
         method: POST

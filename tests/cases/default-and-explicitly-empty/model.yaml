@@ -31,10 +31,15 @@ resources:
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset:
+          to:
+            string: grow
         equality: exact
         reasons:
         - rule: presence.server_default
           because: the document specifies a default, which the server fills in
+        - rule: removal.default
+          because: removing it restores the documented default
       name:
         wire: name
         kind: string
@@ -54,10 +59,15 @@ resources:
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset:
+          to:
+            json: '["spade"]'
         equality: exact
         reasons:
         - rule: presence.server_default
           because: the document specifies a default, which the server fills in
+        - rule: removal.default
+          because: removing it restores the documented default
     operations:
       create:
         method: POST

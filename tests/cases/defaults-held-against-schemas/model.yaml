@@ -40,16 +40,17 @@ resources:
       badge:
         wire: badge
         kind: string
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         validators:
         - pattern: ^[a-z]+$
         reasons:
-        - rule: presence.server_default
-          because: the document specifies a default, which the server fills in
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
       depth:
         wire: depth
         kind: integer
@@ -57,12 +58,15 @@ resources:
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset: server
         equality: exact
         validators:
         - at_least: '1'
         reasons:
         - rule: presence.server_default
           because: the document specifies a default, which the server fills in
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
       id:
         wire: id
         kind: string
@@ -97,16 +101,17 @@ resources:
         wire: rooms
         kind:
           list: string
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         validators:
         - length_at_most: 3
         reasons:
-        - rule: presence.server_default
-          because: the document specifies a default, which the server fills in
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
       size:
         wire: size
         kind:
@@ -118,12 +123,15 @@ resources:
               plan: keeps_prior_value
               sent: always
               returned: always
+              reset: server
               equality: exact
               validators:
               - at_least: '1'
               reasons:
               - rule: presence.optional_in_answer
                 because: it is optional in requests, and responses return the server's value if it is omitted
+              - rule: removal.resets
+                because: removing it lets the server choose the value again
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -141,16 +149,19 @@ resources:
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset: server
         equality: exact
         validators:
         - multiple_of: '0.25'
         reasons:
         - rule: presence.server_default
           because: the document specifies a default, which the server fills in
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
       tags:
         wire: tags
         kind:
-          list: string
+          set: string
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
@@ -163,6 +174,8 @@ resources:
         reasons:
         - rule: presence.required_default
           because: requests require it, and the document specifies a default
+        - rule: collection.unordered
+          because: servers often reorder collections of this name
     operations:
       create:
         method: POST

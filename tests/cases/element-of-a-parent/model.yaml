@@ -43,10 +43,11 @@ resources:
         replaces: true
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
         - rule: element.key
           because: the mapping makes it the key of the elements
       litres:
@@ -56,6 +57,7 @@ resources:
         plan: as_configured
         sent: always
         returned: always
+        reset: 'null'
         equality: exact
         reasons:
         - rule: presence.nullable
@@ -125,6 +127,7 @@ data_sources:
         plan: as_configured
         sent: never
         returned: always
+        reset: empty
         equality: exact
     attributes: garden_rule
     read:

@@ -32,6 +32,7 @@ resources:
         plan: as_configured
         sent: always
         returned: always
+        reset: 'null'
         equality: exact
         reasons:
         - rule: presence.nullable
@@ -51,26 +52,30 @@ resources:
         wire: spare
         kind:
           list: string
-        presence: optional_computed
-        plan: keeps_prior_value
-        sent: always
-        returned: always
-        equality: exact
-        reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
-      tags:
-        wire: tags
-        kind:
-          list: string
         presence: optional
         plan: as_configured
         sent: always
         returned: always
+        reset: empty
+        equality: exact
+        reasons:
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
+      tags:
+        wire: tags
+        kind:
+          set: string
+        presence: optional
+        plan: as_configured
+        sent: always
+        returned: always
+        reset: 'null'
         equality: exact
         reasons:
         - rule: presence.nullable
           because: it is optional in requests, and null means unset
+        - rule: collection.unordered
+          because: servers often reorder collections of this name
     operations:
       create:
         method: POST

@@ -36,10 +36,13 @@ resources:
         plan: as_configured
         sent: always
         returned: never
+        reset: server
         equality: exact
         reasons:
         - rule: presence.request_only
           because: it is optional in requests and never returned
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
       id:
         wire: id
         kind: string
@@ -108,10 +111,13 @@ resources:
         plan: as_configured
         sent: always
         returned: never
+        reset: server
         equality: exact
         reasons:
         - rule: presence.request_only
           because: it is optional in requests and never returned
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
     operations:
       create:
         method: POST
@@ -158,6 +164,12 @@ resources:
     - id
     on_destroy: delete
     schema_version: 0
+    doubts:
+    - rule: read.partial
+      because: '`GET /beds/{id}` does not return most arguments, so drift in `crops`, `photo`, `rows` goes unnoticed'
+      confidence: medium
+      alternatives:
+      - 'read: GET /beds/{id}'
     reasons:
     - rule: group.item
       because: '`/beds/{id}` is one item of a collection'

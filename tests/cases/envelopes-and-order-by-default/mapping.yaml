@@ -1,4 +1,3 @@
-version: 1
 defaults: {unwrap: payload, order: {arrays: set, unique: ignore}}
 resources:
   bed: {attributes: {steps: {order: keep}}}

@@ -16,6 +16,7 @@ resources:
         plan: as_configured
         sent: always
         returned: always
+        reset: 'null'
         equality: exact
         reasons:
         - rule: presence.nullable
@@ -50,44 +51,47 @@ resources:
         wire: sorts
         kind:
           list: string
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: unordered
         validators:
         - unique
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
         - rule: collection.mapping
           because: '`defaults.order` sets it'
       steps:
         wire: steps
         kind:
           list: string
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
         - rule: mapping.attribute
           because: the mapping sets `order`
       tags:
         wire: tags
         kind:
           set: string
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
         - rule: collection.mapping
           because: '`defaults.order` sets it'
     operations:
@@ -155,6 +159,7 @@ resources:
         plan: as_configured
         sent: always
         returned: always
+        reset: 'null'
         equality: exact
         reasons:
         - rule: presence.nullable
@@ -189,44 +194,47 @@ resources:
         wire: sorts
         kind:
           list: string
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: unordered
         validators:
         - unique
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
         - rule: collection.mapping
           because: '`defaults.order` sets it'
       steps:
         wire: steps
         kind:
           set: string
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
         - rule: collection.mapping
           because: '`defaults.order` sets it'
       tags:
         wire: tags
         kind:
           set: string
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
         - rule: collection.mapping
           because: '`defaults.order` sets it'
     operations:

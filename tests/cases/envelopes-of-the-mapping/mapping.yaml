@@ -1,4 +1,3 @@
-version: 1
 generate: {data_sources: listed}
 resources:
   bed:

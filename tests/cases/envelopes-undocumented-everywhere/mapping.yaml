@@ -1,2 +1,1 @@
-version: 1
 defaults: {unwrap: data, undocumented: true}

@@ -1,4 +1,3 @@
-version: 1
 resources:
   bed: {unwrap: data, undocumented: true}
   pot:

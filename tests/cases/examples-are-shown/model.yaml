@@ -70,7 +70,7 @@ resources:
       ranges:
         wire: ranges
         kind:
-          list: string
+          set: string
         presence: required
         plan: as_configured
         sent: always
@@ -84,6 +84,8 @@ resources:
           because: the create request requires it
         - rule: format.cidr
           because: a CIDR range has a fixed syntax; a single address is also accepted
+        - rule: collection.unordered
+          because: servers often reorder collections of this name
       rooms:
         wire: rooms
         kind:

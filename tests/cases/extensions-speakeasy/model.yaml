@@ -39,12 +39,11 @@ resources:
         plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
-        - rule: extension
-          because: '`x-speakeasy-param-computed` specifies it'
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
       extra:
         wire: extra
         kind: json
@@ -63,15 +62,16 @@ resources:
       old:
         wire: old
         kind: string
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         deprecated: Say `plot`.
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
         - rule: extension
           because: '`x-speakeasy-deprecation-message` specifies it'
       pin:
@@ -82,10 +82,11 @@ resources:
         sent: always
         returned: never
         write_only: true
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
         - rule: extension
           because: '`x-speakeasy-terraform-write-only` specifies it'
       plan_only:
@@ -95,12 +96,11 @@ resources:
         plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
-        - rule: extension
-          because: '`x-speakeasy-terraform-plan-only` specifies it'
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
       plot:
         wire: plot
         kind: string
@@ -148,6 +148,7 @@ resources:
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset: server
         equality: exact
         description: |-
           - `clay`: Heavy.
@@ -155,6 +156,8 @@ resources:
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
         - rule: extension
           because: '`x-speakeasy-unknown-values` specifies it'
       sown:

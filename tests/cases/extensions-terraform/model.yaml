@@ -17,12 +17,15 @@ resources:
         replaces: true
         sent: always
         returned: always
+        reset: server
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: replace.extension
           because: a vendor extension marks it as immutable
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
         - rule: extension
           because: '`x-terraform-force-new` specifies it'
         - rule: extension
@@ -48,14 +51,15 @@ resources:
         wire: hostnames
         kind:
           list: string
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: unordered
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
         - rule: extension
           because: '`x-terraform-ignore-order` specifies it'
       id:
@@ -91,14 +95,15 @@ resources:
         wire: ports
         kind:
           set: integer
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
         - rule: collection.set
           because: the document forbids duplicates
         - rule: extension
@@ -138,12 +143,15 @@ resources:
         replaces: true
         sent: always
         returned: always
+        reset: server
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: replace.extension
           because: a vendor extension marks it as immutable
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
         - rule: extension
           because: '`x-google-immutable` specifies it'
       template:
@@ -153,10 +161,13 @@ resources:
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset: server
         equality: json
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
         - rule: kind.json
           because: the schema allows any value
         - rule: extension
@@ -169,10 +180,13 @@ resources:
         sent: always
         returned: always
         sensitive: true
+        reset: server
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
         - rule: extension
           because: '`x-terraform-sensitive` specifies it'
     operations:

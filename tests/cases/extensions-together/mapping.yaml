@@ -1,2 +1,1 @@
-version: 1
 extensions: [x-speakeasy]

@@ -127,6 +127,12 @@ resources:
     - id
     on_destroy: delete
     schema_version: 0
+    doubts:
+    - rule: read.partial
+      because: '`GET /photos/{photoId}` does not return most arguments, so drift in `details`, `image`, `place` goes unnoticed'
+      confidence: medium
+      alternatives:
+      - 'read: GET /photos/{photoId}'
     reasons:
     - rule: group.item
       because: '`/photos/{photoId}` is one item of a collection'

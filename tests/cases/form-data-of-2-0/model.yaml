@@ -48,6 +48,7 @@ resources:
         replaces: true
         sent: always
         returned: always
+        reset: server
         equality: exact
         description: Free words.
         reasons:
@@ -55,6 +56,8 @@ resources:
           because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: replace.create_only
           because: the create request accepts it, and the update request does not
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
       width:
         wire: width
         kind: integer
@@ -63,6 +66,9 @@ resources:
         replaces: true
         sent: always
         returned: always
+        reset:
+          to:
+            number: '2'
         equality: exact
         description: The API's default is `2`.
         reasons:
@@ -70,6 +76,8 @@ resources:
           because: the document specifies a default, which the server fills in
         - rule: replace.create_only
           because: the create request accepts it, and the update request does not
+        - rule: removal.default
+          because: removing it restores the documented default
     operations:
       create:
         method: POST

@@ -30,6 +30,7 @@ resources:
         plan: as_configured
         sent: always
         returned: always
+        reset: 'null'
         equality:
           form: timestamp
         reasons:
@@ -44,12 +45,17 @@ resources:
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset:
+          to:
+            string: '30'
         equality:
           form: duration
         description: The API's default is `30`.
         reasons:
         - rule: presence.server_default
           because: the document specifies a default, which the server fills in
+        - rule: removal.default
+          because: removing it restores the documented default
         - rule: format.duration
           because: the format may mean ISO 8601 or Go syntax, so values are only compared as durations
       hosts:
@@ -60,6 +66,7 @@ resources:
         plan: as_configured
         sent: always
         returned: always
+        reset: 'null'
         equality:
           form: ipv4
         validators:
@@ -91,6 +98,7 @@ resources:
         plan: as_configured
         sent: always
         returned: always
+        reset: 'null'
         equality:
           form: base64
         reasons:
@@ -105,6 +113,7 @@ resources:
         plan: as_configured
         sent: always
         returned: always
+        reset: 'null'
         equality: exact
         validators:
         - one_of:
@@ -120,6 +129,7 @@ resources:
         plan: as_configured
         sent: always
         returned: always
+        reset: 'null'
         equality:
           form: float32
         validators:
@@ -135,6 +145,7 @@ resources:
         plan: as_configured
         sent: always
         returned: always
+        reset: 'null'
         equality: exact
         reasons:
         - rule: presence.nullable
@@ -147,6 +158,7 @@ resources:
         plan: as_configured
         sent: always
         returned: always
+        reset: 'null'
         equality:
           form: cidr
         validators:
@@ -179,6 +191,7 @@ resources:
         plan: as_configured
         sent: always
         returned: always
+        reset: 'null'
         equality: json
         reasons:
         - rule: presence.nullable
@@ -192,6 +205,7 @@ resources:
         plan: as_configured
         sent: always
         returned: always
+        reset: 'null'
         equality:
           form: date
         example:
@@ -208,6 +222,7 @@ resources:
         plan: as_configured
         sent: always
         returned: always
+        reset: 'null'
         equality: exact
         validators:
         - at_least: '1'
@@ -222,6 +237,7 @@ resources:
         plan: as_configured
         sent: always
         returned: always
+        reset: 'null'
         equality: exact
         example:
           string: next spring

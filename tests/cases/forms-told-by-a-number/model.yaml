@@ -43,6 +43,7 @@ resources:
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset: server
         equality: exact
         validators:
         - one_of:
@@ -51,6 +52,8 @@ resources:
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
       name:
         wire: name
         kind: string
@@ -66,14 +69,15 @@ resources:
         wire: spare
         kind:
           object: garden_bed_border
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
     operations:
       create:
         method: POST
@@ -303,10 +307,13 @@ objects:
             plan: keeps_prior_value
             sent: always
             returned: always
+            reset: server
             equality: exact
             reasons:
             - rule: presence.optional_in_answer
               because: it is optional in requests, and responses return the server's value if it is omitted
+            - rule: removal.resets
+              because: removing it lets the server choose the value again
           grade:
             wire: grade
             kind: number

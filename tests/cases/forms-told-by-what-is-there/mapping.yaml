@@ -1,3 +1,2 @@
-version: 1
 resources:
   parcel: {variants: flat}

@@ -1,4 +1,3 @@
-version: 1
 provider:
   name: kiosk
   parameters: {stand: {default_env: MY_STAND}, region: REGION}

@@ -20,6 +20,7 @@ resources:
               plan: as_configured
               sent: always
               returned: always
+              reset: 'null'
               equality: exact
               reasons:
               - rule: presence.nullable
@@ -57,6 +58,7 @@ resources:
               plan: as_configured
               sent: always
               returned: always
+              reset: 'null'
               equality: exact
               reasons:
               - rule: presence.nullable
@@ -65,10 +67,13 @@ resources:
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset: server
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
     operations:
       create:
         method: POST

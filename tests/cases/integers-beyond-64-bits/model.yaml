@@ -42,6 +42,9 @@ resources:
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset:
+          to:
+            number: '18446744073709551615'
         equality: exact
         validators:
         - at_least: '-9223372036854775809'
@@ -50,6 +53,8 @@ resources:
         reasons:
         - rule: presence.server_default
           because: the document specifies a default, which the server fills in
+        - rule: removal.default
+          because: removing it restores the documented default
     operations:
       create:
         method: POST

@@ -9,32 +9,57 @@ resources:
   library_book:
     at: /books
     attributes:
-      attributes:
-        wire: attributes
-        kind:
-          object:
-            pages:
-              wire: pages
-              kind: integer
-              presence: optional_computed
-              plan: keeps_prior_value
-              sent: always
-              returned: always
-              equality: exact
-              reasons:
-              - rule: presence.optional_in_answer
-                because: it is optional in requests, and responses return the server's value if it is omitted
-            title:
-              wire: title
-              kind: string
-              presence: required
-              plan: as_configured
-              sent: always
-              returned: always
-              equality: exact
-              reasons:
-              - rule: presence.required
-                because: the create request requires it
+      id:
+        wire: id
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.stable_name
+          because: servers set properties of this name only once
+        - rule: sent.repeated
+          because: JSON:API updates require it
+        - rule: identity.path_parameter
+          because: it fills the path parameter `{bookId}`
+      pages:
+        wire: /attributes/pages
+        kind: integer
+        presence: optional_computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        reset: server
+        equality: exact
+        reasons:
+        - rule: presence.optional_in_answer
+          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
+        - rule: field.json_api
+          because: it is a JSON:API attribute
+      self_link:
+        wire: /links/self
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.stable_name
+          because: servers set properties of this name only once
+        - rule: field.kept
+          because: it is read from `links.self`
+      title:
+        wire: /attributes/title
+        kind: string
         presence: required
         plan: as_configured
         sent: always
@@ -43,51 +68,8 @@ resources:
         reasons:
         - rule: presence.required
           because: the create request requires it
-      id:
-        wire: id
-        kind: string
-        presence: optional_computed
-        plan: keeps_prior_value
-        replaces: true
-        sent: on_update
-        returned: always
-        equality: exact
-        reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
-        - rule: sent.on_update
-          because: only the update request accepts it, so an update follows the create
-        - rule: identity.path_parameter
-          because: it fills the path parameter `{bookId}`
-        - rule: request.needs
-          because: the update's body requires it
-      links:
-        wire: links
-        kind:
-          object:
-            self:
-              wire: self
-              kind: string
-              presence: computed
-              plan: changes_on_update
-              sent: always
-              returned: always
-              equality: exact
-              reasons:
-              - rule: presence.answer_only
-                because: no request accepts it
-              - rule: plan.volatile
-                because: an update of the object may change it
-        presence: computed
-        plan: changes_on_update
-        sent: always
-        returned: always
-        equality: exact
-        reasons:
-        - rule: presence.answer_only
-          because: no request accepts it
-        - rule: plan.volatile
-          because: an update of the object may change it
+        - rule: field.json_api
+          because: it is a JSON:API attribute
       type:
         wire: type
         kind: string
@@ -101,6 +83,8 @@ resources:
         reasons:
         - rule: presence.constant
           because: requests require it, and only one value is allowed
+        - rule: sent.repeated
+          because: JSON:API requests require it
     operations:
       create:
         method: POST
@@ -135,8 +119,8 @@ resources:
         unwraps: /data
         media_type: application/vnd.api+json
         always:
-        - id
         - type
+        - id
       delete:
         method: DELETE
         path: /books/{bookId}
@@ -173,6 +157,8 @@ resources:
       because: '`GET /books` scores 10: GET on the collection (10)'
     - rule: name.noun
       because: '`book` is the last noun of its path'
+    - rule: attribute.omitted
+      because: '`links` is left out: it is a collection of links; `links: {ignore: false}` keeps it'
     - rule: create.wrap
       because: the request is an envelope around `data`
     - rule: create.unwrap
@@ -222,46 +208,6 @@ data_sources:
       many: books
     arguments: {}
     attributes:
-      attributes:
-        wire: attributes
-        kind:
-          object:
-            pages:
-              wire: pages
-              kind: integer
-              presence: computed
-              plan: keeps_prior_value
-              sent: always
-              returned: always
-              equality: exact
-              reasons:
-              - rule: presence.answer_only
-                because: no request accepts it
-              - rule: plan.never_updated
-                because: the object is never updated
-            title:
-              wire: title
-              kind: string
-              presence: computed
-              plan: keeps_prior_value
-              sent: always
-              returned: always
-              equality: exact
-              reasons:
-              - rule: presence.answer_only
-                because: no request accepts it
-              - rule: plan.never_updated
-                because: the object is never updated
-        presence: computed
-        plan: keeps_prior_value
-        sent: always
-        returned: always
-        equality: exact
-        reasons:
-        - rule: presence.answer_only
-          because: no request accepts it
-        - rule: plan.never_updated
-          because: the object is never updated
       id:
         wire: id
         kind: string
@@ -302,6 +248,36 @@ data_sources:
           because: no request accepts it
         - rule: plan.never_updated
           because: the object is never updated
+      pages:
+        wire: /attributes/pages
+        kind: integer
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.never_updated
+          because: the object is never updated
+        - rule: field.json_api
+          because: it is a JSON:API attribute
+      title:
+        wire: /attributes/title
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.never_updated
+          because: the object is never updated
+        - rule: field.json_api
+          because: it is a JSON:API attribute
       type:
         wire: type
         kind: string
@@ -315,6 +291,8 @@ data_sources:
           because: no request accepts it
         - rule: plan.never_updated
           because: the object is never updated
+        - rule: sent.repeated
+          because: JSON:API requests require it
     read:
       method: GET
       path: /books
@@ -331,3 +309,7 @@ data_sources:
       because: the collection can be listed
     - rule: pagination.next_url
       because: the response has the next page's URL at `/links/next`
+skipped:
+- subject: library_book
+  reason: '`links` is left out: it is a collection of links; `links: {ignore: false}` keeps it'
+  deliberate: true

@@ -16,22 +16,26 @@ resources:
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset: server
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
       bed_depends_on:
         wire: dependsOn
         kind:
           list: string
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
       id:
         wire: id
         kind: string
@@ -61,14 +65,15 @@ resources:
       package:
         wire: package
         kind: string
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
       parts:
         wire: parts
         kind:
@@ -81,10 +86,13 @@ resources:
                 plan: keeps_prior_value
                 sent: always
                 returned: always
+                reset: server
                 equality: exact
                 reasons:
                 - rule: presence.optional_in_answer
                   because: it is optional in requests, and responses return the server's value if it is omitted
+                - rule: removal.flag
+                  because: removing it restores the server's default, or else false
               await:
                 wire: await
                 kind: boolean
@@ -92,10 +100,13 @@ resources:
                 plan: keeps_prior_value
                 sent: always
                 returned: always
+                reset: server
                 equality: exact
                 reasons:
                 - rule: presence.optional_in_answer
                   because: it is optional in requests, and responses return the server's value if it is omitted
+                - rule: removal.flag
+                  because: removing it restores the server's default, or else false
               count:
                 wire: count
                 kind: integer
@@ -103,109 +114,121 @@ resources:
                 plan: keeps_prior_value
                 sent: always
                 returned: always
+                reset: server
                 equality: exact
                 reasons:
                 - rule: presence.optional_in_answer
                   because: it is optional in requests, and responses return the server's value if it is omitted
+                - rule: removal.resets
+                  because: removing it lets the server choose the value again
               crate:
                 wire: crate
                 kind: string
-                presence: optional_computed
-                plan: keeps_prior_value
+                presence: optional
+                plan: as_configured
                 sent: always
                 returned: always
+                reset: empty
                 equality: exact
                 reasons:
-                - rule: presence.optional_in_answer
-                  because: it is optional in requests, and responses return the server's value if it is omitted
+                - rule: removal.clears
+                  because: it is empty unless it is configured, so removing it clears it
               dyn:
                 wire: dyn
                 kind: string
-                presence: optional_computed
-                plan: keeps_prior_value
+                presence: optional
+                plan: as_configured
                 sent: always
                 returned: always
+                reset: empty
                 equality: exact
                 reasons:
-                - rule: presence.optional_in_answer
-                  because: it is optional in requests, and responses return the server's value if it is omitted
+                - rule: removal.clears
+                  because: it is empty unless it is configured, so removing it clears it
               fn:
                 wire: fn
                 kind: string
-                presence: optional_computed
-                plan: keeps_prior_value
+                presence: optional
+                plan: as_configured
                 sent: always
                 returned: always
+                reset: empty
                 equality: exact
                 reasons:
-                - rule: presence.optional_in_answer
-                  because: it is optional in requests, and responses return the server's value if it is omitted
+                - rule: removal.clears
+                  because: it is empty unless it is configured, so removing it clears it
               for_each:
                 wire: for_each
                 kind: string
-                presence: optional_computed
-                plan: keeps_prior_value
+                presence: optional
+                plan: as_configured
                 sent: always
                 returned: always
+                reset: empty
                 equality: exact
                 reasons:
-                - rule: presence.optional_in_answer
-                  because: it is optional in requests, and responses return the server's value if it is omitted
+                - rule: removal.clears
+                  because: it is empty unless it is configured, so removing it clears it
               gen:
                 wire: gen
                 kind: string
-                presence: optional_computed
-                plan: keeps_prior_value
+                presence: optional
+                plan: as_configured
                 sent: always
                 returned: always
+                reset: empty
                 equality: exact
                 reasons:
-                - rule: presence.optional_in_answer
-                  because: it is optional in requests, and responses return the server's value if it is omitted
+                - rule: removal.clears
+                  because: it is empty unless it is configured, so removing it clears it
               lifecycle:
                 wire: lifecycle
                 kind: string
-                presence: optional_computed
-                plan: keeps_prior_value
+                presence: optional
+                plan: as_configured
                 sent: always
                 returned: always
+                reset: empty
                 equality: exact
                 reasons:
-                - rule: presence.optional_in_answer
-                  because: it is optional in requests, and responses return the server's value if it is omitted
+                - rule: removal.clears
+                  because: it is empty unless it is configured, so removing it clears it
               option:
                 wire: Option
                 kind: string
-                presence: optional_computed
-                plan: keeps_prior_value
+                presence: optional
+                plan: as_configured
                 sent: always
                 returned: always
+                reset: empty
                 equality: exact
                 reasons:
-                - rule: presence.optional_in_answer
-                  because: it is optional in requests, and responses return the server's value if it is omitted
+                - rule: removal.clears
+                  because: it is empty unless it is configured, so removing it clears it
               self:
                 wire: self
                 kind: string
-                presence: optional_computed
-                plan: keeps_prior_value
+                presence: optional
+                plan: as_configured
                 sent: always
                 returned: always
+                reset: empty
                 equality: exact
                 reasons:
-                - rule: presence.optional_in_answer
-                  because: it is optional in requests, and responses return the server's value if it is omitted
+                - rule: removal.clears
+                  because: it is empty unless it is configured, so removing it clears it
               super:
                 wire: super
                 kind: string
-                presence: optional_computed
-                plan: keeps_prior_value
+                presence: optional
+                plan: as_configured
                 sent: always
                 returned: always
+                reset: empty
                 equality: exact
                 reasons:
-                - rule: presence.optional_in_answer
-                  because: it is optional in requests, and responses return the server's value if it is omitted
+                - rule: removal.clears
+                  because: it is empty unless it is configured, so removing it clears it
               'true':
                 wire: 'true'
                 kind: boolean
@@ -213,51 +236,58 @@ resources:
                 plan: keeps_prior_value
                 sent: always
                 returned: always
+                reset: server
                 equality: exact
                 reasons:
                 - rule: presence.optional_in_answer
                   because: it is optional in requests, and responses return the server's value if it is omitted
+                - rule: removal.flag
+                  because: removing it restores the server's default, or else false
               vec:
                 wire: Vec
                 kind: string
-                presence: optional_computed
-                plan: keeps_prior_value
+                presence: optional
+                plan: as_configured
                 sent: always
                 returned: always
+                reset: empty
                 equality: exact
                 reasons:
-                - rule: presence.optional_in_answer
-                  because: it is optional in requests, and responses return the server's value if it is omitted
+                - rule: removal.clears
+                  because: it is empty unless it is configured, so removing it clears it
               yield:
                 wire: yield
                 kind: string
-                presence: optional_computed
-                plan: keeps_prior_value
+                presence: optional
+                plan: as_configured
                 sent: always
                 returned: always
+                reset: empty
                 equality: exact
                 reasons:
-                - rule: presence.optional_in_answer
-                  because: it is optional in requests, and responses return the server's value if it is omitted
-        presence: optional_computed
-        plan: keeps_prior_value
+                - rule: removal.clears
+                  because: it is empty unless it is configured, so removing it clears it
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
       'true':
         wire: 'true'
         kind: string
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
       version:
         wire: version
         kind: string

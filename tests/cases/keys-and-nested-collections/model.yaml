@@ -28,14 +28,15 @@ resources:
         wire: labels
         kind:
           map: string
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
       notes:
         wire: notes
         kind: json
@@ -43,10 +44,13 @@ resources:
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset: server
         equality: json
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
         - rule: kind.json
           because: the object has no named properties
       rows:
@@ -62,29 +66,34 @@ resources:
                   plan: keeps_prior_value
                   sent: always
                   returned: always
+                  reset: server
                   equality: exact
                   reasons:
                   - rule: presence.optional_in_answer
                     because: it is optional in requests, and responses return the server's value if it is omitted
+                  - rule: removal.resets
+                    because: removing it lets the server choose the value again
                 plant:
                   wire: plant
                   kind: string
-                  presence: optional_computed
-                  plan: keeps_prior_value
+                  presence: optional
+                  plan: as_configured
                   sent: always
                   returned: always
+                  reset: empty
                   equality: exact
                   reasons:
-                  - rule: presence.optional_in_answer
-                    because: it is optional in requests, and responses return the server's value if it is omitted
-        presence: optional_computed
-        plan: keeps_prior_value
+                  - rule: removal.clears
+                    because: it is empty unless it is configured, so removing it clears it
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
     operations:
       create:
         method: POST

@@ -13,25 +13,27 @@ resources:
         wire: cover
         kind:
           object: garden_bed_cover
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
       crop:
         wire: crop
         kind: string
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
       depth:
         wire: depth
         kind: integer
@@ -39,6 +41,7 @@ resources:
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset: server
         equality: exact
         validators:
         - one_of:
@@ -48,6 +51,8 @@ resources:
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
       id:
         wire: id
         kind: string
@@ -71,24 +76,26 @@ resources:
               plant:
                 wire: plant
                 kind: string
-                presence: optional_computed
-                plan: keeps_prior_value
+                presence: optional
+                plan: as_configured
                 sent: always
                 returned: always
+                reset: empty
                 equality: exact
                 example:
                   string: kale
                 reasons:
-                - rule: presence.optional_in_answer
-                  because: it is optional in requests, and responses return the server's value if it is omitted
-        presence: optional_computed
-        plan: keeps_prior_value
+                - rule: removal.clears
+                  because: it is empty unless it is configured, so removing it clears it
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
       soil:
         wire: soil
         kind: string
@@ -96,6 +103,7 @@ resources:
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset: server
         equality: exact
         validators:
         - one_of:
@@ -104,18 +112,21 @@ resources:
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
       spare:
         wire: spare
         kind:
           object: garden_bed_cover
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
     operations:
       create:
         method: POST
@@ -193,14 +204,15 @@ objects:
           colour:
             wire: colour
             kind: string
-            presence: optional_computed
-            plan: keeps_prior_value
+            presence: optional
+            plan: as_configured
             sent: always
             returned: always
+            reset: empty
             equality: exact
             reasons:
-            - rule: presence.optional_in_answer
-              because: it is optional in requests, and responses return the server's value if it is omitted
+            - rule: removal.clears
+              because: it is empty unless it is configured, so removing it clears it
           width:
             wire: width
             kind: integer
@@ -234,10 +246,13 @@ objects:
             plan: keeps_prior_value
             sent: always
             returned: always
+            reset: server
             equality: exact
             reasons:
             - rule: presence.optional_in_answer
               because: it is optional in requests, and responses return the server's value if it is omitted
+            - rule: removal.resets
+              because: removing it lets the server choose the value again
           width:
             wire: width
             kind: integer

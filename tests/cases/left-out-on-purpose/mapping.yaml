@@ -1,2 +1,1 @@
-version: 1
 ignore: [bul*, "/v*/**/tokens"]

@@ -24,33 +24,6 @@ resources:
           because: servers set properties of this name only once
         - rule: identity.path_parameter
           because: it fills the path parameter `{bedId}`
-      links:
-        wire: _links
-        kind:
-          object:
-            self:
-              wire: self
-              kind: string
-              presence: computed
-              plan: changes_on_update
-              sent: always
-              returned: always
-              equality: exact
-              reasons:
-              - rule: presence.answer_only
-                because: no request accepts it
-              - rule: plan.volatile
-                because: an update of the object may change it
-        presence: computed
-        plan: changes_on_update
-        sent: always
-        returned: always
-        equality: exact
-        reasons:
-        - rule: presence.answer_only
-          because: no request accepts it
-        - rule: plan.volatile
-          because: an update of the object may change it
       name:
         wire: name
         kind: string
@@ -62,6 +35,21 @@ resources:
         reasons:
         - rule: presence.required
           because: the create request requires it
+      self_link:
+        wire: /_links/self
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.stable_name
+          because: servers set properties of this name only once
+        - rule: field.kept
+          because: it is read from `_links.self`
     operations:
       create:
         method: POST
@@ -108,6 +96,8 @@ resources:
       because: '`GET /beds` scores 10: GET on the collection (10)'
     - rule: name.noun
       because: '`bed` is the last noun of its path'
+    - rule: attribute.omitted
+      because: '`links` is left out: it is a collection of links; `links: {ignore: false}` keeps it'
     - rule: unwrap.none
       because: requests and responses have no envelope
     - rule: identity.path_parameter
@@ -225,3 +215,7 @@ data_sources:
     reasons:
     - rule: data_source.list
       because: the collection can be listed
+skipped:
+- subject: garden_bed
+  reason: '`links` is left out: it is a collection of links; `links: {ignore: false}` keeps it'
+  deliberate: true

@@ -1,4 +1,3 @@
-version: 1
 generate: {resources: listed, data_sources: listed}
 resources:
   plant:

@@ -1,4 +1,3 @@
-version: 1
 extensions: [x-kubernetes]
 resources:
   lamp:

@@ -44,6 +44,7 @@ resources:
         plan: as_configured
         sent: always
         returned: always
+        reset: 'null'
         equality: exact
         reasons:
         - rule: presence.nullable
@@ -75,6 +76,7 @@ resources:
                 plan: as_configured
                 sent: always
                 returned: always
+                reset: 'null'
                 equality: exact
                 reasons:
                 - rule: presence.nullable
@@ -83,6 +85,7 @@ resources:
         plan: as_configured
         sent: always
         returned: always
+        reset: 'null'
         equality:
           keyed_by: port
         reasons:
@@ -102,10 +105,13 @@ resources:
                 plan: keeps_prior_value
                 sent: always
                 returned: always
+                reset: server
                 equality: exact
                 reasons:
                 - rule: presence.optional_in_answer
                   because: it is optional in requests, and responses return the server's value if it is omitted
+                - rule: removal.resets
+                  because: removing it lets the server choose the value again
               name:
                 wire: name
                 kind: string
@@ -121,6 +127,7 @@ resources:
         plan: as_configured
         sent: always
         returned: always
+        reset: 'null'
         equality:
           matched_by: name
         reasons:
@@ -179,6 +186,7 @@ resources:
                 plan: as_configured
                 sent: always
                 returned: always
+                reset: 'null'
                 equality: exact
                 reasons:
                 - rule: presence.nullable
@@ -187,6 +195,7 @@ resources:
         plan: as_configured
         sent: always
         returned: always
+        reset: 'null'
         equality: exact
         reasons:
         - rule: presence.nullable
@@ -214,14 +223,18 @@ resources:
                 plan: keeps_prior_value
                 sent: always
                 returned: always
+                reset: server
                 equality: exact
                 reasons:
                 - rule: presence.optional_in_answer
                   because: it is optional in requests, and responses return the server's value if it is omitted
+                - rule: removal.resets
+                  because: removing it lets the server choose the value again
         presence: optional
         plan: as_configured
         sent: always
         returned: always
+        reset: 'null'
         equality:
           keyed_by: key
         validators:

@@ -11,3 +11,5 @@ garden_bed:
       spots: [{a: b}, {}]
   - config: {name: a, grid: [[y]], rows: {}, spots: []}
     sent: {name: a, grid: [[y]], rows: {}, spots: []}
+    # Known fault: an empty collection is imported as null.
+    since v2: {import_updates: true}

@@ -1,4 +1,3 @@
-version: 1
 provider:
   auth:
     gardener: {call: signIn}

@@ -1,4 +1,3 @@
-version: 1
 resources:
   lamp:
     attributes:

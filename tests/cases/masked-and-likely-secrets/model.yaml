@@ -54,6 +54,7 @@ resources:
         plan: as_configured
         sent: always
         returned: always
+        reset: 'null'
         equality: exact
         reasons:
         - rule: presence.nullable
@@ -76,15 +77,20 @@ resources:
       groups:
         wire: groups
         kind:
-          list: string
+          set: string
         presence: optional
         plan: as_configured
         sent: always
         returned: never
+        reset: server
         equality: exact
         reasons:
         - rule: presence.request_only
           because: it is optional in requests and never returned
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
+        - rule: collection.unordered
+          because: servers often reorder collections of this name
       hook:
         wire: hook
         kind: string
@@ -92,6 +98,7 @@ resources:
         plan: as_configured
         sent: always
         returned: always
+        reset: 'null'
         equality: exact
         description: Secret used for signing.
         reasons:
@@ -104,6 +111,7 @@ resources:
         plan: as_configured
         sent: always
         returned: always
+        reset: 'null'
         equality: exact
         description: The secret to use.
         reasons:
@@ -131,6 +139,7 @@ resources:
         plan: as_configured
         sent: always
         returned: always
+        reset: 'null'
         equality: exact
         reasons:
         - rule: presence.nullable
@@ -142,6 +151,7 @@ resources:
         plan: as_configured
         sent: always
         returned: always
+        reset: 'null'
         equality: exact
         description: Is sensitive to light. Keep it secret.
         reasons:
@@ -170,6 +180,7 @@ resources:
         plan: as_configured
         sent: always
         returned: always
+        reset: 'null'
         equality: exact
         reasons:
         - rule: presence.nullable
@@ -183,6 +194,7 @@ resources:
         plan: as_configured
         sent: always
         returned: always
+        reset: 'null'
         equality: exact
         reasons:
         - rule: presence.nullable
@@ -208,6 +220,7 @@ resources:
         plan: as_configured
         sent: always
         returned: always
+        reset: 'null'
         equality: exact
         validators:
         - one_of:
@@ -224,6 +237,7 @@ resources:
         plan: as_configured
         sent: always
         returned: always
+        reset: 'null'
         equality: exact
         reasons:
         - rule: presence.nullable

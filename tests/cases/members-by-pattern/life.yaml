@@ -4,3 +4,5 @@ garden_bed:
   - config: {name: a, labels: {a: b}}
     refused: "The key of `labels[\"a\"]` must be a string that matches ^x-"
   - config: {name: a, labels: {}, limits: {}, texts: {}, odd: {}, open: "{}"}
+    # Known fault: an empty collection is imported as null.
+    since v2: {import_updates: true}

@@ -32,22 +32,26 @@ resources:
             note:
               wire: note
               kind: string
-              presence: optional_computed
-              plan: keeps_prior_value
+              presence: optional
+              plan: as_configured
               sent: always
               returned: always
+              reset: empty
               equality: exact
               reasons:
-              - rule: presence.optional_in_answer
-                because: it is optional in requests, and responses return the server's value if it is omitted
+              - rule: removal.clears
+                because: it is empty unless it is configured, so removing it clears it
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset: server
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
       id:
         wire: id
         kind: string
@@ -86,22 +90,26 @@ resources:
             sun:
               wire: sun
               kind: string
-              presence: optional_computed
-              plan: keeps_prior_value
+              presence: optional
+              plan: as_configured
               sent: always
               returned: always
+              reset: empty
               equality: exact
               reasons:
-              - rule: presence.optional_in_answer
-                because: it is optional in requests, and responses return the server's value if it is omitted
+              - rule: removal.clears
+                because: it is empty unless it is configured, so removing it clears it
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset: server
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
       name:
         wire: name
         kind: string

@@ -27,14 +27,15 @@ resources:
       match:
         wire: match
         kind: string
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
       name:
         wire: name
         kind: string
@@ -58,62 +59,72 @@ resources:
                 plan: keeps_prior_value
                 sent: always
                 returned: always
+                reset: server
                 equality: exact
                 reasons:
                 - rule: presence.optional_in_answer
                   because: it is optional in requests, and responses return the server's value if it is omitted
+                - rule: removal.flag
+                  because: removing it restores the server's default, or else false
               crate:
                 wire: crate
                 kind: string
-                presence: optional_computed
-                plan: keeps_prior_value
+                presence: optional
+                plan: as_configured
                 sent: always
                 returned: always
+                reset: empty
                 equality: exact
                 reasons:
-                - rule: presence.optional_in_answer
-                  because: it is optional in requests, and responses return the server's value if it is omitted
+                - rule: removal.clears
+                  because: it is empty unless it is configured, so removing it clears it
               string:
                 wire: String
                 kind: string
-                presence: optional_computed
-                plan: keeps_prior_value
+                presence: optional
+                plan: as_configured
                 sent: always
                 returned: always
+                reset: empty
                 equality: exact
                 reasons:
-                - rule: presence.optional_in_answer
-                  because: it is optional in requests, and responses return the server's value if it is omitted
+                - rule: removal.clears
+                  because: it is empty unless it is configured, so removing it clears it
               super:
                 wire: super
                 kind: string
-                presence: optional_computed
-                plan: keeps_prior_value
+                presence: optional
+                plan: as_configured
                 sent: always
                 returned: always
+                reset: empty
                 equality: exact
                 reasons:
-                - rule: presence.optional_in_answer
-                  because: it is optional in requests, and responses return the server's value if it is omitted
-        presence: optional_computed
-        plan: keeps_prior_value
+                - rule: removal.clears
+                  because: it is empty unless it is configured, so removing it clears it
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
-        equality: exact
+        reset: empty
+        equality: unordered
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
+        - rule: collection.unordered
+          because: servers often reorder collections of this name
       self:
         wire: self
         kind: string
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
       type:
         wire: type
         kind: string
@@ -121,10 +132,13 @@ resources:
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset: server
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
     operations:
       create:
         method: POST

@@ -63,92 +63,125 @@ resources:
                                                                     plan: keeps_prior_value
                                                                     sent: always
                                                                     returned: always
+                                                                    reset: server
                                                                     equality: json
                                                                     reasons:
                                                                     - rule: presence.optional_in_answer
                                                                       because: it is optional in requests, and responses return the server's value if it is omitted
+                                                                    - rule: removal.resets
+                                                                      because: removing it lets the server choose the value again
                                                                     - rule: kind.json
                                                                       because: it is nested too deeply
                                                               presence: optional_computed
                                                               plan: keeps_prior_value
                                                               sent: always
                                                               returned: always
+                                                              reset: server
                                                               equality: exact
                                                               reasons:
                                                               - rule: presence.optional_in_answer
                                                                 because: it is optional in requests, and responses return the server's value if it is omitted
+                                                              - rule: removal.resets
+                                                                because: removing it lets the server choose the value again
                                                         presence: optional_computed
                                                         plan: keeps_prior_value
                                                         sent: always
                                                         returned: always
+                                                        reset: server
                                                         equality: exact
                                                         reasons:
                                                         - rule: presence.optional_in_answer
                                                           because: it is optional in requests, and responses return the server's value if it is omitted
+                                                        - rule: removal.resets
+                                                          because: removing it lets the server choose the value again
                                                   presence: optional_computed
                                                   plan: keeps_prior_value
                                                   sent: always
                                                   returned: always
+                                                  reset: server
                                                   equality: exact
                                                   reasons:
                                                   - rule: presence.optional_in_answer
                                                     because: it is optional in requests, and responses return the server's value if it is omitted
+                                                  - rule: removal.resets
+                                                    because: removing it lets the server choose the value again
                                             presence: optional_computed
                                             plan: keeps_prior_value
                                             sent: always
                                             returned: always
+                                            reset: server
                                             equality: exact
                                             reasons:
                                             - rule: presence.optional_in_answer
                                               because: it is optional in requests, and responses return the server's value if it is omitted
+                                            - rule: removal.resets
+                                              because: removing it lets the server choose the value again
                                       presence: optional_computed
                                       plan: keeps_prior_value
                                       sent: always
                                       returned: always
+                                      reset: server
                                       equality: exact
                                       reasons:
                                       - rule: presence.optional_in_answer
                                         because: it is optional in requests, and responses return the server's value if it is omitted
+                                      - rule: removal.resets
+                                        because: removing it lets the server choose the value again
                                 presence: optional_computed
                                 plan: keeps_prior_value
                                 sent: always
                                 returned: always
+                                reset: server
                                 equality: exact
                                 reasons:
                                 - rule: presence.optional_in_answer
                                   because: it is optional in requests, and responses return the server's value if it is omitted
+                                - rule: removal.resets
+                                  because: removing it lets the server choose the value again
                           presence: optional_computed
                           plan: keeps_prior_value
                           sent: always
                           returned: always
+                          reset: server
                           equality: exact
                           reasons:
                           - rule: presence.optional_in_answer
                             because: it is optional in requests, and responses return the server's value if it is omitted
+                          - rule: removal.resets
+                            because: removing it lets the server choose the value again
                     presence: optional_computed
                     plan: keeps_prior_value
                     sent: always
                     returned: always
+                    reset: server
                     equality: exact
                     reasons:
                     - rule: presence.optional_in_answer
                       because: it is optional in requests, and responses return the server's value if it is omitted
+                    - rule: removal.resets
+                      because: removing it lets the server choose the value again
               presence: optional_computed
               plan: keeps_prior_value
               sent: always
               returned: always
+              reset: server
               equality: exact
               reasons:
               - rule: presence.optional_in_answer
                 because: it is optional in requests, and responses return the server's value if it is omitted
+              - rule: removal.resets
+                because: removing it lets the server choose the value again
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset: server
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
       id:
         wire: id
         kind: string

@@ -17,14 +17,15 @@ resources:
               hint:
                 wire: hint
                 kind: string
-                presence: optional_computed
-                plan: keeps_prior_value
+                presence: optional
+                plan: as_configured
                 sent: always
                 returned: never
+                reset: empty
                 equality: exact
                 reasons:
-                - rule: presence.optional_in_answer
-                  because: it is optional in requests, and responses return the server's value if it is omitted
+                - rule: removal.clears
+                  because: it is empty unless it is configured, so removing it clears it
                 - rule: mapping.attribute
                   because: the mapping sets `read`
               label:
@@ -38,14 +39,15 @@ resources:
                 reasons:
                 - rule: presence.required
                   because: the create request requires it
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
       id:
         wire: id
         kind: string

@@ -49,10 +49,13 @@ resources:
         plan: as_configured
         sent: always
         returned: never
+        reset: server
         equality: exact
         reasons:
         - rule: presence.request_only
           because: it is optional in requests and never returned
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
       seed:
         wire: seed
         kind: string
@@ -95,6 +98,12 @@ resources:
     - id
     on_destroy: delete
     schema_version: 0
+    doubts:
+    - rule: read.partial
+      because: '`GET /beds/{bedId}` does not return most arguments, so drift in `note`, `seed` goes unnoticed'
+      confidence: medium
+      alternatives:
+      - 'read: GET /beds/{bedId}'
     reasons:
     - rule: group.item
       because: '`/beds/{bedId}` is one item of a collection'

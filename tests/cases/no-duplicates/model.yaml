@@ -13,14 +13,15 @@ resources:
         wire: days
         kind:
           set: integer
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
         - rule: collection.set
           because: the document forbids duplicates
       id:
@@ -53,16 +54,17 @@ resources:
         wire: tags
         kind:
           set: string
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         validators:
         - size_at_most: 5
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
         - rule: collection.set
           because: the document forbids duplicates
     operations:

@@ -54,18 +54,23 @@ resources:
       tags:
         wire: tags
         kind:
-          list: string
+          set: string
         presence: optional_computed
         plan: keeps_prior_value
         replaces: true
         sent: always
         returned: always
+        reset: server
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: replace.create_only
           because: the create request accepts it, and the update request does not
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
+        - rule: collection.unordered
+          because: servers often reorder collections of this name
     operations:
       create:
         method: POST

@@ -57,14 +57,15 @@ resources:
                   owner:
                     wire: owner
                     kind: string
-                    presence: optional_computed
-                    plan: keeps_prior_value
+                    presence: optional
+                    plan: as_configured
                     sent: always
                     returned: always
+                    reset: empty
                     equality: exact
                     reasons:
-                    - rule: presence.optional_in_answer
-                      because: it is optional in requests, and responses return the server's value if it is omitted
+                    - rule: removal.clears
+                      because: it is empty unless it is configured, so removing it clears it
               presence: required
               plan: as_configured
               sent: always
@@ -97,26 +98,33 @@ resources:
                       plan: keeps_prior_value
                       sent: always
                       returned: always
+                      reset: server
                       equality: exact
                       reasons:
                       - rule: presence.optional_in_answer
                         because: it is optional in requests, and responses return the server's value if it is omitted
+                      - rule: removal.resets
+                        because: removing it lets the server choose the value again
                 presence: optional_computed
                 plan: keeps_prior_value
                 sent: always
                 returned: always
+                reset: server
                 equality: exact
                 reasons:
                 - rule: presence.optional_in_answer
                   because: it is optional in requests, and responses return the server's value if it is omitted
-        presence: optional_computed
-        plan: keeps_prior_value
+                - rule: removal.resets
+                  because: removing it lets the server choose the value again
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
     operations:
       create:
         method: POST
@@ -198,14 +206,15 @@ resources:
             phone:
               wire: phone
               kind: string
-              presence: optional_computed
-              plan: keeps_prior_value
+              presence: optional
+              plan: as_configured
               sent: always
               returned: always
+              reset: empty
               equality: exact
               reasons:
-              - rule: presence.optional_in_answer
-                because: it is optional in requests, and responses return the server's value if it is omitted
+              - rule: removal.clears
+                because: it is empty unless it is configured, so removing it clears it
         presence: required
         plan: as_configured
         sent: always

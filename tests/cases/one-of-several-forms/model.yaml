@@ -50,10 +50,13 @@ resources:
                     plan: keeps_prior_value
                     sent: always
                     returned: always
+                    reset: server
                     equality: exact
                     reasons:
                     - rule: presence.optional_in_answer
                       because: it is optional in requests, and responses return the server's value if it is omitted
+                    - rule: removal.resets
+                      because: removing it lets the server choose the value again
                   user:
                     wire: user
                     kind: string
@@ -76,14 +79,15 @@ resources:
                 because: another variant may be set instead
               - rule: kind.variant
                 because: it is one of the object's variants
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
       fences:
         wire: fences
         kind:
@@ -96,14 +100,15 @@ resources:
                     plant:
                       wire: plant
                       kind: string
-                      presence: optional_computed
-                      plan: keeps_prior_value
+                      presence: optional
+                      plan: as_configured
                       sent: always
                       returned: always
+                      reset: empty
                       equality: exact
                       reasons:
-                      - rule: presence.optional_in_answer
-                        because: it is optional in requests, and responses return the server's value if it is omitted
+                      - rule: removal.clears
+                        because: it is empty unless it is configured, so removing it clears it
                     type:
                       wire: type
                       kind: string
@@ -139,10 +144,13 @@ resources:
                       plan: keeps_prior_value
                       sent: always
                       returned: always
+                      reset: server
                       equality: exact
                       reasons:
                       - rule: presence.optional_in_answer
                         because: it is optional in requests, and responses return the server's value if it is omitted
+                      - rule: removal.resets
+                        because: removing it lets the server choose the value again
                     type:
                       wire: type
                       kind: string
@@ -167,14 +175,15 @@ resources:
                   because: another variant may be set instead
                 - rule: kind.variant
                   because: it is one of the object's variants
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
       id:
         wire: id
         kind: string
@@ -229,10 +238,13 @@ resources:
                     plan: keeps_prior_value
                     sent: always
                     returned: always
+                    reset: server
                     equality: exact
                     reasons:
                     - rule: presence.optional_in_answer
                       because: it is optional in requests, and responses return the server's value if it is omitted
+                    - rule: removal.resets
+                      because: removing it lets the server choose the value again
               presence: optional
               plan: as_configured
               sent: always
@@ -283,14 +295,15 @@ resources:
                 because: another variant may be set instead
               - rule: kind.variant
                 because: it is one of the object's variants
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
     operations:
       create:
         method: POST

@@ -53,10 +53,13 @@ resources:
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset: server
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
       gate:
         wire: gate
         kind:
@@ -72,28 +75,37 @@ resources:
                     plan: keeps_prior_value
                     sent: always
                     returned: always
+                    reset: server
                     equality: json
                     reasons:
                     - rule: presence.optional_in_answer
                       because: it is optional in requests, and responses return the server's value if it is omitted
+                    - rule: removal.resets
+                      because: removing it lets the server choose the value again
                     - rule: kind.json
                       because: the schema is recursive
               presence: optional_computed
               plan: keeps_prior_value
               sent: always
               returned: always
+              reset: server
               equality: exact
               reasons:
               - rule: presence.optional_in_answer
                 because: it is optional in requests, and responses return the server's value if it is omitted
+              - rule: removal.resets
+                because: removing it lets the server choose the value again
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset: server
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
       id:
         wire: id
         kind: string
@@ -117,10 +129,13 @@ resources:
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset: server
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
       path:
         wire: path
         kind:
@@ -136,28 +151,37 @@ resources:
                     plan: keeps_prior_value
                     sent: always
                     returned: always
+                    reset: server
                     equality: json
                     reasons:
                     - rule: presence.optional_in_answer
                       because: it is optional in requests, and responses return the server's value if it is omitted
+                    - rule: removal.resets
+                      because: removing it lets the server choose the value again
                     - rule: kind.json
                       because: the schema is recursive
               presence: optional_computed
               plan: keeps_prior_value
               sent: always
               returned: always
+              reset: server
               equality: exact
               reasons:
               - rule: presence.optional_in_answer
                 because: it is optional in requests, and responses return the server's value if it is omitted
+              - rule: removal.resets
+                because: removing it lets the server choose the value again
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset: server
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
       south:
         wire: south
         kind:
@@ -176,22 +200,24 @@ resources:
             pin:
               wire: pin
               kind: string
-              presence: optional_computed
-              plan: keeps_prior_value
+              presence: optional
+              plan: as_configured
               sent: always
               returned: always
+              reset: empty
               equality: exact
               reasons:
-              - rule: presence.optional_in_answer
-                because: it is optional in requests, and responses return the server's value if it is omitted
-        presence: optional_computed
-        plan: keeps_prior_value
+              - rule: removal.clears
+                because: it is empty unless it is configured, so removing it clears it
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
       west:
         wire: west
         kind:
@@ -309,18 +335,22 @@ objects:
       plan: keeps_prior_value
       sent: always
       returned: always
+      reset: server
       equality: exact
       reasons:
       - rule: presence.optional_in_answer
         because: it is optional in requests, and responses return the server's value if it is omitted
+      - rule: removal.resets
+        because: removing it lets the server choose the value again
     pin:
       wire: pin
       kind: string
-      presence: optional_computed
-      plan: keeps_prior_value
+      presence: optional
+      plan: as_configured
       sent: always
       returned: always
+      reset: empty
       equality: exact
       reasons:
-      - rule: presence.optional_in_answer
-        because: it is optional in requests, and responses return the server's value if it is omitted
+      - rule: removal.clears
+        because: it is empty unless it is configured, so removing it clears it

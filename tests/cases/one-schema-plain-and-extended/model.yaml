@@ -43,10 +43,13 @@ resources:
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset: server
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
     operations:
       create:
         method: POST
@@ -151,10 +154,13 @@ resources:
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset: server
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
     operations:
       create:
         method: POST
@@ -420,10 +426,13 @@ objects:
       plan: keeps_prior_value
       sent: always
       returned: always
+      reset: server
       equality: exact
       reasons:
       - rule: presence.optional_in_answer
         because: it is optional in requests, and responses return the server's value if it is omitted
+      - rule: removal.flag
+        because: removing it restores the server's default, or else false
     kind:
       wire: kind
       kind: string

@@ -24,18 +24,22 @@ resources:
                     plan: keeps_prior_value
                     sent: always
                     returned: always
+                    reset: server
                     equality: exact
                     reasons:
                     - rule: presence.optional_in_answer
                       because: it is optional in requests, and responses return the server's value if it is omitted
-              presence: optional_computed
-              plan: keeps_prior_value
+                    - rule: removal.flag
+                      because: removing it restores the server's default, or else false
+              presence: optional
+              plan: as_configured
               sent: always
               returned: always
+              reset: empty
               equality: exact
               reasons:
-              - rule: presence.optional_in_answer
-                because: it is optional in requests, and responses return the server's value if it is omitted
+              - rule: removal.clears
+                because: it is empty unless it is configured, so removing it clears it
             height:
               wire: height
               kind: number
@@ -43,18 +47,24 @@ resources:
               plan: keeps_prior_value
               sent: always
               returned: always
+              reset: server
               equality: exact
               reasons:
               - rule: presence.optional_in_answer
                 because: it is optional in requests, and responses return the server's value if it is omitted
+              - rule: removal.resets
+                because: removing it lets the server choose the value again
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset: server
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
       id:
         wire: id
         kind: string
@@ -100,10 +110,13 @@ resources:
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset: server
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
     operations:
       create:
         method: POST

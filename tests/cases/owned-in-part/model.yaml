@@ -17,10 +17,11 @@ resources:
         plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
         - rule: mapping.attribute
           because: the mapping sets `own`
       devices:
@@ -42,23 +43,25 @@ resources:
               path:
                 wire: path
                 kind: string
-                presence: optional_computed
-                plan: keeps_prior_value
+                presence: optional
+                plan: as_configured
                 sent: always
                 returned: always
+                reset: empty
                 equality: exact
                 reasons:
-                - rule: presence.optional_in_answer
-                  because: it is optional in requests, and responses return the server's value if it is omitted
+                - rule: removal.clears
+                  because: it is empty unless it is configured, so removing it clears it
         presence: optional
         plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality:
           matched_by: name
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
         - rule: collection.matched
           because: its elements have a key, which matches them when a response reorders them
         - rule: mapping.attribute
@@ -81,15 +84,18 @@ resources:
       labels:
         wire: tags
         kind:
-          list: string
+          set: string
         presence: optional
         plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
+        - rule: collection.unordered
+          because: servers often reorder collections of this name
         - rule: mapping.attribute
           because: the mapping sets `own`, `rename`
       title:

@@ -1,4 +1,3 @@
-version: 1
 provider: {name: garden}
 resources:
   deer:

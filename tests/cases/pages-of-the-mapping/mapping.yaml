@@ -1,4 +1,3 @@
-version: 1
 resources:
   ant: {list: {pagination: {cursor: token, next: following.key, size: {amount: 40}, more: /further}}}
   bee: {list: {pagination: {after: from_key, property: key, max: 10}}}

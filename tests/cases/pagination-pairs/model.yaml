@@ -1,4 +1,3 @@
-mapping_version: 2
 name: garden
 registry: acme/garden
 version: 0.1.0

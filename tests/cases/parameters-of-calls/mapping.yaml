@@ -1,4 +1,3 @@
-version: 1
 parameters: [notify]
 resources:
   bed:

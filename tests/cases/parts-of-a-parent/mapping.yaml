@@ -1,4 +1,3 @@
-version: 1
 ignore: [bed]
 resources:
   label:

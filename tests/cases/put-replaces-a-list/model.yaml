@@ -35,10 +35,13 @@ resources:
                 plan: keeps_prior_value
                 sent: always
                 returned: always
+                reset: server
                 equality: exact
                 reasons:
                 - rule: presence.optional_in_answer
                   because: it is optional in requests, and responses return the server's value if it is omitted
+                - rule: removal.flag
+                  because: removing it restores the server's default, or else false
               animal:
                 wire: animal
                 kind: string
@@ -50,14 +53,15 @@ resources:
                 reasons:
                 - rule: presence.required
                   because: the create request requires it
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
     operations:
       create:
         method: PUT

@@ -46,18 +46,26 @@ resources:
               plan: keeps_prior_value
               sent: always
               returned: always
+              reset:
+                to:
+                  string: round
               equality: exact
               reasons:
               - rule: presence.server_default
                 because: the document specifies a default, which the server fills in
+              - rule: removal.default
+                because: removing it restores the documented default
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset: server
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
     operations:
       create:
         method: POST

@@ -99,107 +99,6 @@ resources:
       because: the list has no recognized pagination
     - rule: list.resource
       because: the elements of `GET /beds` contain the ids of their objects
-  garden_job:
-    at: /jobs
-    attributes:
-      data:
-        wire: data
-        kind:
-          object:
-            name:
-              wire: name
-              kind: string
-              presence: optional_computed
-              plan: keeps_prior_value
-              replaces: true
-              sent: always
-              returned: always
-              equality: exact
-              reasons:
-              - rule: presence.optional_in_answer
-                because: it is optional in requests, and responses return the server's value if it is omitted
-              - rule: replace.create_only
-                because: the create request accepts it, and the update request does not
-        presence: optional_computed
-        plan: keeps_prior_value
-        replaces: true
-        sent: always
-        returned: always
-        equality: exact
-        reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
-        - rule: replace.create_only
-          because: the create request accepts it, and the update request does not
-      id:
-        wire: id
-        kind: string
-        presence: computed
-        plan: keeps_prior_value
-        sent: always
-        returned: always
-        equality: exact
-        reasons:
-        - rule: presence.answer_only
-          because: no request accepts it
-        - rule: plan.never_updated
-          because: the object is never updated
-        - rule: identity.path_parameter
-          because: it fills the path parameter `{id}`
-      status:
-        wire: status
-        kind: string
-        presence: optional_computed
-        plan: keeps_prior_value
-        replaces: true
-        sent: always
-        returned: always
-        equality: exact
-        reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
-        - rule: replace.create_only
-          because: the create request accepts it, and the update request does not
-    operations:
-      create:
-        method: POST
-        path: /jobs
-        body: by_method
-      read:
-        method: GET
-        path: /jobs/{id}
-        path_parameters:
-          id: id
-        body: by_method
-      delete:
-        method: DELETE
-        path: /jobs/{id}
-        path_parameters:
-          id: id
-        body: by_method
-    import:
-    - id
-    on_destroy: delete
-    schema_version: 0
-    reasons:
-    - rule: group.item
-      because: '`/jobs/{id}` is one item of a collection'
-    - rule: create.post_collection
-      because: '`POST /jobs` scores 12: POST on the collection (10), has the same response as the read (+2)'
-    - rule: read.get_item
-      because: '`GET /jobs/{id}` scores 10: GET on the item (10)'
-    - rule: delete.item
-      because: '`DELETE /jobs/{id}` scores 10: DELETE on the item (10)'
-    - rule: name.noun
-      because: '`job` is the last noun of its path'
-    - rule: update.none
-      because: no operation is used to update it
-    - rule: unwrap.none
-      because: requests and responses have no envelope
-    - rule: identity.path_parameter
-      because: '`id` fills `{id}`'
-    - rule: wait.none
-      because: no status code or status property indicates an asynchronous operation
 data_sources:
   garden_bed:
     lookup: one
@@ -292,9 +191,62 @@ data_sources:
         presence: required
         plan: as_configured
         sent: never
+        returned: never
+        equality: exact
+    attributes:
+      data:
+        wire: data
+        kind:
+          object:
+            name:
+              wire: name
+              kind: string
+              presence: computed
+              plan: keeps_prior_value
+              sent: always
+              returned: always
+              equality: exact
+              reasons:
+              - rule: presence.answer_only
+                because: no request accepts it
+              - rule: plan.never_updated
+                because: the object is never updated
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
         returned: always
         equality: exact
-    attributes: garden_job
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.never_updated
+          because: the object is never updated
+      id:
+        wire: id
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.never_updated
+          because: the object is never updated
+      status:
+        wire: status
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.never_updated
+          because: the object is never updated
     read:
       method: GET
       path: /jobs/{id}
@@ -302,5 +254,29 @@ data_sources:
         id: id
       body: by_method
     reasons:
-    - rule: data_source.resource
-      because: it uses the read operation of the resource
+    - rule: group.item
+      because: '`/jobs/{id}` is one item of a collection'
+    - rule: create.post_collection
+      because: '`POST /jobs` scores 12: POST on the collection (10), has the same response as the read (+2)'
+    - rule: read.get_item
+      because: '`GET /jobs/{id}` scores 10: GET on the item (10)'
+    - rule: delete.item
+      because: '`DELETE /jobs/{id}` scores 10: DELETE on the item (10)'
+    - rule: name.noun
+      because: '`job` is the last noun of its path'
+candidates:
+  job:
+    at: /jobs
+    doubts:
+    - rule: create.event
+      because: '`POST /jobs` records an event or starts a job'
+      confidence: low
+      alternatives:
+      - 'create: POST /jobs'
+skipped:
+- subject: /jobs/{id}
+  reason: 'only a data source: confidence is low, because `POST /jobs` records an event or starts a job; `job: /jobs` under `resources` confirms it'
+- subject: DELETE /jobs/{id}
+  reason: '`job` cannot be a resource: confidence is low, because `POST /jobs` records an event or starts a job; `job: /jobs` under `resources` confirms it'
+- subject: POST /jobs
+  reason: '`job` cannot be a resource: confidence is low, because `POST /jobs` records an event or starts a job; `job: /jobs` under `resources` confirms it'

@@ -53,14 +53,15 @@ resources:
             metal:
               wire: metal
               kind: string
-              presence: optional_computed
-              plan: keeps_prior_value
+              presence: optional
+              plan: as_configured
               sent: always
               returned: always
+              reset: empty
               equality: exact
               reasons:
-              - rule: presence.optional_in_answer
-                because: it is optional in requests, and responses return the server's value if it is omitted
+              - rule: removal.clears
+                because: it is empty unless it is configured, so removing it clears it
             size:
               wire: size
               kind: integer
@@ -68,18 +69,24 @@ resources:
               plan: keeps_prior_value
               sent: always
               returned: always
+              reset: server
               equality: exact
               reasons:
               - rule: presence.optional_in_answer
                 because: it is optional in requests, and responses return the server's value if it is omitted
+              - rule: removal.resets
+                because: removing it lets the server choose the value again
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset: server
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
       teeth:
         wire: teeth
         kind: integer
@@ -87,10 +94,13 @@ resources:
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset: server
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
     operations:
       create:
         method: POST
@@ -186,14 +196,15 @@ resources:
             metal:
               wire: metal
               kind: string
-              presence: optional_computed
-              plan: keeps_prior_value
+              presence: optional
+              plan: as_configured
               sent: always
               returned: always
+              reset: empty
               equality: exact
               reasons:
-              - rule: presence.optional_in_answer
-                because: it is optional in requests, and responses return the server's value if it is omitted
+              - rule: removal.clears
+                because: it is empty unless it is configured, so removing it clears it
             size:
               wire: size
               kind: integer
@@ -205,14 +216,15 @@ resources:
               reasons:
               - rule: presence.required
                 because: the create request requires it
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
     operations:
       create:
         method: POST

@@ -6,7 +6,7 @@ endpoint:
   default: ''
   environment: GARDEN_ENDPOINT
 resources:
-  garden_limit:
+  garden_limits:
     at: /gardens/{gardenId}/limits
     attributes:
       beds:
@@ -16,10 +16,13 @@ resources:
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset: server
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
       garden_id:
         wire: gardenId
         kind: string
@@ -41,10 +44,13 @@ resources:
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset: server
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
     operations:
       create:
         method: PATCH
@@ -84,7 +90,7 @@ resources:
     - rule: update.singleton
       because: '`PATCH /gardens/{gardenId}/limits` scores 5: PATCH on the singleton (5)'
     - rule: name.noun
-      because: '`limit` is the last noun of its path'
+      because: '`limits` is the last noun of its path'
     - rule: destroy.forget
       because: no operation deletes it
     - rule: unwrap.none
@@ -94,7 +100,7 @@ resources:
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
 data_sources:
-  garden_limit:
+  garden_limits:
     lookup: one
     arguments:
       garden_id:
@@ -105,7 +111,7 @@ data_sources:
         sent: never
         returned: never
         equality: exact
-    attributes: garden_limit
+    attributes: garden_limits
     read:
       method: GET
       path: /gardens/{gardenId}/limits

@@ -53,14 +53,15 @@ resources:
         wire: parts
         kind:
           list: json
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
         - rule: kind.json
           because: the schema is recursive
       soil:
@@ -78,10 +79,13 @@ resources:
                     plan: keeps_prior_value
                     sent: always
                     returned: always
+                    reset: server
                     equality: exact
                     reasons:
                     - rule: presence.optional_in_answer
                       because: it is optional in requests, and responses return the server's value if it is omitted
+                    - rule: removal.resets
+                      because: removing it lets the server choose the value again
                   soil:
                     wire: soil
                     kind: json
@@ -89,20 +93,26 @@ resources:
                     plan: keeps_prior_value
                     sent: always
                     returned: always
+                    reset: server
                     equality: json
                     reasons:
                     - rule: presence.optional_in_answer
                       because: it is optional in requests, and responses return the server's value if it is omitted
+                    - rule: removal.resets
+                      because: removing it lets the server choose the value again
                     - rule: kind.json
                       because: the schema is recursive
               presence: optional_computed
               plan: keeps_prior_value
               sent: always
               returned: always
+              reset: server
               equality: exact
               reasons:
               - rule: presence.optional_in_answer
                 because: it is optional in requests, and responses return the server's value if it is omitted
+              - rule: removal.resets
+                because: removing it lets the server choose the value again
             kind:
               wire: kind
               kind: string
@@ -118,10 +128,13 @@ resources:
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset: server
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
     operations:
       create:
         method: POST

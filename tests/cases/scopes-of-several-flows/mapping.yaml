@@ -1,4 +1,3 @@
-version: 1
 provider:
   auth:
     both: {scheme: oauth, client_in: body}

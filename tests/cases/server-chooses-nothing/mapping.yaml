@@ -1,2 +1,1 @@
-version: 1
 defaults: {server_defaults: never, gone: [404, {status: 400, body: {code: NO_BED}}]}

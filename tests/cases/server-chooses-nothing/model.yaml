@@ -16,11 +16,16 @@ resources:
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset:
+          to:
+            number: '3'
         equality: exact
         description: The API's default is `3`.
         reasons:
         - rule: presence.server_default
           because: the document specifies a default, which the server fills in
+        - rule: removal.default
+          because: removing it restores the documented default
       hint:
         wire: hint
         kind: string
@@ -68,6 +73,7 @@ resources:
         plan: as_configured
         sent: always
         returned: always
+        reset: 'null'
         equality: exact
         reasons:
         - rule: presence.nullable
@@ -94,6 +100,7 @@ resources:
               plan: as_configured
               sent: always
               returned: always
+              reset: 'null'
               equality: exact
               reasons:
               - rule: presence.nullable
@@ -102,10 +109,13 @@ resources:
         plan: as_configured
         sent: always
         returned: always
+        reset: server
         equality: exact
         reasons:
         - rule: presence.no_server_default
           because: the mapping specifies that the server fills in no defaults
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
       width:
         wire: width
         kind: integer
@@ -113,10 +123,13 @@ resources:
         plan: as_configured
         sent: always
         returned: always
+        reset: server
         equality: exact
         reasons:
         - rule: presence.no_server_default
           because: the mapping specifies that the server fills in no defaults
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
     operations:
       create:
         method: POST

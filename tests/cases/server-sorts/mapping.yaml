@@ -1,4 +1,3 @@
-version: 1
 resources:
   rule:
     at: /rules

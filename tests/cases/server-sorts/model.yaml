@@ -13,28 +13,30 @@ resources:
         wire: colours
         kind:
           set: string
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
         - rule: collection.set
           because: the document forbids duplicates
       guests:
         wire: guests
         kind:
           list: string
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: unordered
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
         - rule: mapping.attribute
           because: the mapping sets `order`
       id:
@@ -86,19 +88,23 @@ resources:
                 plan: keeps_prior_value
                 sent: always
                 returned: always
+                reset: server
                 equality: exact
                 reasons:
                 - rule: presence.optional_in_answer
                   because: it is optional in requests, and responses return the server's value if it is omitted
-        presence: optional_computed
-        plan: keeps_prior_value
+                - rule: removal.resets
+                  because: removing it lets the server choose the value again
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality:
           keyed_by: key
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
         - rule: collection.matched
           because: its elements have a key, which matches them when a response reorders them
         - rule: mapping.attribute
@@ -132,16 +138,17 @@ resources:
                 reasons:
                 - rule: presence.required
                   because: the create request requires it
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: unordered
         validators:
         - unique
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
         - rule: collection.computed_members
           because: it has no duplicates, but its elements have computed values, which a set does not allow
     operations:

@@ -1,4 +1,3 @@
-version: 1
 provider:
   server:
     variables: {port: 8443, region: {env: REGION}}

@@ -16,10 +16,13 @@ resources:
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset: server
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.flag
+          because: removing it restores the server's default, or else false
       watering:
         wire: watering
         kind: string

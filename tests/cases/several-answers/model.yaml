@@ -65,6 +65,12 @@ resources:
     import:
     - id
     on_destroy: delete
+    find:
+      method: GET
+      path: /beds
+      body: by_method
+      among:
+        name: name
     schema_version: 0
     reasons:
     - rule: group.item
@@ -81,6 +87,8 @@ resources:
       because: '`GET /beds` scores 10: GET on the collection (10)'
     - rule: name.noun
       because: '`bed` is the last noun of its path'
+    - rule: identity.find
+      because: the create may return an existing object, and `GET /beds` lists objects with their `name`
     - rule: unwrap.none
       because: requests and responses have no envelope
     - rule: identity.path_parameter

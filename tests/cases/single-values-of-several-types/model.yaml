@@ -14,14 +14,15 @@ resources:
         kind:
           list:
             scalar: text_or_number
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
       id:
         wire: id
         kind: string
@@ -56,23 +57,27 @@ resources:
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset: server
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
       limits:
         wire: limits
         kind:
           map:
             scalar: text_or_number
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
       mixed:
         wire: mixed
         kind:
@@ -81,6 +86,7 @@ resources:
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset: server
         equality: exact
         validators:
         - one_of:
@@ -91,6 +97,8 @@ resources:
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
       name:
         wire: name
         kind: string
@@ -110,6 +118,7 @@ resources:
         plan: as_configured
         sent: always
         returned: always
+        reset: 'null'
         equality: exact
         reasons:
         - rule: presence.nullable
@@ -121,6 +130,7 @@ resources:
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset: server
         equality: exact
         validators:
         - one_of:
@@ -130,6 +140,8 @@ resources:
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
       season:
         wire: season
         kind: string
@@ -137,6 +149,7 @@ resources:
         plan: as_configured
         sent: always
         returned: always
+        reset: 'null'
         equality: exact
         validators:
         - one_of:
@@ -154,10 +167,13 @@ resources:
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset: server
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
       state:
         wire: state
         kind: string
@@ -165,6 +181,7 @@ resources:
         plan: as_configured
         sent: always
         returned: always
+        reset: 'null'
         equality: exact
         validators:
         - one_of:

@@ -1,4 +1,3 @@
-version: 1
 resources:
   bed:
     at: /beds

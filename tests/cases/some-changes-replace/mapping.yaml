@@ -1,4 +1,3 @@
-version: 1
 resources:
   bed:
     on_conflict: adopt

@@ -21,31 +21,34 @@ resources:
               plan: as_configured
               sent: always
               returned: always
+              reset: empty
               equality: exact
               reasons:
-              - rule: presence.optional_in_answer
-                because: it is optional in requests, and responses return the server's value if it is omitted
+              - rule: removal.clears
+                because: it is empty unless it is configured, so removing it clears it
               - rule: mapping.attribute
                 because: the mapping sets `own`
             note:
               wire: note
               kind: string
-              presence: optional_computed
-              plan: keeps_prior_value
+              presence: optional
+              plan: as_configured
               sent: always
               returned: always
+              reset: empty
               equality: exact
               reasons:
-              - rule: presence.optional_in_answer
-                because: it is optional in requests, and responses return the server's value if it is omitted
-        presence: optional_computed
-        plan: keeps_prior_value
+              - rule: removal.clears
+                because: it is empty unless it is configured, so removing it clears it
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
       cover:
         wire: cover
         kind: string
@@ -55,10 +58,11 @@ resources:
         - unset
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
         - rule: mapping.attribute
           because: the mapping sets `replace`
       id:
@@ -101,10 +105,13 @@ resources:
                 - shrinks
                 sent: always
                 returned: always
+                reset: server
                 equality: exact
                 reasons:
                 - rule: presence.optional_in_answer
                   because: it is optional in requests, and responses return the server's value if it is omitted
+                - rule: removal.resets
+                  because: removing it lets the server choose the value again
                 - rule: mapping.attribute
                   because: the mapping sets `replace`
               name:
@@ -118,15 +125,16 @@ resources:
                 reasons:
                 - rule: presence.required
                   because: the create request requires it
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality:
           matched_by: name
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
         - rule: collection.matched
           because: its elements have a key, which matches them when a response reorders them
       size:
@@ -138,10 +146,13 @@ resources:
         - shrinks
         sent: always
         returned: always
+        reset: server
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
         - rule: mapping.attribute
           because: the mapping sets `replace`
       soil:
@@ -157,6 +168,7 @@ resources:
             - sand
         sent: always
         returned: always
+        reset: server
         equality: exact
         validators:
         - one_of:
@@ -166,6 +178,8 @@ resources:
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
         - rule: mapping.attribute
           because: the mapping sets `replace`
     operations:

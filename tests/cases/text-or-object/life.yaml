@@ -13,3 +13,5 @@ garden_bed:
     state: {/size: null, /marks/0: null, /marks/1/number: 2}
     planned: again
   - config: {name: a, size: {text: tiny}, soil: {list: []}, marks: [{number: 1}], paths: "[]"}
+    # Known fault: a variant that is an empty list is imported as null.
+    since v2: {import_updates: true}

@@ -59,14 +59,15 @@ resources:
                   because: another variant may be set instead
                 - rule: kind.variant
                   because: it is one of the value's variants
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
       name:
         wire: name
         kind: string
@@ -100,10 +101,13 @@ resources:
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset: server
         equality: json
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
         - rule: kind.json
           because: the schema allows several types
       size:
@@ -142,14 +146,15 @@ resources:
                 because: another variant may be set instead
               - rule: kind.variant
                 because: it is one of the value's variants
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
       soil:
         wire: soil
         kind:
@@ -186,14 +191,15 @@ resources:
                 because: another variant may be set instead
               - rule: kind.variant
                 because: it is one of the value's variants
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
     operations:
       create:
         method: POST
@@ -271,10 +277,13 @@ objects:
       plan: keeps_prior_value
       sent: always
       returned: always
+      reset: server
       equality: exact
       reasons:
       - rule: presence.optional_in_answer
         because: it is optional in requests, and responses return the server's value if it is omitted
+      - rule: removal.resets
+        because: removing it lets the server choose the value again
     width:
       wire: width
       kind: integer

@@ -12,26 +12,31 @@ resources:
       changed:
         wire: changed
         kind: string
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         description: Who sees the change.
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
       created_at:
         wire: created_at
         kind: string
-        presence: optional_computed
+        presence: computed
         plan: keeps_prior_value
         sent: always
         returned: always
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.stable_name
+          because: servers set properties of this name only once
+        - rule: sent.echoed
+          because: the server records the creation
       deploy:
         wire: deploy
         kind:
@@ -43,10 +48,13 @@ resources:
               plan: keeps_prior_value
               sent: always
               returned: always
+              reset: server
               equality: exact
               reasons:
               - rule: presence.optional_in_answer
                 because: it is optional in requests, and responses return the server's value if it is omitted
+              - rule: removal.resets
+                because: removing it lets the server choose the value again
             last_modified:
               wire: last_modified
               kind: string
@@ -67,10 +75,13 @@ resources:
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset: server
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
       etag:
         wire: etag
         kind: string
@@ -128,16 +139,18 @@ resources:
       updated_at:
         wire: updatedAt
         kind: string
-        presence: optional_computed
+        presence: computed
         plan: changes_on_update
         sent: always
         returned: always
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
-        - rule: plan.touched_name
-          because: servers set properties of this name on every update, although requests list it
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.volatile
+          because: an update of the object may change it
+        - rule: field.server_owned
+          because: the server records each change
     operations:
       create:
         method: POST

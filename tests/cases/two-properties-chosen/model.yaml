@@ -38,14 +38,15 @@ resources:
       watered_at:
         wire: wateredAt
         kind: string
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
         - rule: mapping.attribute
           because: the mapping sets `from`
       watered_at_epoch:
@@ -55,10 +56,13 @@ resources:
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset: server
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
         - rule: mapping.attribute
           because: the mapping sets `from`
     operations:

@@ -64,14 +64,15 @@ resources:
               label:
                 wire: label
                 kind: string
-                presence: optional_computed
-                plan: keeps_prior_value
+                presence: optional
+                plan: as_configured
                 sent: always
                 returned: always
+                reset: empty
                 equality: exact
                 reasons:
-                - rule: presence.optional_in_answer
-                  because: it is optional in requests, and responses return the server's value if it is omitted
+                - rule: removal.clears
+                  because: it is empty unless it is configured, so removing it clears it
               parts:
                 wire: parts
                 kind:
@@ -80,14 +81,15 @@ resources:
                       label:
                         wire: label
                         kind: string
-                        presence: optional_computed
-                        plan: keeps_prior_value
+                        presence: optional
+                        plan: as_configured
                         sent: always
                         returned: always
+                        reset: empty
                         equality: exact
                         reasons:
-                        - rule: presence.optional_in_answer
-                          because: it is optional in requests, and responses return the server's value if it is omitted
+                        - rule: removal.clears
+                          because: it is empty unless it is configured, so removing it clears it
                       parts:
                         wire: parts
                         kind:
@@ -96,52 +98,57 @@ resources:
                               label:
                                 wire: label
                                 kind: string
-                                presence: optional_computed
-                                plan: keeps_prior_value
+                                presence: optional
+                                plan: as_configured
                                 sent: always
                                 returned: always
+                                reset: empty
                                 equality: exact
                                 reasons:
-                                - rule: presence.optional_in_answer
-                                  because: it is optional in requests, and responses return the server's value if it is omitted
+                                - rule: removal.clears
+                                  because: it is empty unless it is configured, so removing it clears it
                               parts:
                                 wire: parts
                                 kind:
                                   list: json
-                                presence: optional_computed
-                                plan: keeps_prior_value
+                                presence: optional
+                                plan: as_configured
                                 sent: always
                                 returned: always
+                                reset: empty
                                 equality: exact
                                 reasons:
-                                - rule: presence.optional_in_answer
-                                  because: it is optional in requests, and responses return the server's value if it is omitted
+                                - rule: removal.clears
+                                  because: it is empty unless it is configured, so removing it clears it
                                 - rule: kind.json
                                   because: the schema is recursive
-                        presence: optional_computed
-                        plan: keeps_prior_value
+                        presence: optional
+                        plan: as_configured
                         sent: always
                         returned: always
+                        reset: empty
                         equality: exact
                         reasons:
-                        - rule: presence.optional_in_answer
-                          because: it is optional in requests, and responses return the server's value if it is omitted
-                presence: optional_computed
-                plan: keeps_prior_value
+                        - rule: removal.clears
+                          because: it is empty unless it is configured, so removing it clears it
+                presence: optional
+                plan: as_configured
                 sent: always
                 returned: always
+                reset: empty
                 equality: exact
                 reasons:
-                - rule: presence.optional_in_answer
-                  because: it is optional in requests, and responses return the server's value if it is omitted
-        presence: optional_computed
-        plan: keeps_prior_value
+                - rule: removal.clears
+                  because: it is empty unless it is configured, so removing it clears it
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
         - rule: mapping.attribute
           because: the mapping sets `max_depth`
       soil:
@@ -159,10 +166,13 @@ resources:
                     plan: keeps_prior_value
                     sent: always
                     returned: always
+                    reset: server
                     equality: exact
                     reasons:
                     - rule: presence.optional_in_answer
                       because: it is optional in requests, and responses return the server's value if it is omitted
+                    - rule: removal.resets
+                      because: removing it lets the server choose the value again
                   soil:
                     wire: soil
                     kind:
@@ -178,10 +188,13 @@ resources:
                                 plan: keeps_prior_value
                                 sent: always
                                 returned: always
+                                reset: server
                                 equality: exact
                                 reasons:
                                 - rule: presence.optional_in_answer
                                   because: it is optional in requests, and responses return the server's value if it is omitted
+                                - rule: removal.resets
+                                  because: removing it lets the server choose the value again
                               soil:
                                 wire: soil
                                 kind: json
@@ -189,20 +202,26 @@ resources:
                                 plan: keeps_prior_value
                                 sent: always
                                 returned: always
+                                reset: server
                                 equality: json
                                 reasons:
                                 - rule: presence.optional_in_answer
                                   because: it is optional in requests, and responses return the server's value if it is omitted
+                                - rule: removal.resets
+                                  because: removing it lets the server choose the value again
                                 - rule: kind.json
                                   because: the schema is recursive
                           presence: optional_computed
                           plan: keeps_prior_value
                           sent: always
                           returned: always
+                          reset: server
                           equality: exact
                           reasons:
                           - rule: presence.optional_in_answer
                             because: it is optional in requests, and responses return the server's value if it is omitted
+                          - rule: removal.resets
+                            because: removing it lets the server choose the value again
                         kind:
                           wire: kind
                           kind: string
@@ -218,18 +237,24 @@ resources:
                     plan: keeps_prior_value
                     sent: always
                     returned: always
+                    reset: server
                     equality: exact
                     reasons:
                     - rule: presence.optional_in_answer
                       because: it is optional in requests, and responses return the server's value if it is omitted
+                    - rule: removal.resets
+                      because: removing it lets the server choose the value again
               presence: optional_computed
               plan: keeps_prior_value
               sent: always
               returned: always
+              reset: server
               equality: exact
               reasons:
               - rule: presence.optional_in_answer
                 because: it is optional in requests, and responses return the server's value if it is omitted
+              - rule: removal.resets
+                because: removing it lets the server choose the value again
             kind:
               wire: kind
               kind: string
@@ -245,10 +270,13 @@ resources:
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset: server
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
         - rule: mapping.attribute
           because: the mapping sets `max_depth`
     operations:

@@ -7,3 +7,5 @@ garden_bed:
     state: {/extra/value: {other: 1}}
     planned: again
   - config: {name: a, extra: word, plan: "{}", meta: {}, tools: [], shed: {spec: {a: b}}}
+    # Known fault: an empty collection is imported as null.
+    since v2: {import_updates: true}

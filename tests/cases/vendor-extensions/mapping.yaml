@@ -1,2 +1,1 @@
-version: 1
 extensions: [x-enum, x-ms, x-speakeasy, x-terraform, x-kubernetes]

@@ -92,14 +92,15 @@ resources:
       other:
         wire: other
         kind: string
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
       place:
         wire: place
         kind: string
@@ -108,12 +109,15 @@ resources:
         replaces: true
         sent: always
         returned: always
+        reset: server
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
         - rule: replace.extension
           because: a vendor extension marks it as immutable
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
         - rule: extension
           because: '`x-terraform-force-new` specifies it'
       planted:
@@ -134,17 +138,46 @@ resources:
       port:
         wire: port
         kind:
-          scalar: text_or_number
-        presence: optional_computed
-        plan: keeps_prior_value
+          object:
+            integer:
+              wire: integer
+              kind: integer
+              presence: optional
+              plan: as_configured
+              sent: always
+              returned: always
+              inline: true
+              whole: true
+              equality: exact
+              reasons:
+              - rule: presence.form
+                because: another variant may be set instead
+              - rule: kind.variant
+                because: it is one of the value's variants
+            str:
+              wire: str
+              kind: string
+              presence: optional
+              plan: as_configured
+              sent: always
+              returned: always
+              inline: true
+              whole: true
+              equality: exact
+              reasons:
+              - rule: presence.form
+                because: another variant may be set instead
+              - rule: kind.variant
+                because: it is one of the value's variants
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
-        - rule: extension
-          because: '`x-kubernetes-int-or-string` specifies it'
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
       seed:
         wire: seed
         kind: string
@@ -168,6 +201,7 @@ resources:
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset: server
         equality: exact
         validators:
         - one_of:
@@ -179,6 +213,8 @@ resources:
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
     operations:
       create:
         method: POST

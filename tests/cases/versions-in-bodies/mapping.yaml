@@ -1,3 +1,2 @@
-version: 1
 resources:
   pot: {at: /pots, etag: {field: meta.mark}}

@@ -35,6 +35,8 @@ resources:
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: plan.touched_name
+          because: servers set properties of this name on every update, although requests list it
         - rule: sent.on_update
           because: only the update request accepts it, so an update follows the create
         - rule: request.needs

@@ -28,14 +28,15 @@ resources:
             colour:
               wire: colour
               kind: string
-              presence: optional_computed
-              plan: keeps_prior_value
+              presence: optional
+              plan: as_configured
               sent: always
               returned: always
+              reset: empty
               equality: exact
               reasons:
-              - rule: presence.optional_in_answer
-                because: it is optional in requests, and responses return the server's value if it is omitted
+              - rule: removal.clears
+                because: it is empty unless it is configured, so removing it clears it
             combination:
               wire: code
               kind: string
@@ -53,14 +54,15 @@ resources:
                 because: the document marks it as write-only
               - rule: mapping.attribute
                 because: the mapping sets `rename`, `version`, `write_only`
-        presence: optional_computed
-        plan: keeps_prior_value
+        presence: optional
+        plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
         - rule: mapping.attribute
           because: the mapping sets `rename`
       id:

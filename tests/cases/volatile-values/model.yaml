@@ -50,29 +50,34 @@ resources:
                     plan: keeps_prior_value
                     sent: always
                     returned: always
+                    reset: server
                     equality: exact
                     reasons:
                     - rule: presence.optional_in_answer
                       because: it is optional in requests, and responses return the server's value if it is omitted
+                    - rule: removal.flag
+                      because: removing it restores the server's default, or else false
                   team:
                     wire: team
                     kind: string
-                    presence: optional_computed
-                    plan: keeps_prior_value
+                    presence: optional
+                    plan: as_configured
                     sent: always
                     returned: always
+                    reset: empty
                     equality: exact
                     reasons:
-                    - rule: presence.optional_in_answer
-                      because: it is optional in requests, and responses return the server's value if it is omitted
-              presence: optional_computed
-              plan: keeps_prior_value
+                    - rule: removal.clears
+                      because: it is empty unless it is configured, so removing it clears it
+              presence: optional
+              plan: as_configured
               sent: always
               returned: always
+              reset: empty
               equality: exact
               reasons:
-              - rule: presence.optional_in_answer
-                because: it is optional in requests, and responses return the server's value if it is omitted
+              - rule: removal.clears
+                because: it is empty unless it is configured, so removing it clears it
             timeout:
               wire: timeout
               kind: integer
@@ -80,18 +85,24 @@ resources:
               plan: keeps_prior_value
               sent: always
               returned: always
+              reset: server
               equality: exact
               reasons:
               - rule: presence.optional_in_answer
                 because: it is optional in requests, and responses return the server's value if it is omitted
+              - rule: removal.resets
+                because: removing it lets the server choose the value again
         presence: optional_computed
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset: server
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
       startup_ms:
         wire: startup_ms
         kind: integer

@@ -1,4 +1,3 @@
-version: 1
 defaults:
   timeouts: {create: 30m, read: 5m}
 resources:

@@ -1,14 +1,14 @@
 # warning[G202]: `{job.id}` is neither an attribute nor a property of a documented response
-#  --> mapping.yaml:9:26
+#  --> mapping.yaml:8:26
 #   |
-# 9 |       - operation: {url: "/jobs/{job.id}", field: job.status, done: [success], fail: [error], error: job.error}
+# 8 |       - operation: {url: "/jobs/{job.id}", field: job.status, done: [success], fail: [error], error: job.error}
 #   |                          ^^^^^^^^^^^^^^^^ used in this URL
 #   |
 #   = help: check the name, because the provider does not poll if a response lacks it; nothing needs doing if the API has it and only the document omits it
 # warning[G202]: the document has no GET at `/jobs/{job.id}`
-#  --> mapping.yaml:9:26
+#  --> mapping.yaml:8:26
 #   |
-# 9 |       - operation: {url: "/jobs/{job.id}", field: job.status, done: [success], fail: [error], error: job.error}
+# 8 |       - operation: {url: "/jobs/{job.id}", field: job.status, done: [success], fail: [error], error: job.error}
 #   |                          ^^^^^^^^^^^^^^^^ polled for the operation's status
 #   |
 #   = help: use the path of a GET operation; nothing needs doing if the API has it and only the document omits it

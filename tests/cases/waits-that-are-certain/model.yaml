@@ -239,6 +239,9 @@ resources:
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset:
+          to:
+            string: active
         equality: exact
         validators:
         - one_of:
@@ -249,6 +252,8 @@ resources:
         reasons:
         - rule: presence.server_default
           because: the document specifies a default, which the server fills in
+        - rule: removal.default
+          because: removing it restores the documented default
     operations:
       create:
         method: POST

@@ -16,6 +16,7 @@ resources:
         plan: as_configured
         sent: always
         returned: always
+        reset: 'null'
         equality: exact
         reasons:
         - rule: presence.nullable
@@ -38,15 +39,18 @@ resources:
       tags:
         wire: tags
         kind:
-          list: string
+          set: string
         presence: optional
         plan: as_configured
         sent: always
         returned: always
+        reset: 'null'
         equality: exact
         reasons:
         - rule: presence.nullable
           because: it is optional in requests, and null means unset
+        - rule: collection.unordered
+          because: servers often reorder collections of this name
       text:
         wire: text
         kind: string
@@ -65,10 +69,13 @@ resources:
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset: server
         equality: exact
         reasons:
         - rule: presence.optional_in_answer
           because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
     operations:
       create:
         method: POST

@@ -47,6 +47,9 @@ resources:
         plan: keeps_prior_value
         sent: always
         returned: always
+        reset:
+          to:
+            string: off
         equality: exact
         validators:
         - one_of:
@@ -58,6 +61,8 @@ resources:
         reasons:
         - rule: presence.server_default
           because: the document specifies a default, which the server fills in
+        - rule: removal.default
+          because: removing it restores the documented default
       name:
         wire: name
         kind: string

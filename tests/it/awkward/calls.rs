@@ -1,13 +1,14 @@
 //! Objects whose calls are not those of a collection and its items.
 
+use crate::cases::{self, Version, versions};
 use generator::declared;
 use serde_json::json;
 use tests::scripted::Scripted;
 use tfsdk_rest::RestProvider;
 use tfsdk_testing::{Action, Core, Failure};
 
-async fn core(case: &str, api: &Scripted) -> Result<Core, Failure> {
-    let model = crate::lives::model(&tests::build::root().join("tests/cases").join(case));
+async fn core(case: &str, version: Version, api: &Scripted) -> Result<Core, Failure> {
+    let model = cases::model(&cases::folder(case), version);
     let service = tfsdk::serve::service(RestProvider::new(declared::provider(&model)));
     let mut core = Core::attach(service).await?;
     core.configure(json!({"endpoint": api.url})).await?;
@@ -48,58 +49,64 @@ async fn sheds() -> Scripted {
 
 #[tokio::test]
 async fn the_operation_of_a_following_call_is_waited_for() -> Result<(), Failure> {
-    let mut core = core("renamed-by-an-operation", &sheds().await).await?;
-    core.allow_identity_changes();
-    let (address, named) = ("garden_shed.a", |name| json!({"name": name, "plot": "p"}));
-    let name = |core: &Core| core.state(address).expect("a state").get("/name");
-    core.apply(address, named("a")).await?;
-    core.apply(address, named("b"))
-        .await?
-        .expect(Action::Update);
+    for version in versions() {
+        let mut core = core("renamed-by-an-operation", version, &sheds().await).await?;
+        core.allow_identity_changes();
+        let (address, named) = ("garden_shed.a", |name| json!({"name": name, "plot": "p"}));
+        let name = |core: &Core| core.state(address).expect("a state").get("/name");
+        core.apply(address, named("a")).await?;
+        core.apply(address, named("b"))
+            .await?
+            .expect(Action::Update);
 
-    let failed = core
-        .apply(address, named("taken"))
-        .await
-        .expect_err("it fails");
-    assert!(failed.to_string().contains("in use"), "{failed}");
-    assert_eq!(name(&core), "b");
+        let failed = core
+            .apply(address, named("taken"))
+            .await
+            .expect_err("it fails");
+        assert!(failed.to_string().contains("in use"), "{failed}");
+        assert_eq!(name(&core), "b");
 
-    // A wait that breaks off goes on with the next read, which would else find nothing.
-    assert!(core.apply(address, named("hidden")).await.is_err());
-    core.refresh(address).await?;
-    assert_eq!(name(&core), "hidden");
+        // A wait that breaks off goes on with the next read, which would else find nothing.
+        assert!(core.apply(address, named("hidden")).await.is_err());
+        core.refresh(address).await?;
+        assert_eq!(name(&core), "hidden");
 
-    core.set_state(address, None);
-    core.import(address, "hidden/p").await?;
-    core.plan(address, named("hidden")).await?.expect_empty();
-    // What the import could not know replaces nothing, also inside an object.
-    let config = json!({"name": "hidden", "plot": "p", "kit": {"maker": "m"}});
-    core.plan(address, config).await?.expect(Action::Update);
-    core.shut_down().await
+        core.set_state(address, None);
+        core.import(address, "hidden/p").await?;
+        core.plan(address, named("hidden")).await?.expect_empty();
+        // What the import could not know replaces nothing, also inside an object.
+        let config = json!({"name": "hidden", "plot": "p", "kit": {"maker": "m"}});
+        core.plan(address, config).await?.expect(Action::Update);
+        core.shut_down().await?;
+    }
+    Ok(())
 }
 
 #[tokio::test]
 async fn an_object_travels_as_a_list_of_one_and_goes_by_its_keys() -> Result<(), Failure> {
-    let row = |side| json!({"crop": "kale", "side": side, "plants": 3});
-    let mut rows = vec![row("north")];
-    let api = Scripted::start(move |line, _| match line {
-        "GET /beds/7" => (200, json!({"rows": rows})),
-        _ => {
-            rows.push(row("south"));
-            (204, json!(null))
-        }
-    })
-    .await;
-    let mut core = core("written-in-a-list-of-one", &api).await?;
-    let address = "garden_row.a";
-    let config = |side| json!({"bed": "7", "crop": "kale", "side": side, "plants": 3});
-    core.apply(address, config("south")).await?;
-    assert_eq!(api.take()[1].1, json!({"rows": [row("south")]}));
-    core.set_state(address, None);
-    core.import(address, "7/kale/south").await?;
-    core.plan(address, config("south")).await?.expect_empty();
-    core.plan(address, config("east"))
-        .await?
-        .expect(Action::Replace);
-    core.shut_down().await
+    for version in versions() {
+        let row = |side| json!({"crop": "kale", "side": side, "plants": 3});
+        let mut rows = vec![row("north")];
+        let api = Scripted::start(move |line, _| match line {
+            "GET /beds/7" => (200, json!({"rows": rows})),
+            _ => {
+                rows.push(row("south"));
+                (204, json!(null))
+            }
+        })
+        .await;
+        let mut core = core("written-in-a-list-of-one", version, &api).await?;
+        let address = "garden_row.a";
+        let config = |side| json!({"bed": "7", "crop": "kale", "side": side, "plants": 3});
+        core.apply(address, config("south")).await?;
+        assert_eq!(api.take()[1].1, json!({"rows": [row("south")]}));
+        core.set_state(address, None);
+        core.import(address, "7/kale/south").await?;
+        core.plan(address, config("south")).await?.expect_empty();
+        core.plan(address, config("east"))
+            .await?
+            .expect(Action::Replace);
+        core.shut_down().await?;
+    }
+    Ok(())
 }

@@ -1,28 +1,31 @@
 //! Envelopes that the API has and its document does not.
 
 use super::bench;
+use crate::cases::versions;
 use serde_json::json;
 use tests::mock_api::Behaviour;
 use tfsdk_testing::Failure;
 
 #[tokio::test]
 async fn an_undocumented_envelope_is_taken_off() -> Result<(), Failure> {
-    for case in [
-        "envelopes-undocumented",
-        "envelopes-undocumented-everywhere",
-    ] {
-        let behaviour = Behaviour {
-            answered: Some(|_, answer| answer.body = json!({"data": answer.body})),
-            ..Behaviour::default()
-        };
-        let mut bench = bench(case, behaviour).await?;
-        for data in ["a", "b"] {
-            let config = json!({"name": "herbs", "data": data});
-            assert!(bench.apply("garden_bed.a", &config).await?.is_empty());
-            bench.settled("garden_bed.a", &config).await?;
+    for version in versions() {
+        for case in [
+            "envelopes-undocumented",
+            "envelopes-undocumented-everywhere",
+        ] {
+            let behaviour = Behaviour {
+                answered: Some(|_, answer| answer.body = json!({"data": answer.body})),
+                ..Behaviour::default()
+            };
+            let mut bench = bench(case, version, behaviour).await?;
+            for data in ["a", "b"] {
+                let config = json!({"name": "herbs", "data": data});
+                assert!(bench.apply("garden_bed.a", &config).await?.is_empty());
+                bench.settled("garden_bed.a", &config).await?;
+            }
+            assert_eq!(bench.state("garden_bed.a")["id"], "1");
+            bench.core.shut_down().await?;
         }
-        assert_eq!(bench.state("garden_bed.a")["id"], "1");
-        bench.core.shut_down().await?;
     }
     Ok(())
 }

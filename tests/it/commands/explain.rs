@@ -1,6 +1,7 @@
 //! `gen explain`
 
 use super::{GARDEN, Project, assert_has, elements};
+use crate::cases;
 
 #[test]
 fn an_attribute_leads_to_its_lines_in_document_and_mapping() {
@@ -82,24 +83,21 @@ fn a_misspelt_name_gets_the_nearest() {
 
 #[test]
 fn the_offered_entry_works_for_every_kind_of_type() {
-    for (case, subject) in [
+    let subjects = [
         ("a-resource-for-each-form", "plant_tree.height"),
         ("actions-and-sessions", "data.drink.id"),
         ("actions-and-sessions", "ephemeral.session.id"),
         ("names-that-terraform-keeps", "data.beds.for_each"),
         ("one-and-many", "data.addresses.id"),
-    ] {
-        let read = |file| {
-            std::fs::read_to_string(
-                tests::build::root()
-                    .join("tests/cases")
-                    .join(case)
-                    .join(file),
-            )
-        };
+    ];
+    for ((case, subject), version) in
+        cases::versions().flat_map(|version| subjects.map(|one| (one, version)))
+    {
+        let read = |file| std::fs::read_to_string(cases::folder(case).join(file));
         let project = Project::new(&read("openapi.yaml").expect("a document"));
         let yaml = |text: &str| serde_yaml::from_str::<serde_json::Value>(text).expect("YAML");
-        let mut mapping = yaml(read("mapping.yaml").as_deref().unwrap_or("version: 1"));
+        let mut mapping = yaml(read("mapping.yaml").as_deref().unwrap_or("{}"));
+        mapping["version"] = (version as u8).into();
         project.write("mapping.yaml", &mapping.to_string());
         let explanation = project.json(&format!("explain {subject}"));
         let text = |pointer| {

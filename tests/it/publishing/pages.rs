@@ -117,9 +117,8 @@ fn validate_examples(unsupported: &[&str]) {
 
 #[test]
 fn pages_show_the_identity_that_the_provider_has() {
-    let cases = entries(&build::root().join("tests/cases"));
-    for case in cases.iter().filter(|case| case.is_dir()) {
-        let (model, sdk) = (crate::lives::model(case), sdk());
+    for (case, version) in crate::cases::all() {
+        let (model, sdk) = (crate::cases::model(&case, version), sdk());
         let types = RestProvider::new(declared::provider(&model)).resource_types();
         for view in generator::view::Crate::new(&model, &sdk).resources() {
             let served = types.iter().find(|one| one.type_name() == view.type_name);

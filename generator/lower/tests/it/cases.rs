@@ -1,10 +1,11 @@
-//! What small documents become: one folder of `tests/cases/` a trap, with its model as the golden.
-//! `wanted.txt`, where there is one, was written by hand and holds whatever the golden says.
+//! The folders of `tests/cases` under every mapping version, compared with their expected outputs and `wanted.txt`.
 
-use crate::surface;
+use crate::versions::VERSIONS;
+use crate::{Version, surface};
 use gen_lower::{Inputs, understand};
 use gen_model::diagnostic::{Sink, Style, render};
 use gen_model::source::{Sources, to_yaml};
+use similar::TextDiff;
 use std::path::{Path, PathBuf};
 
 const CASES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/cases");
@@ -23,7 +24,7 @@ fn cases() -> Vec<PathBuf> {
 }
 
 /// What `gen model` prints, messages first; and the facts that `wanted.txt` speaks of.
-fn printed(case: &Path) -> Result<(String, Vec<String>), String> {
+fn printed(case: &Path, version: Version) -> Result<(String, Vec<String>), String> {
     let sources = Sources::default();
     let read = |name: &str| match std::fs::read_to_string(case.join(name)) {
         Ok(text) => sources
@@ -38,7 +39,7 @@ fn printed(case: &Path) -> Result<(String, Vec<String>), String> {
         mapping: read("mapping.yaml")?,
         fallback_name: "sample".to_owned(),
         name: None,
-        lock: gen_lower::evolve::Lock::of_version(gen_input::mapping::version::Version::One),
+        lock: gen_lower::evolve::Lock::of_version(version),
         ..Inputs::default()
     };
     let mut sink = Sink::default();
@@ -48,9 +49,13 @@ fn printed(case: &Path) -> Result<(String, Vec<String>), String> {
         .iter()
         .map(|message| render(message, &sources, Style::Plain) + "\n")
         .collect();
-    let Ok(model) = model else {
+    let Ok(mut model) = model else {
         return Err(messages);
     };
+    // Left out of the output, where it would make the versions differ in every case.
+    if model.mapping_version.take() != version.recorded() {
+        return Err("remove `version` from mapping.yaml: a case runs under every version".into());
+    }
     let mut facts = surface::surface(&model);
     facts.extend(messages.lines().map(str::to_owned));
     let messages: String = messages.lines().map(|line| format!("# {line}\n")).collect();
@@ -59,51 +64,124 @@ fn printed(case: &Path) -> Result<(String, Vec<String>), String> {
     Ok((messages + text, facts))
 }
 
-#[test]
-fn small_documents_become_the_expected_models() {
-    let mut faults = Vec::new();
-    for case in cases() {
-        let name = case
-            .file_name()
-            .expect("a name")
-            .to_string_lossy()
-            .into_owned();
-        let golden = case.join("model.yaml");
-        let wanted = std::fs::read_to_string(case.join("wanted.txt")).unwrap_or_default();
-        let (found, facts) = match printed(&case) {
+/// The lines of `wanted.txt` that apply to a version. A line may start with `until v1: ` or `since v2: `.
+fn wanted_in(text: &str, version: Version) -> String {
+    let number = version as u8;
+    let lines = text.lines().filter_map(|line| {
+        let bound = |prefix| {
+            let (bound, fact) = line.strip_prefix(prefix)?.split_once(": ")?;
+            Some((bound.parse::<u8>().ok()?, fact))
+        };
+        match (bound("until v"), bound("since v")) {
+            (Some((last, fact)), _) => (number <= last).then_some(fact),
+            (_, Some((first, fact))) => (number >= first).then_some(fact),
+            _ => Some(line),
+        }
+    });
+    Vec::from_iter(lines).join("\n")
+}
+
+/// A unified diff without context. Each hunk names the YAML keys that enclose it.
+fn diff(newer: &str, older: &str) -> String {
+    let (diff, lines) = (
+        TextDiff::from_lines(newer, older),
+        Vec::from_iter(newer.lines()),
+    );
+    let mut text = String::new();
+    for hunk in diff.unified_diff().context_radius(0).iter_hunks() {
+        let printed = hunk.to_string();
+        let (header, changes) = printed.split_once('\n').expect("a header");
+        let above = &lines[..hunk.ops()[0].old_range().start];
+        let keys = enclosing_keys(above, &changes[1..]);
+        text += format!("{header} {keys}").trim_end();
+        text += &format!("\n{changes}");
+    }
+    text
+}
+
+fn enclosing_keys(above: &[&str], line: &str) -> String {
+    let indent = |line: &str| line.len() - line.trim_start_matches([' ', '-']).len();
+    let (mut depth, mut keys) = (indent(line), Vec::new());
+    for line in above.iter().rev() {
+        if indent(line) < depth {
+            depth = indent(line);
+            keys.extend(line[depth..].strip_suffix(':'));
+        }
+    }
+    keys.reverse();
+    keys.join(".")
+}
+
+/// Compares a file with `found`, or writes it under `UPDATE`. An empty text means no file.
+fn compare(case: &Path, file: &str, found: &str) -> Option<String> {
+    let path = case.join(file);
+    if std::env::var_os("UPDATE").is_some() {
+        if !found.is_empty() {
+            std::fs::write(&path, found).expect("the golden can be written");
+        } else if path.exists() {
+            std::fs::remove_file(&path).expect("the golden can be removed");
+        }
+    }
+    let expected = std::fs::read_to_string(&path).unwrap_or_default();
+    let same = found.lines().zip(expected.lines());
+    let line = same.take_while(|(a, b)| a == b).count();
+    (found != expected).then(|| {
+        format!(
+            "{file}:{}: expected `{}`, found `{}`",
+            line + 1,
+            expected.lines().nth(line).unwrap_or("the end"),
+            found.lines().nth(line).unwrap_or("the end")
+        )
+    })
+}
+
+fn faults(case: &Path) -> Vec<String> {
+    let wanted = std::fs::read_to_string(case.join("wanted.txt")).unwrap_or_default();
+    let (mut faults, mut newer) = (Vec::new(), None::<String>);
+    for version in VERSIONS {
+        let number = version as u8;
+        let (found, facts) = match printed(case, version) {
             Ok(found) => found,
             Err(messages) => {
-                faults.push(format!("{name}: {messages}"));
-                continue;
+                faults.push(format!("openapi.yaml, version {number}: {messages}"));
+                break;
             }
         };
-        for line in surface::missing(&wanted, &facts) {
+        for line in surface::missing(&wanted_in(&wanted, version), &facts) {
             let about: Vec<&str> = facts
                 .iter()
                 .filter(|fact| fact.split(':').next() == line.split(':').next())
                 .map(String::as_str)
                 .collect();
-            faults.push(format!("{name}: wanted `{line}`, found {about:?}"));
-        }
-        if std::env::var_os("UPDATE").is_some() {
-            std::fs::write(&golden, &found).expect("the golden can be written");
-        }
-        let expected = std::fs::read_to_string(&golden).unwrap_or_default();
-        if found != expected {
-            let line = found
-                .lines()
-                .zip(expected.lines())
-                .position(|(a, b)| a != b);
-            let line = line.unwrap_or(expected.lines().count().min(found.lines().count()));
             faults.push(format!(
-                "tests/cases/{name}/model.yaml:{}: expected `{}`, found `{}`",
-                line + 1,
-                expected.lines().nth(line).unwrap_or("the end"),
-                found.lines().nth(line).unwrap_or("the end")
+                "wanted.txt, version {number}: wanted `{line}`, found {about:?}"
             ));
         }
+        faults.extend(match &newer {
+            None => compare(case, "model.yaml", &found),
+            Some(newer) => compare(case, &format!("v{number}.diff"), &diff(newer, &found)),
+        });
+        newer = Some(found);
     }
-    assert!(faults.is_empty(), "{}\n{FIX}", faults.join("\n"));
+    faults
+}
+
+#[test]
+fn small_documents_become_the_expected_models() {
+    let mut all = Vec::new();
+    for case in cases() {
+        let name = case.file_name().expect("a name").display();
+        let faults = faults(&case).into_iter();
+        all.extend(faults.map(|fault| format!("tests/cases/{name}/{fault}")));
+    }
+    assert!(all.is_empty(), "{}\n{FIX}", all.join("\n"));
+}
+
+#[test]
+fn a_wanted_line_can_be_limited_to_versions() {
+    let text = "a: x\nuntil v1: b: x\nsince v2: b: y";
+    assert_eq!(wanted_in(text, Version::One), "a: x\nb: x");
+    assert_eq!(wanted_in(text, Version::Two), "a: x\nb: y");
 }
 
 /// The index leads to folders that are there.

@@ -3,5 +3,7 @@
 mod cases;
 mod layers;
 mod surface;
+mod versions;
 
+use gen_input::mapping::version::Version;
 use gen_model::model;

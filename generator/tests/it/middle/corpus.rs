@@ -2,6 +2,7 @@
 //! every operation is called by something or said to be left out.
 
 use super::support::understood;
+use generator::mapping::version::Version;
 use generator::model::Provider;
 use generator::source::Sources;
 use std::collections::BTreeSet;
@@ -22,9 +23,14 @@ fn cases() {
     let entries = std::fs::read_dir(folder).expect("tests/cases");
     let mut folders: Vec<PathBuf> = entries.filter_map(|one| Some(one.ok()?.path())).collect();
     folders.sort();
-    let broken = folders.iter().filter_map(|case| {
+    let broken = folders.iter().flat_map(|case| {
         let mapping = std::fs::read_to_string(case.join("mapping.yaml")).unwrap_or_default();
-        wrong(&case.join("openapi.yaml"), &mapping)
+        (1..=Version::default() as u8).filter_map(move |version| {
+            wrong(
+                &case.join("openapi.yaml"),
+                &format!("version: {version}\n{mapping}"),
+            )
+        })
     });
     let broken: Vec<String> = broken.collect();
     assert!(broken.is_empty(), "{}", broken.join("\n"));
