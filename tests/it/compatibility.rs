@@ -1,13 +1,16 @@
-//! What users of the last release wrote and stored, in `tests/compatibility`, with the current code.
+//! What users of each release wrote and stored, in `tests/compatibility`, with the current code.
 
-use axum::http::{HeaderMap, Method, StatusCode, Uri};
+mod api;
+mod harbour;
+mod shop;
+
+use api::Api;
 use base64::prelude::{BASE64_STANDARD, Engine};
 use serde_json::{Value as Json, json};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::sync::{Arc, Mutex};
 use tests::build::{program, root};
 use tests::preview::Preview;
 use tfsdk_testing::terraform::Workspace;
@@ -21,6 +24,10 @@ fn frozen(path: &str) -> PathBuf {
 
 fn read(path: &str) -> String {
     fs::read_to_string(frozen(path)).expect(path)
+}
+
+fn read_json(path: &str) -> Json {
+    serde_json::from_str(&read(path)).expect(path)
 }
 
 fn copy(from: &Path, to: &Path) {
@@ -50,7 +57,7 @@ fn succeed(folder: &Path, arguments: &str) -> String {
 }
 
 fn instances(provider: &str) -> BTreeMap<String, Instance> {
-    let state: Json = serde_json::from_str(&read(&format!("{provider}/state.json"))).expect("JSON");
+    let state = read_json(&format!("{provider}/state.json"));
     let text = |value: &Json| value.as_str().unwrap_or_default().to_owned();
     let resources = state["resources"].as_array().expect("resources").iter();
     let instances = resources.map(|resource| {
@@ -72,45 +79,6 @@ fn instances(provider: &str) -> BTreeMap<String, Instance> {
     instances.collect()
 }
 
-/// Serves the recorded objects and refuses writes.
-struct Api {
-    url: String,
-    /// Method, URI and `If-Match` of each request.
-    requests: Arc<Mutex<Vec<String>>>,
-}
-
-impl Api {
-    async fn start() -> Self {
-        let objects: Json = serde_json::from_str(&read("depot/api.json")).expect("JSON");
-        let requests = Arc::<Mutex<Vec<_>>>::default();
-        let log = Arc::clone(&requests);
-        let respond = move |method: Method, uri: Uri, headers: HeaderMap| async move {
-            let etag = headers
-                .get("if-match")
-                .map_or("", |tag| tag.to_str().expect("ASCII"));
-            log.lock()
-                .expect("no panic")
-                .push(format!("{method} {uri} {etag}").trim_end().to_owned());
-            match objects.get(uri.path()).filter(|_| method == Method::GET) {
-                Some(object) => Ok(axum::Json(object.clone())),
-                None => Err(StatusCode::BAD_REQUEST),
-            }
-        };
-        let listener = tokio::net::TcpListener::bind("127.0.0.1:0")
-            .await
-            .expect("a port");
-        let url = format!("http://{}", listener.local_addr().expect("an address"));
-        tokio::spawn(axum::serve(listener, axum::Router::new().fallback(respond)).into_future());
-        Self { url, requests }
-    }
-
-    #[track_caller]
-    fn assert_received(&self, request: &str) {
-        let all = self.requests.lock().expect("no panic");
-        assert!(all.iter().any(|one| one == request), "{request} in {all:?}");
-    }
-}
-
 fn workspace(name: &str, binary: &str) -> Workspace {
     let workspace = Workspace::with_override(name, &program(binary));
     copy(&frozen(name), workspace.path());
@@ -120,7 +88,11 @@ fn workspace(name: &str, binary: &str) -> Workspace {
 
 #[test]
 fn mappings_and_models_load_and_give_no_breaking_change() {
-    for (folder, model) in [("depot", "crate/model.yaml"), ("kiosk", "model.yaml")] {
+    for (folder, model) in [
+        ("depot", "crate/model.yaml"),
+        ("harbour", "crate/model.yaml"),
+        ("kiosk", "model.yaml"),
+    ] {
         let changes = succeed(
             &frozen(folder),
             &format!("diff {model} --spec openapi.yaml"),
@@ -190,7 +162,7 @@ fn the_states_have_every_kind_of_private_data() {
 #[tokio::test]
 async fn private_data_keeps_its_meaning() -> Result<(), Failure> {
     const LOCKER: &str = "depot_locker.created";
-    let api = Api::start().await;
+    let api = Api::start("depot").await;
     let mut core = Core::start(&program("terraform-provider-depot")).await?;
     core.configure(json!({"endpoint": api.url})).await?;
     for (address, instance) in instances("depot") {
@@ -228,7 +200,7 @@ async fn private_data_keeps_its_meaning() -> Result<(), Failure> {
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "needs Terraform"]
 async fn the_generated_crate_plans_empty_and_sends_the_stored_etag() {
-    let api = Api::start().await;
+    let api = Api::start("depot").await;
     let mut workspace = workspace("depot", "terraform-provider-depot");
     workspace
         .env("DEPOT_ENDPOINT", &api.url)
@@ -247,7 +219,7 @@ async fn the_generated_crate_plans_empty_and_sends_the_stored_etag() {
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "needs Terraform"]
 async fn the_regenerated_provider_plans_empty() {
-    let api = Api::start().await;
+    let api = Api::start("depot").await;
     let mut workspace = Workspace::new();
     for (from, to) in [
         ("depot/main.tf", "main.tf"),

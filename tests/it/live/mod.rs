@@ -4,15 +4,15 @@ mod fix;
 mod real;
 mod report;
 mod safety;
-mod shop;
+pub(crate) mod shop;
 
 use serde_json::Value as Json;
 use std::process::{Command, Output, Stdio};
 use tests::build;
 
 /// A folder with a document, and the server to test against.
-struct Project {
-    folder: tempfile::TempDir,
+pub(crate) struct Project {
+    pub(crate) folder: tempfile::TempDir,
     url: String,
     environment: Vec<(&'static str, String)>,
 }
@@ -31,11 +31,11 @@ impl Project {
         project
     }
 
-    fn write(&self, file: &str, text: &str) {
+    pub(crate) fn write(&self, file: &str, text: &str) {
         std::fs::write(self.folder.path().join(file), text).expect("written");
     }
 
-    fn read(&self, file: &str) -> Option<String> {
+    pub(crate) fn read(&self, file: &str) -> Option<String> {
         std::fs::read_to_string(self.folder.path().join(file)).ok()
     }
 
@@ -62,7 +62,7 @@ impl Project {
     }
 
     #[track_caller]
-    fn json(&self, words: &str, code: i32) -> Json {
+    pub(crate) fn json(&self, words: &str, code: i32) -> Json {
         let output = self.output(&format!("{words} --yes --format json"), code);
         serde_json::from_slice(&output.stdout).unwrap_or_else(|_| panic!("{}", printed(&output)))
     }

@@ -1,0 +1,55 @@
+//! The files of `gen test --live` in `tests/compatibility/shop`.
+
+use super::{copy, frozen, read, read_json};
+use crate::live::shop::{Call, Objects, Response, Shop};
+use serde_json::json;
+
+/// The server that the files were recorded on returns `admin` as `is_admin`.
+fn renaming(call: &mut Call) -> Response {
+    let (status, mut body) = call.usual();
+    if let Some(flag) = body.as_object_mut().and_then(|all| all.remove("admin")) {
+        body["is_admin"] = flag;
+    }
+    (status, body)
+}
+
+#[test]
+fn cleanup_deletes_the_objects_in_a_journal() {
+    for (killed_during, deletes) in [
+        ("create", &["DELETE /shelves/118"][..]),
+        (
+            "update",
+            &["DELETE /shelves/119/boxes/120", "DELETE /shelves/119"],
+        ),
+    ] {
+        let left = read_json(&format!("shop/{killed_during}.api.json"));
+        let mut left: Objects = serde_json::from_value(left).expect("objects by path");
+        let shop = Shop::start(move |call| {
+            call.objects.append(&mut left);
+            renaming(call)
+        });
+        copy(&frozen("shop"), shop.project.folder.path());
+        let file = format!("shop/{killed_during}.journal.json");
+        let url = read_json(&file)["url"].as_str().expect("a URL").to_owned();
+        let journal = read(&file).replace(&url, &shop.api.url);
+        shop.project.write("gen-live-journal.json", &journal);
+
+        assert_eq!(shop.project.json("--cleanup", 0)["leftovers"], json!([]));
+        assert_eq!(shop.writes(), deletes);
+        shop.assert_untouched();
+    }
+}
+
+#[test]
+fn the_fixed_mapping_and_its_overlay_need_no_further_fix() {
+    let shop = Shop::start(renaming);
+    copy(&frozen("shop"), shop.project.folder.path());
+    let report = shop.project.json("shelf box --fix", 0);
+    assert_eq!(
+        (&report["passed"], &report["fixes"]),
+        (&json!(2), &json!([]))
+    );
+    for file in ["mapping.yaml", "live.overlay.yaml"] {
+        assert_eq!(shop.project.read(file), Some(read(&format!("shop/{file}"))));
+    }
+}
