@@ -1,5 +1,5 @@
 # Settings that the document cannot express, and a few preferences. Everything else is inferred.
-version: 1
+version: 2
 provider:
   name: kiosk
   registry: acme/kiosk
@@ -42,6 +42,7 @@ resources:
     attributes:
       city: {equal: case_insensitive}
       neighbours: {default: []}
+      shifts: {default: server}
       receipt: {equal: json}
       theme: {type: dynamic}
       settings: {equal: subset}

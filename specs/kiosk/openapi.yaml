@@ -2045,7 +2045,7 @@ components:
       required: [beans]
       properties:
         beans: {type: string, description: Type of beans.}
-        grade: {type: [integer, "null"], description: From 1 to 9.}
+        grade: {type: integer, description: From 1 to 9.}
         spares: {type: [array, "null"], items: {type: string}, description: Spare parts.}
     Mill:
       allOf:

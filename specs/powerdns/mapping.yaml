@@ -1,5 +1,5 @@
 # Settings that the document cannot express.
-version: 1
+version: 2
 provider:
   name: powerdns
 resources:

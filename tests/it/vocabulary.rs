@@ -7,22 +7,7 @@ use std::collections::BTreeMap;
 
 /// Words that the kiosk does not use, and why.
 const UNUSED: &[(&str, &str)] = &[
-    (
-        "Attribute::resets",
-        "of mapping version 2, which Prefect's crate has",
-    ),
-    (
-        "Attribute::resets_to",
-        "of mapping version 2, which Prefect's crate has",
-    ),
-    (
-        "Form::DnsName",
-        "inferred by mapping version 2; see `awkward::conventions`",
-    ),
-    (
-        "Form::Quantity",
-        "inferred by mapping version 2; see `awkward::conventions`",
-    ),
+    ("Form::Quantity", "see `awkward::conventions`"),
     ("Operation::supplies", "see `awkward::several_requests`"),
     ("Body::ByMethod", "the default, which is left out"),
     ("Equality::Exact", "the default, which is left out"),

@@ -17,6 +17,8 @@ resources:
       names:
       - name
   kiosk_coupon:
+    remove:
+      holder: example
     data_sources:
       kiosk_coupon:
         arguments:
@@ -68,6 +70,8 @@ resources:
         key: id
     live: {}
   kiosk_keg:
+    remove:
+      litres: 1
     data_sources:
       kiosk_keg:
         arguments:
@@ -85,7 +89,7 @@ resources:
       - name
   kiosk_menu:
     remove:
-      footer: example
+      columns: 1
     data_sources:
       kiosk_menu:
         arguments:
@@ -148,8 +152,7 @@ resources:
       - stamp_id
   kiosk_stand:
     remove:
-      neighbours:
-      - example
+      greeting: example
     data_sources:
       kiosk_stand:
         arguments:
@@ -162,9 +165,7 @@ resources:
       - code
   kiosk_supplier:
     remove:
-      contract:
-        fixed_contract:
-          until: 2024-05-01
+      email: someone@example.com
     data_sources:
       kiosk_supplier:
         arguments:
@@ -182,7 +183,7 @@ resources:
     live: {}
   kiosk_tap:
     remove:
-      sign: example
+      open: true
     data_sources:
       kiosk_tap:
         arguments:

@@ -18,6 +18,8 @@ resources:
       names:
       - name
   powerdns_zone:
+    remove:
+      api_rectify: true
     data_sources:
       powerdns_zone:
         arguments:

@@ -10,14 +10,31 @@ async fn the_server_may_choose_so_the_value_stays() -> Result<(), Failure> {
     let mut core = core(&api).await?;
     let address = "kiosk_stand.a";
     let mut config = stand("Graz");
-    config["labels"] = json!({"a": "b"});
+    config["shifts"] = json!([{"bar": "Ann"}]);
     core.apply(address, config.clone()).await?;
     core.plan(address, stand("Graz")).await?.expect_empty();
     let kept = core.state(address).expect("a state");
-    assert_eq!(kept.json()["labels"], json!({"a": "b"}));
+    assert_eq!(kept.json()["shifts"], json!([{"bar": "Ann"}]));
     // The empty value clears it.
-    config["labels"] = json!({});
+    config["shifts"] = json!([]);
     core.apply(address, config).await?.expect(Action::Update);
+    let object = api.object("/stands/east").expect("a stand");
+    assert_eq!(object["shifts"], json!([]));
+    core.plan(address, stand("Graz")).await?.expect_empty();
+    core.shut_down().await
+}
+
+#[tokio::test]
+async fn a_removed_collection_is_cleared() -> Result<(), Failure> {
+    let api = api();
+    let mut core = core(&api).await?;
+    let address = "kiosk_stand.a";
+    let mut config = stand("Graz");
+    config["labels"] = json!({"a": "b"});
+    core.apply(address, config).await?;
+    core.apply(address, stand("Graz"))
+        .await?
+        .expect(Action::Update);
     let object = api.object("/stands/east").expect("a stand");
     assert_eq!(object["labels"], json!({}));
     core.plan(address, stand("Graz")).await?.expect_empty();
@@ -51,7 +68,7 @@ async fn a_default_comes_back_and_an_optional_value_is_cleared() -> Result<(), F
         .await?
         .expect(Action::Update);
     let object = api.object("/stands/east/menu").expect("a menu");
-    assert_eq!(object.get("footer"), None);
+    assert_eq!(object.get("footer"), Some(&json!(null)));
     core.plan("kiosk_menu.a", menu).await?.expect_empty();
     core.shut_down().await
 }

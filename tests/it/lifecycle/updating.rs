@@ -48,7 +48,7 @@ async fn an_echo_keeps_what_nobody_manages() -> Result<(), Failure> {
         json!({
             "id": "1", "kind": "oven", "model": "Hotter", "serial": "s1",
             "note": null, "label": "", "timer": 5, "version": 7,
-            "door": {"glass": true, "hinge": "left"},
+            "door": {"glass": true, "colour": null, "hinge": "left"},
         })
     );
     core.plan(address, config).await?.expect_empty();

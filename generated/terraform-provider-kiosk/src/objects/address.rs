@@ -7,14 +7,19 @@ use tfsdk_rest::declaration::*;
 pub static ATTRIBUTES: &[Attribute] = &[
     object("door", DOOR)
         .optional()
-        .computed()
-        .keeps_prior_value()
+        .resets()
         .doc("Access instructions."),
     string("postal_code")
         .optional()
         .wire("postal-code")
+        .clear(Clear::Null)
+        .resets()
         .doc("Postal code."),
     string("street").required().doc("Street and number."),
 ];
 
-static DOOR: &[Attribute] = &[integer("floor").optional().doc("The ground floor is 0.")];
+static DOOR: &[Attribute] = &[integer("floor")
+    .optional()
+    .clear(Clear::Null)
+    .resets()
+    .doc("The ground floor is 0.")];

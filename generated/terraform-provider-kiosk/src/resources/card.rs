@@ -10,7 +10,11 @@ pub static RESOURCE: Resource = Resource::new("kiosk_card", ATTRIBUTES, &BINDING
 pub static ATTRIBUTES: &[Attribute] = &[
     string("id").computed().keeps_prior_value(),
     string("name").required().doc("Name of the entry."),
-    integer("points").optional().doc("Collected so far."),
+    integer("points")
+        .optional()
+        .clear(Clear::Null)
+        .resets()
+        .doc("Collected so far."),
 ];
 
 /// How the resource maps onto the API.

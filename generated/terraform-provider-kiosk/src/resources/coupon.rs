@@ -14,11 +14,7 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .computed()
         .changes_on_update()
         .doc("Code that the guest presents."),
-    string("holder")
-        .optional()
-        .computed()
-        .keeps_prior_value()
-        .doc("Who may use it."),
+    string("holder").optional().resets().doc("Who may use it."),
     string("id").computed().keeps_prior_value(),
     integer("percent")
         .required()

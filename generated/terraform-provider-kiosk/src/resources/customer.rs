@@ -11,25 +11,24 @@ pub static RESOURCE: Resource =
 pub static ATTRIBUTES: &[Attribute] = &[
     object("address", ADDRESS)
         .optional()
-        .computed()
-        .keeps_prior_value()
+        .resets()
         .doc("For deliveries to the door."),
     list("allergies", &STRING)
         .optional()
-        .computed()
-        .keeps_prior_value()
+        .resets()
         .doc("Ingredients to avoid."),
     string("id").computed().keeps_prior_value(),
     string("name").required().doc("Name of the customer."),
-    string("phone").optional().doc("For table calls."),
+    string("phone")
+        .optional()
+        .clear(Clear::Null)
+        .resets()
+        .doc("For table calls."),
 ];
 
 static ADDRESS: &[Attribute] = &[
-    string("city").optional().computed().keeps_prior_value(),
-    list("lines", &STRING)
-        .optional()
-        .computed()
-        .keeps_prior_value(),
+    string("city").optional().resets(),
+    list("lines", &STRING).optional().resets(),
 ];
 
 /// How the resource maps onto the API.

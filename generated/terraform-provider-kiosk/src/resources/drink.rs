@@ -19,10 +19,9 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .doc("Use `recipe` instead."),
     list("garnish", &STRING)
         .optional()
-        .computed()
-        .keeps_prior_value()
         .equality(Equality::Unordered)
         .validate(&[size_at_least(1), size_at_most(4)])
+        .resets()
         .doc("Toppings for the drink."),
     boolean("hot")
         .optional()
@@ -103,13 +102,13 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .keeps_prior_value()
         .wire("soldOut")
         .sent_on_update()
+        .resets()
         .doc("Whether it is off the menu for today."),
     list("sources", &object_of(SOURCES))
         .optional()
-        .computed()
-        .keeps_prior_value()
         .equality(Equality::Unordered)
         .validate(&[unique()])
+        .resets()
         .doc("Suppliers of the ingredients."),
     string("stand_code")
         .optional()
@@ -155,6 +154,7 @@ static RECIPE_STEPS: &[Attribute] = &[
         .computed()
         .keeps_prior_value()
         .validate(&[at_least("1")])
+        .resets()
         .doc("Duration of the step."),
 ];
 
@@ -163,6 +163,7 @@ static SOURCES: &[Attribute] = &[
         .optional()
         .computed()
         .keeps_prior_value()
+        .resets()
         .doc("Part of the whole, from 0 to 1."),
     string("supplier").required().doc("The supplier's id."),
 ];

@@ -19,6 +19,7 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .optional()
         .computed()
         .keeps_prior_value()
+        .resets_to(&number_value("20"))
         .doc("The API's default is `20`."),
     string("state").computed().changes_on_update(),
 ];

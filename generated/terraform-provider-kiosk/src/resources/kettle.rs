@@ -20,19 +20,33 @@ pub static ATTRIBUTES: &[Attribute] = &[
              not sent to the API.",
         ),
     string("id").computed().keeps_prior_value(),
-    number("litres").optional().doc("Capacity of the kettle."),
+    number("litres")
+        .optional()
+        .clear(Clear::Null)
+        .resets()
+        .doc("Capacity of the kettle."),
     string("maker_id")
         .optional()
         .read_and_sent_at(&["/maker/id", "/makerId"])
+        .clear(Clear::Null)
+        .resets()
         .doc("The manufacturer."),
     string("name").required().doc("Display text."),
-    string("plug").optional().doc("The type of its plug."),
+    string("plug")
+        .optional()
+        .clear(Clear::Null)
+        .resets()
+        .doc("The type of its plug."),
     string("scrapped_at")
         .computed()
         .changes_on_update()
         .wire("scrappedAt")
         .doc("When it was scrapped."),
-    integer("watts").optional().doc("Power rating of the cord."),
+    integer("watts")
+        .optional()
+        .clear(Clear::Null)
+        .resets()
+        .doc("Power rating of the cord."),
 ];
 
 /// How the resource maps onto the API.

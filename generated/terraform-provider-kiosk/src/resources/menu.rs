@@ -14,8 +14,14 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .computed()
         .keeps_prior_value()
         .validate(&[at_least("1"), at_most("3")])
+        .resets_to(&number_value("2"))
         .doc("The API's default is `2`."),
-    string("footer").optional(),
+    string("footer")
+        .optional()
+        .computed()
+        .keeps_prior_value()
+        .clear(Clear::Null)
+        .resets(),
     string("stand_code")
         .optional()
         .computed()

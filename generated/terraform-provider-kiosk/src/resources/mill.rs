@@ -9,9 +9,18 @@ pub static RESOURCE: Resource = Resource::new("kiosk_mill", ATTRIBUTES, &BINDING
 /// The resource's schema.
 pub static ATTRIBUTES: &[Attribute] = &[
     string("beans").required().doc("Type of beans."),
-    integer("grade").optional().doc("From 1 to 9."),
+    integer("grade")
+        .optional()
+        .computed()
+        .keeps_prior_value()
+        .resets()
+        .doc("From 1 to 9."),
     string("id").computed().keeps_prior_value(),
-    list("spares", &STRING).optional().doc("Spare parts."),
+    list("spares", &STRING)
+        .optional()
+        .clear(Clear::Null)
+        .resets()
+        .doc("Spare parts."),
 ];
 
 /// How the resource maps onto the API.

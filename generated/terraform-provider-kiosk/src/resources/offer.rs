@@ -16,7 +16,11 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .not_sent()
         .not_returned()
         .doc("Location of the object."),
-    integer("percent").optional().doc("Size of the discount."),
+    integer("percent")
+        .optional()
+        .clear(Clear::Null)
+        .resets()
+        .doc("Size of the discount."),
     string("what")
         .required()
         .forces_replacement()

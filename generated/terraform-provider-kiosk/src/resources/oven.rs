@@ -13,7 +13,11 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .not_sent()
         .not_returned()
         .doc("Target temperature."),
-    object("door", DOOR).optional().doc("The oven's door."),
+    object("door", DOOR)
+        .optional()
+        .clear(Clear::Null)
+        .resets()
+        .doc("The oven's door."),
     string("id").computed().keeps_prior_value(),
     string("kind").constant(&text("oven")).doc("Always `oven`."),
     string("label")
@@ -36,9 +40,15 @@ pub static ATTRIBUTES: &[Attribute] = &[
 ];
 
 static DOOR: &[Attribute] = &[
-    string("colour").optional().doc("Colour of the frame."),
+    string("colour")
+        .optional()
+        .clear(Clear::Null)
+        .resets()
+        .doc("Colour of the frame."),
     boolean("glass")
         .optional()
+        .clear(Clear::Null)
+        .resets()
         .doc("Whether the door is made of glass."),
 ];
 

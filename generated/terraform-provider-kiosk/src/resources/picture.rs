@@ -57,7 +57,8 @@ static FRAME: &[Attribute] = &[
         .computed()
         .keeps_prior_value()
         .forces_replacement()
-        .sent_on_create(),
+        .sent_on_create()
+        .resets(),
 ];
 
 /// How the resource maps onto the API.

@@ -8,7 +8,11 @@ pub static RESOURCE: Resource = Resource::new("kiosk_shift", ATTRIBUTES, &BINDIN
 
 /// The resource's schema.
 pub static ATTRIBUTES: &[Attribute] = &[
-    integer("hours").optional().doc("Length of the shift."),
+    integer("hours")
+        .optional()
+        .clear(Clear::Null)
+        .resets()
+        .doc("Length of the shift."),
     string("id").computed().keeps_prior_value(),
     string("worker").required().doc("Name of the worker."),
 ];

@@ -11,14 +11,12 @@ pub static RESOURCE: Resource =
 pub static ATTRIBUTES: &[Attribute] = &[
     object("address", crate::objects::address::ATTRIBUTES)
         .optional()
-        .computed()
-        .keeps_prior_value()
+        .resets()
         .doc("For deliveries."),
     map("badges", &INTEGER)
         .optional()
-        .computed()
-        .keeps_prior_value()
         .validate(&[keys(&pattern("^[a-z]+$"))])
+        .resets()
         .doc("Prizes by their short names."),
     string("city")
         .required()
@@ -35,36 +33,36 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .doc("The stand's short name, which cannot change."),
     map("counters", &ANY_SCALAR)
         .optional()
-        .computed()
-        .keeps_prior_value()
+        .resets()
         .doc("Counters that the till keeps."),
     scalar("deposit", NUMBER_OR_BOOLEAN)
         .optional()
         .computed()
         .keeps_prior_value()
+        .resets()
         .doc("For glasses, in the stand's currency; or whether there is one."),
     list("extras", &JSON)
         .optional()
-        .computed()
-        .keeps_prior_value()
         .validate(&[unique()])
+        .resets()
         .doc("Additional content for the till's display."),
     list("floor_plan", &list_of(&NUMBER))
         .optional()
-        .computed()
-        .keeps_prior_value()
         .wire("floorPlan")
+        .resets()
         .doc("Corners of the stand, in metres."),
     scalar("gate", TEXT_OR_NUMBER)
         .optional()
         .computed()
         .keeps_prior_value()
+        .resets()
         .doc("Its number or name at the fair."),
     string("greeting")
         .optional()
         .computed()
         .keeps_prior_value()
         .equality(Equality::JsonText)
+        .resets()
         .doc("The till's greeting, as text or in the till's own format."),
     integer("guests_today")
         .computed()
@@ -73,13 +71,13 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .doc("Counted at the door."),
     map("labels", &STRING)
         .optional()
-        .computed()
-        .keeps_prior_value()
+        .resets()
         .doc("Custom labels."),
     scalar("music", TEXT_OR_BOOLEAN)
         .optional()
         .computed()
         .keeps_prior_value()
+        .resets()
         .doc("Whether there is music, or which."),
     set("neighbours", &STRING)
         .optional()
@@ -93,43 +91,42 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .doc("When it first opened."),
     map("opening_hours", &object_of(OPENING_HOURS))
         .optional()
-        .computed()
-        .keeps_prior_value()
         .wire("openingHours")
+        .resets()
         .doc("Opening hours by weekday."),
     object("power", POWER)
         .optional()
         .computed()
         .keeps_prior_value()
+        .resets()
         .doc("The stand's power supply."),
     map("price_groups", &list_of(&INTEGER))
         .optional()
-        .computed()
-        .keeps_prior_value()
         .wire("priceGroups")
+        .resets()
         .doc("Drink numbers by price group."),
     string("receipt")
         .optional()
-        .computed()
-        .keeps_prior_value()
         .equality(Equality::Json)
+        .resets()
         .doc("Receipt layout, as a JSON string."),
     integer("seats")
         .optional()
         .computed()
         .keeps_prior_value()
         .validate(&[at_least("0"), at_most("400")])
+        .resets_to(&number_value("0"))
         .doc("Number of seats. The API's default is `0`."),
     json("settings")
         .optional()
         .computed()
         .keeps_prior_value()
         .equality(Equality::Subset)
+        .resets()
         .doc("Settings for the till."),
     object("shade", SHADE)
         .optional()
-        .computed()
-        .keeps_prior_value()
+        .resets()
         .doc("The stand's sunshade."),
     list("shifts", &map_of(&STRING))
         .optional()
@@ -138,31 +135,28 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .doc("Who works at which counter, shift by shift."),
     object("sign", SIGN)
         .optional()
-        .computed()
-        .keeps_prior_value()
+        .resets()
         .doc("The sign above the stand."),
     map("switches", &BOOLEAN)
         .optional()
-        .computed()
-        .keeps_prior_value()
+        .resets()
         .doc("On or off state of each switch."),
     list("tables", &set_of(&INTEGER))
         .optional()
-        .computed()
-        .keeps_prior_value()
+        .resets()
         .doc("Groups of seats."),
     dynamic("theme")
         .optional()
         .computed()
         .keeps_prior_value()
+        .resets()
         .doc("Screen colours, in the till's format."),
 ];
 
 static OPENING_HOURS: &[Attribute] = &[
     list("breaks", &object_of(OPENING_HOURS_BREAKS))
         .optional()
-        .computed()
-        .keeps_prior_value()
+        .resets()
         .doc("Breaks during opening hours."),
     string("from").required().doc("Opening time."),
     string("to").required().doc("Closing time."),
@@ -175,6 +169,7 @@ static OPENING_HOURS_BREAKS: &[Attribute] = &[
         .computed()
         .keeps_prior_value()
         .validate(&[multiple_of("5")])
+        .resets()
         .doc("How long it lasts."),
 ];
 
@@ -187,12 +182,14 @@ static POWER: &[Attribute] = &[
             only_with("source", &["mains"]),
             needed_with("source", &["mains"]),
         ])
+        .resets()
         .doc("Rating of the fuse."),
     number("capacity")
         .optional()
         .computed()
         .keeps_prior_value()
         .validate(&[only_with("source", &["battery"])])
+        .resets()
         .doc("In kilowatt hours."),
     string("source")
         .required()
@@ -221,8 +218,7 @@ static SHADE_AWNING: &[Attribute] = &[
 static SHADE_PARASOL: &[Attribute] = &[
     string("colour")
         .optional()
-        .computed()
-        .keeps_prior_value()
+        .resets()
         .doc("Colour of the fabric."),
     string("kind").constant(&text("parasol")),
 ];
@@ -244,6 +240,7 @@ static SIGN_SIGN: &[Attribute] = &[
         .optional()
         .computed()
         .keeps_prior_value()
+        .resets()
         .doc("Whether the sign is lit."),
 ];
 

@@ -11,18 +11,18 @@ pub static RESOURCE: Resource =
 pub static ATTRIBUTES: &[Attribute] = &[
     object("address", crate::objects::address::ATTRIBUTES)
         .optional()
-        .computed()
-        .keeps_prior_value()
+        .resets()
         .doc("For returns."),
     string("company").required().doc("The company's name."),
     object("contract", CONTRACT)
         .optional()
+        .clear(Clear::Null)
+        .resets()
         .doc("The contract, if there is one."),
     string("email")
         .optional()
-        .computed()
-        .keeps_prior_value()
-        .equality(Equality::CaseInsensitive),
+        .equality(Equality::CaseInsensitive)
+        .resets(),
     string("supplier_id")
         .required()
         .forces_replacement()

@@ -9,7 +9,11 @@ pub static RESOURCE: Resource = Resource::new("kiosk_tally", ATTRIBUTES, &BINDIN
 /// The resource's schema.
 pub static ATTRIBUTES: &[Attribute] = &[
     string("id").computed().keeps_prior_value(),
-    integer("start").optional().doc("Starting count."),
+    integer("start")
+        .optional()
+        .clear(Clear::Null)
+        .resets()
+        .doc("Starting count."),
     string("subject").required().doc("Subject of the tally."),
 ];
 

@@ -14,8 +14,13 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .optional()
         .computed()
         .keeps_prior_value()
+        .resets()
         .doc("Whether the tap is open."),
-    string("sign").optional().doc("Text above the tap."),
+    string("sign")
+        .optional()
+        .clear(Clear::Null)
+        .resets()
+        .doc("Text above the tap."),
     string("state")
         .computed()
         .changes_on_update()

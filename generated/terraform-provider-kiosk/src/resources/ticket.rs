@@ -12,6 +12,8 @@ pub static ATTRIBUTES: &[Attribute] = &[
     string("guest")
         .optional()
         .sent_on_update()
+        .clear(Clear::Null)
+        .resets()
         .doc("Name of the guest."),
     string("id")
         .computed()
@@ -24,6 +26,8 @@ pub static ATTRIBUTES: &[Attribute] = &[
     integer("table")
         .optional()
         .sent_on_update()
+        .clear(Clear::Null)
+        .resets()
         .doc("Table to serve."),
 ];
 

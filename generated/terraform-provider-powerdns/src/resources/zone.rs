@@ -13,11 +13,13 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .optional()
         .computed()
         .keeps_prior_value()
+        .resets()
         .doc("Free text for the owner's own use."),
     boolean("api_rectify")
         .optional()
         .computed()
         .keeps_prior_value()
+        .resets()
         .doc("Whether records are put in signing order after each change."),
     boolean("dnssec")
         .computed()
@@ -33,8 +35,7 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .doc("The zone's replication role."),
     list("masters", &STRING)
         .optional()
-        .computed()
-        .keeps_prior_value()
+        .resets()
         .doc("For a slave, the addresses that it copies from."),
     string("name")
         .required()
@@ -65,13 +66,14 @@ pub static ATTRIBUTES: &[Attribute] = &[
         .optional()
         .computed()
         .keeps_prior_value()
+        .resets()
         .doc(
             "How the serial number moves when records change through this \
              interface.",
         ),
     string("url")
         .computed()
-        .keeps_prior_value()
+        .changes_on_update()
         .doc("The zone's path."),
 ];
 
