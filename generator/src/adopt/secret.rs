@@ -1,5 +1,6 @@
 //! Recognises secrets that no schema marks: in maps, dynamic values and text.
 
+use tfsdk_conventions::secret::signs_url;
 use super::expression::decoded;
 use crate::lower::is_secret_key;
 use tfsdk_testing::Value;
@@ -95,7 +96,6 @@ fn takes_secret(option: &str, value: &str) -> bool {
 
 /// A token in place of the user (`https://TOKEN@host`), or a key or signature in the query.
 fn has_key_in_url(text: &str) -> bool {
-    const PARAMETERS: [&str; 6] = ["auth", "code", "key", "sig", "signature", "x-amz-signature"];
     /// Names of users are shorter.
     const SHORTEST_TOKEN: usize = 16;
     let mut urls = text
@@ -111,7 +111,7 @@ fn has_key_in_url(text: &str) -> bool {
         let mut pairs = query.split('&').filter_map(|pair| pair.split_once('='));
         user.is_some_and(|(user, _)| user.len() >= SHORTEST_TOKEN)
             || pairs.any(|(name, value)| {
-                !value.is_empty() && PARAMETERS.contains(&name.to_lowercase().as_str())
+                !value.is_empty() && signs_url(name)
             })
     })
 }

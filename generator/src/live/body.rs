@@ -1,6 +1,7 @@
 //! Reading raw JSON bodies without the provider's idea of their shape.
 
 use serde_json::Value as Json;
+pub use tfsdk_conventions::fold as normalised;
 
 const MAX_DEPTH: usize = 6;
 
@@ -61,11 +62,6 @@ pub fn elements(body: &Json) -> Vec<&Json> {
     }
 }
 
-/// Lower case without separators, so that `fullName` equals `full_name`.
-pub fn normalised(name: &str) -> String {
-    let letters = name.chars().filter(|c| c.is_alphanumeric());
-    letters.flat_map(char::to_lowercase).collect()
-}
 
 /// The [`normalised`] words of a value's text.
 pub fn words(value: &Json) -> Vec<String> {

@@ -1,5 +1,6 @@
 //! Scores the operations that may create an item, and doubts those that may do something else.
 
+use tfsdk_conventions::id;
 use super::operations::{Around, Group, takes_list, takes_object};
 use super::request_fields::Taken;
 use super::score::{self, Scored};
@@ -302,7 +303,7 @@ pub fn doubt(api: &Api, proposal: &Proposal, ranked: &[Scored], around: Around) 
         naming::singular(words.rsplit('_').next().unwrap_or_default())
     };
     let noun = last(fixed_segments(&create.path).pop().unwrap_or_default());
-    let by_id = matches!(last(&create.path).as_str(), "id" | "uuid" | "pk");
+    let by_id = id::PRIMARY.contains(&last(&create.path).as_str());
     let has_unusable_create = around.post.is_some_and(|post| !takes_object(api, post));
     let is_final = proposal.update.is_none() && proposal.delete.is_none();
     let is_tied = ranked.get(1).is_some_and(|next| next.points == best.points);

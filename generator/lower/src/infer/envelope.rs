@@ -1,5 +1,6 @@
 //! Objects around the object: `{"drink": {…}}`, `{"data": {…}, "errors": []}`.
 
+use tfsdk_conventions::{envelope::is_generic, id};
 use super::{Proposal, json_pointer};
 use crate::naming::fold;
 use crate::openapi::{Api, Envelope, Object, Property, Shape};
@@ -47,7 +48,6 @@ const SHORT: [&str; 9] = [
     "errormsg",
     "traceid",
 ];
-const GENERIC: [&str; 5] = ["data", "result", "item", "resource", "response"];
 
 /// What the object inside an envelope is known by: its noun, and the schemas that calls name without
 /// an envelope.
@@ -156,7 +156,7 @@ fn envelope(
         let inner = api.schema(&property.schema);
         let mark = inner.extensions.get("x-speakeasy-entity");
         let name = mark.and_then(Tree::as_str).map(fold);
-        name.is_some_and(|name| name == fold(noun) || GENERIC.contains(&property.name.as_str()))
+        name.is_some_and(|name| name == fold(noun) || is_generic(&property.name))
             && matches!(inner.shape, Shape::Object(_))
     };
     if api.reads_extensions()
@@ -202,7 +202,7 @@ fn envelope(
     let (only, None) = (main.next()?, main.next()) else {
         return None;
     };
-    let named = fold(&only.name) == fold(noun) || GENERIC.contains(&only.name.as_str());
+    let named = fold(&only.name) == fold(noun) || is_generic(&only.name);
     let inner = api.schema(&only.schema);
     let known = object.kinds.contains(&inner.position);
     // What a request takes may be a map or anything: a field then, that is called like the object.
@@ -220,7 +220,7 @@ fn envelope(
 /// Whether `property` is an object with an id, under the last word of the noun: the `model` of a `custom_model`.
 pub fn is_short_noun(api: &Api, property: &Property, noun: &str) -> bool {
     let has_id = || {
-        ["id", "uuid"]
+        id::PLAIN
             .iter()
             .any(|id| api.schema(&property.schema).property(id).is_some())
     };
@@ -242,7 +242,7 @@ fn beside_status_code<'a>(api: &Api, properties: &'a [Property]) -> Option<&'a P
     let (only, None) = (others.next()?, others.next()) else {
         return None;
     };
-    let is_named = only.name == "metadata" || GENERIC.contains(&only.name.as_str());
+    let is_named = only.name == "metadata" || is_generic(&only.name);
     let is_object = || !api.schema(&only.schema).properties().is_empty();
     (is_named && properties.iter().any(is_code) && is_object()).then_some(only)
 }
@@ -260,7 +260,7 @@ pub fn possible(api: &Api, schema: &Position, noun: &str) -> Option<Property> {
             (Some(only), None) => Some(only.clone()),
             _ => None,
         };
-    let named = |name: &str| fold(name) == fold(noun) || GENERIC.contains(&name);
+    let named = |name: &str| fold(name) == fold(noun) || is_generic(name);
     let beside = |name: &str| BESIDE.contains(&name) || REPORTED.contains(&name);
     only(Box::new(objects().filter(|one| named(&one.name))))
         .or_else(|| only(Box::new(objects().filter(|one| !beside(&one.name)))))

@@ -1,5 +1,6 @@
 //! The property names that may stand for a path parameter.
 
+use tfsdk_conventions::id;
 use crate::naming;
 use crate::openapi::Schema;
 
@@ -25,7 +26,7 @@ pub fn candidates(parameter: &str, noun: &str) -> Vec<String> {
     if let Some((_, tail)) = name.rsplit_once('_') {
         candidates.push(tail.to_owned());
     }
-    candidates.extend(["id", "uuid", "pk", "name", "key", "slug", "code"].map(str::to_owned));
+    candidates.extend(id::PRIMARY.iter().chain(id::NATURAL).map(ToString::to_string));
     if name == noun {
         candidates.push("label".to_owned());
     }
@@ -35,13 +36,12 @@ pub fn candidates(parameter: &str, noun: &str) -> Vec<String> {
 /// The property of an element that has the value of `parameter`: `user_id` is the `user_id` or the `id` of
 /// the element. Another one would find nothing, and what is not found counts as gone.
 pub fn in_element(element: &Schema, parameter: &str) -> Option<String> {
-    const TAILS: [&str; 6] = ["id", "uuid", "name", "key", "slug", "code"];
     let name = naming::attribute(parameter).ok()?;
     if name.contains("_or_") {
         return None;
     }
     let tail = name.rsplit_once('_').map(|(_, tail)| tail);
-    let tail = tail.filter(|tail| TAILS.contains(tail));
+    let tail = tail.filter(|tail| id::KEYS.contains(tail));
     let named = |wanted: &str| {
         let mut properties = element.properties().iter();
         let same = |name: &str| naming::attribute(name).is_ok_and(|name| name == wanted);

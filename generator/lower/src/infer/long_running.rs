@@ -3,35 +3,15 @@
 
 use super::keywords;
 use crate::model::{Sign, Wait};
-use crate::naming;
 use crate::openapi::{Api, Method, Operation, Schema};
-
-pub(super) const NOUNS: [&str; 4] = ["action", "operation", "task", "job"];
-const DONE: [&str; 7] = [
-    "success",
-    "succeeded",
-    "successful",
-    "done",
-    "complete",
-    "completed",
-    "finished",
-];
-const FAILED: [&str; 7] = [
-    "error",
-    "errored",
-    "failed",
-    "failure",
-    "canceled",
-    "cancelled",
-    "aborted",
-];
+use tfsdk_conventions::status::{TASK_NOUNS, is_documented_failure, is_succeeded};
 
 /// `blank` with what polls the operation that `call` starts, and the reason.
 pub fn wait(api: &Api, call: &Operation, blank: Wait) -> Option<(Wait, String)> {
     let response = api.schema(call.success()?);
     // Beside an id, a `job` is a property of the object and not the work on it.
-    let noun = NOUNS
-        .into_iter()
+    let noun = TASK_NOUNS
+        .iter()
         .find(|noun| response.property(noun).is_some())
         .filter(|_| response.property("id").is_none())?;
     api.schema(&response.property(noun)?.schema)
@@ -67,10 +47,10 @@ pub fn wait(api: &Api, call: &Operation, blank: Wait) -> Option<(Wait, String)> 
 pub(super) fn with_states(api: &Api, polled: &Schema, envelope: &str, blank: Wait) -> Option<Wait> {
     let status = polled.property("status").or(polled.property("state"))?;
     let states = keywords::enum_values(api, &status.schema);
-    let among = |words: &[&str]| -> Vec<String> {
+    let among = |is_meant: fn(&str) -> bool| -> Vec<String> {
         states
             .iter()
-            .filter(|state| words.contains(&naming::fold(state).as_str()))
+            .filter(|state| is_meant(state))
             .cloned()
             .collect()
     };
@@ -79,8 +59,8 @@ pub(super) fn with_states(api: &Api, polled: &Schema, envelope: &str, blank: Wai
         .filter(|error| api.schema(&error.schema).property("message").is_some());
     let wait = Wait {
         field: format!("{envelope}{}", status.name),
-        done: among(&DONE),
-        fail: among(&FAILED),
+        done: among(is_succeeded),
+        fail: among(is_documented_failure),
         message: error
             .map(|_| format!("{envelope}error.message"))
             .unwrap_or_default(),

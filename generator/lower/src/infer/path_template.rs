@@ -1,5 +1,6 @@
 //! Paths without what does not matter: names of parameters, trailing slashes, variant suffixes.
 
+use tfsdk_conventions::id;
 use crate::openapi::catch_all;
 use std::borrow::Cow;
 
@@ -80,8 +81,6 @@ pub fn without_format(path: &str) -> &str {
     stem.filter(|stem| !stem.ends_with('/')).unwrap_or(path)
 }
 
-/// The keys by which an item may be addressed, the most stable first.
-pub const KEY_SEGMENTS: [&str; 6] = ["uid", "uuid", "id", "key", "slug", "name"];
 
 /// The key of the collection, for a path that says which key it takes: `/groups/id/{id}`, `/groups/by-name/{name}`.
 pub fn above_key_segment(path: &str) -> Option<String> {
@@ -93,7 +92,7 @@ pub fn above_key_segment(path: &str) -> Option<String> {
         None => (false, segment.as_str()),
     };
     // In `/oidc/key/{name}`, keys are the objects.
-    let is_key = KEY_SEGMENTS.contains(&name)
+    let is_key = id::IN_PATHS.contains(&name)
         && is_parameter(last)
         && (is_marked || name != "key" && crate::naming::fold(last).ends_with(name));
     (is_key && !above.is_empty() && !above.ends_with('}')).then(|| key(above))

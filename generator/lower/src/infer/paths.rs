@@ -1,7 +1,8 @@
 //! The operations of a document by path, and what stands around the path of an item.
 
+use tfsdk_conventions::id;
 use super::operations::{self, Around, Group};
-use super::path_template::{self, KEY_SEGMENTS, fragment, without_format};
+use super::path_template::{self,  fragment, without_format};
 use super::{key, names};
 use crate::naming;
 use crate::openapi::{Api, Method, Operation};
@@ -149,7 +150,7 @@ impl<'a> Paths<'a> {
             siblings.filter(|(_, group)| collection_of(group).as_ref() == Some(&collection));
         let rank = |other: &&String| {
             let segment = naming::fold(&other[prefix.len()..]);
-            KEY_SEGMENTS
+            id::IN_PATHS
                 .iter()
                 .position(|one| *one == segment.trim_start_matches("by"))
         };

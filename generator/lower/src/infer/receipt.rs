@@ -1,7 +1,8 @@
 //! Responses that are only the receipt of a task, such as `{"taskId": 7}` beside `GET /tasks/{taskId}`.
 
+use tfsdk_conventions::{id, status::TASK_NOUNS};
 use super::key;
-use super::long_running::{self, NOUNS};
+use super::long_running;
 use crate::model::{Sign, Wait};
 use crate::naming;
 use crate::openapi::{Api, Method, Operation, Schema, Shape};
@@ -9,7 +10,7 @@ use crate::openapi::{Api, Method, Operation, Schema, Shape};
 /// `blank` with what polls the task of `call`, and the reason. `object` is what a read returns.
 pub fn wait(api: &Api, call: &Operation, object: &Schema, blank: Wait) -> Option<(Wait, String)> {
     let response = api.schema(call.success()?);
-    let (id, poll) = NOUNS.into_iter().find_map(|noun| {
+    let (id, poll) = TASK_NOUNS.iter().find_map(|noun| {
         let id = task_id(api, call, &response, object, noun)?;
         Some((id, poll_of(api, call, noun)?))
     })?;
@@ -41,7 +42,7 @@ fn task_id(
     let named = response.properties().iter().find(|property| {
         let name = naming::fold(&property.name);
         name.strip_prefix(noun)
-            .is_some_and(|rest| ["id", "uid", "uuid"].contains(&rest))
+            .is_some_and(|rest| id::ASSIGNED.contains(&rest))
             && matches!(
                 api.schema(&property.schema).shape,
                 Shape::String | Shape::Integer

@@ -1,5 +1,6 @@
 //! A set of other objects that one `PUT` of their ids replaces, and that a `GET` at the same path lists.
 
+use tfsdk_conventions::id;
 use super::operations::Group;
 use super::{Form, Proposal, bulk, reason, takes_object, wording};
 use crate::model::{Confidence, Doubt};
@@ -66,7 +67,7 @@ pub fn ids(api: &Api, write: &Operation, read: &Operation) -> Option<Ids> {
     let sent = api.schema(sent);
     let name = naming::singular(&naming::attribute(&only.name).ok()?);
     let key = match (name.rsplit('_').next()?, &sent.shape) {
-        (key @ ("id" | "uuid" | "slug" | "name" | "key"), Shape::String) => key,
+        (key, Shape::String) if id::PLAIN.contains(&key) || id::is_name(key) => key,
         (_, Shape::Integer) => "id",
         _ => return None,
     };

@@ -1,10 +1,9 @@
 //! Logins and keys in addresses, which messages do not repeat.
 
+use tfsdk_conventions::secret::is_conceivable;
 use std::borrow::Cow;
 use std::ops::Range;
 
-/// Words in the names of a query's parameters whose values are secret.
-const SECRET: [&str; 7] = ["auth", "cred", "key", "pass", "secret", "sig", "token"];
 
 /// The text with stars over what is secret in its addresses; as long as before.
 pub(super) fn masked(text: &str) -> Cow<'_, str> {
@@ -23,8 +22,8 @@ pub(super) fn masked(text: &str) -> Cow<'_, str> {
         let mut place = query;
         for pair in address[query..].split('&') {
             let name = pair.split('=').next().unwrap_or_default();
-            let lower = name.to_ascii_lowercase();
-            if name.len() < pair.len() && SECRET.iter().any(|word| lower.contains(word)) {
+            
+            if name.len() < pair.len() && is_conceivable(name) {
                 secret.push(start + place + name.len() + 1..start + place + pair.len());
             }
             place += pair.len() + 1;

@@ -12,7 +12,8 @@ mod tests;
 pub use noun::{plural, singular};
 pub use reserved::is_reserved;
 pub use rust::{identifier, package};
-pub use words::{fold, transliterated, words};
+pub use tfsdk_conventions::fold;
+pub use words::{ transliterated, words};
 
 /// A spelling of which no Terraform name can be made.
 #[derive(Clone, Debug, PartialEq, Eq)]

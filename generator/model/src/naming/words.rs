@@ -136,10 +136,3 @@ fn spelled(character: char) -> Option<&'static str> {
     })
 }
 
-/// A spelling without case and separators, to compare names that mean the same.
-pub fn fold(text: &str) -> String {
-    text.chars()
-        .filter(|character| character.is_alphanumeric())
-        .flat_map(char::to_lowercase)
-        .collect()
-}

@@ -1,5 +1,6 @@
 //! Pairs the members of an old object with the attributes of the document's.
 
+use tfsdk_conventions::id;
 use super::shape::{self, Shape};
 use super::words::{self, Likeness, Name};
 use crate::model::{Attribute, AttributeMap, Kind, Presence};
@@ -167,7 +168,7 @@ impl<'a> Pairing<'a> {
             .collect();
         self.assign(&targets, |(at, old), (_, target)| {
             let (own, theirs) = (&names[at], words::words(target.path[0]));
-            let is_generic = |word: &str| ["id", "name", "key", "slug"].contains(&word);
+            let is_generic = |word: &str| word == "id" || id::is_name(word);
             let mentions = |text: &str, name: &[String]| {
                 let said = words::words(text);
                 name.iter().all(|word| said.contains(word))

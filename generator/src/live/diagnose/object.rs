@@ -1,5 +1,6 @@
 //! Candidates for the whole object: its envelope, its id, and how the server shows that it is gone.
 
+use tfsdk_conventions::{id, envelope};
 use super::Evidence;
 use crate::live::body::{self, members, normalised};
 use crate::live::fix::Fix;
@@ -8,7 +9,6 @@ use crate::live::server::{Exchange, deletion_mark};
 use crate::model::Presence;
 use serde_json::{Value as Json, json};
 
-const ENVELOPES: [&str; 5] = ["data", "item", "object", "payload", "resource"];
 
 /// The pointer of the object in `body` that has most of the resource's properties.
 fn best_object(evidence: &Evidence, body: &Json) -> Option<String> {
@@ -209,7 +209,7 @@ pub fn assigned_id(evidence: &Evidence) -> Vec<Fix> {
         .rejection()
         .filter(|_| evidence.step == Step::Create);
     let id = recipe.resource.import.last().filter(|name| {
-        ["id", "uid", "uuid"].contains(&name.as_str())
+        id::ASSIGNED.contains(&name.as_str())
             && !failure.config[name.as_str()].is_null()
             && !recipe.is_overridden(name)
     });
@@ -293,7 +293,7 @@ pub fn wrapper(evidence: &Evidence) -> Vec<Fix> {
         .collect();
     let named = [own]
         .into_iter()
-        .chain(ENVELOPES)
+        .chain(envelope::OF_REQUESTS.iter().copied())
         .filter(|name| is_missing && words.contains(name) && rejected.body.get(name).is_none());
     let of_create = Some(operations.create.wraps.as_str()).filter(|name| !name.is_empty());
     let names = of_create

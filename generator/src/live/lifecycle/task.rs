@@ -1,7 +1,8 @@
 //! Tasks that a 202 names: whether the provider has waited for them, and the `wait` that makes it do so.
 
+use tfsdk_conventions::status::{FAILURES, TASK_NOUNS, is_failed, is_pending};
 use super::Lifecycle;
-use super::wait::{FAILED, POLL, is_busy, spelled_like, status, word};
+use super::wait::{POLL, is_busy, spelled_like, status, word};
 use crate::live::body::{self, Member, members};
 use crate::live::fix::Fix;
 use crate::live::outcome::{Cause, Checked, Failure};
@@ -10,7 +11,6 @@ use crate::model::Method;
 use serde_json::{Value as Json, json};
 use tokio::time::{Instant, sleep};
 
-const TASKS: [&str; 5] = ["task", "job", "operation", "action", "request"];
 
 struct Task {
     id: Json,
@@ -35,7 +35,7 @@ impl Task {
         let status = status(self.object(&read.body).value);
         read.status == 202
             || status.is_some_and(|one| {
-                is_busy(&one) || ["running", "started"].contains(&word(&one).as_str())
+                is_busy(&one) || is_pending(&word(&one))
             })
     }
 
@@ -44,11 +44,11 @@ impl Task {
         let (object, mut operation) = (self.object(last), json!({"url": self.url}));
         let place = |member: &Member| [&object.keys[..], &member.keys].concat().join(".");
         if let Some(status) =
-            status(object.value).filter(|one| !FAILED.contains(&word(one).as_str()))
+            status(object.value).filter(|one| !is_failed(&word(one)))
         {
             operation["field"] = place(&status).into();
             operation["done"] = json!([status.value]);
-            operation["fail"] = spelled_like(status.value, &FAILED).into();
+            operation["fail"] = spelled_like(status.value, FAILURES).into();
         }
         let mut texts = members(object.value)
             .into_iter()
@@ -140,7 +140,8 @@ impl Lifecycle<'_> {
         let (collection, rest) = path.split_once("/{")?;
         let (_, end) = rest.split_once('}')?;
         let noun = collection.rsplit('/').next()?;
-        let kind = TASKS.iter().find(|kind| noun.contains(*kind))?;
+        let mut kinds = TASK_NOUNS.iter().chain(&["request"]);
+let kind = kinds.find(|kind| noun.contains(*kind))?;
         let mut ids = members(&write.body);
         ids.retain(|one| {
             (one.key().ends_with("id") || one.key() == *kind)

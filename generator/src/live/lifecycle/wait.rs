@@ -1,5 +1,6 @@
 //! Detecting that the provider returned before the server had finished, and the `wait` that prevents it.
 
+use tfsdk_conventions::status::{is_queued, is_working, is_failed};
 use super::{Instance, Lifecycle};
 use crate::live::body::{self, Member, members};
 use crate::live::fix::Fix;
@@ -13,33 +14,6 @@ pub(super) const POLL: Duration = Duration::from_millis(200);
 /// How long an object is watched whose status, such as `pending`, may also be a lasting one.
 const GLANCE: Duration = Duration::from_secs(5);
 
-const WAITING: [&str; 6] = [
-    "accepted",
-    "enqueued",
-    "new",
-    "pending",
-    "queued",
-    "submitted",
-];
-const WORKING: [&str; 9] = [
-    "building",
-    "creating",
-    "deploying",
-    "inprogress",
-    "initializing",
-    "processing",
-    "provisioning",
-    "starting",
-    "updating",
-];
-pub(super) const FAILED: [&str; 6] = [
-    "failed",
-    "failure",
-    "error",
-    "canceled",
-    "cancelled",
-    "aborted",
-];
 
 pub(super) fn status(object: &Json) -> Option<Member<'_>> {
     let is_status = |key: &str| {
@@ -57,10 +31,7 @@ pub(super) fn word(status: &Member) -> String {
 }
 
 pub(super) fn is_busy(status: &Member) -> bool {
-    WAITING
-        .iter()
-        .chain(&WORKING)
-        .any(|busy| *busy == word(status))
+    is_queued(&word(status)) || is_working(&word(status))
 }
 
 /// The words for a failure, in the letter case of `done`.
@@ -100,7 +71,7 @@ impl Lifecycle<'_> {
             return Ok(());
         };
         let type_name = server.object(index).type_name;
-        let limit = match WORKING.contains(&word(&first).as_str()) {
+        let limit = match is_working(&word(&first)) {
             true => self.context.options.timeout,
             false if self.context.pending.borrow().contains(&type_name) => return Ok(()),
             false => GLANCE,
@@ -139,7 +110,7 @@ impl Lifecycle<'_> {
         let start = last.keys.iter().enumerate().find_map(|(index, key)| {
             Some((index, attributes.iter().find(|(_, one)| one.wire == *key)?))
         });
-        if !FAILED.contains(&word(last).as_str()) {
+        if !is_failed(&word(last)) {
             let names = last.keys[start.map_or(0, |(index, _)| index)..].iter();
             let names = names.filter_map(|key| crate::naming::attribute(key).ok());
             let field = names.collect::<Vec<_>>().join(".");
@@ -152,7 +123,7 @@ impl Lifecycle<'_> {
                 });
             let mut fail: Vec<_> = documented
                 .flatten()
-                .filter(|one| FAILED.contains(&one.to_lowercase().as_str()))
+                .filter(|one| is_failed(one))
                 .cloned()
                 .collect();
             if fail.is_empty() {

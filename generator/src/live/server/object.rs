@@ -277,5 +277,5 @@ impl Object {
 }
 
 fn is_id(key: &str) -> bool {
-    matches!(key, "id" | "uid" | "uuid" | "pk")
+    tfsdk_conventions::id::OPAQUE.contains(&key)
 }

@@ -3,6 +3,7 @@
 //! Elements with a key are matched by it and their order still counts: servers sort lists, but a new order
 //! may be meant.
 
+use tfsdk_conventions::id;
 use crate::infer;
 use crate::lower::field::per_body::Shapes;
 use crate::lower::schema::formats::Meaning;
@@ -81,7 +82,6 @@ pub fn of_array(schema: &Schema, element: &Kind, wanted: Collections) -> (Order,
 
 /// The property that tells the elements of an array apart: one that everybody must set.
 fn key(schema: &Schema, members: &Attributes) -> Option<String> {
-    const KEYS: [&str; 6] = ["id", "key", "name", "uuid", "slug", "code"];
     let stated = schema.extensions.get(LIST_KEY).and_then(Tree::as_str);
     if let Some(stated) = stated {
         let mut members = members.values();
@@ -89,7 +89,7 @@ fn key(schema: &Schema, members: &Attributes) -> Option<String> {
         // At the depth limit the key is JSON text, which identifies nothing.
         return super::address::is_scalar(&known.kind).then(|| known.wire.clone());
     }
-    let found = KEYS.iter().find(|name| {
+    let found = id::KEYS.iter().find(|name| {
         members.get(**name).is_some_and(|member| {
             let plain = matches!(member.kind, Kind::String | Kind::Integer);
             plain && member.presence == Presence::Required && !member.sensitive

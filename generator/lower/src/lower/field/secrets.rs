@@ -1,90 +1,35 @@
 //! Which values are secrets: certainly, so that Terraform hides them, or likely, so that whoever
 //! makes the provider is asked.
 
-use crate::infer::secret_description::is_called_secret;
+use tfsdk_conventions::secret::{self, CONTENTS};
 use crate::model::{Attribute, AttributeMap, Kind, Presence};
 use crate::openapi::Schema;
 use crate::source::Tree;
 
-/// Names, or ends of names, of what is always a secret.
-const CERTAIN: [&str; 16] = [
-    "pre_shared_key",
-    "psk",
-    "pwd",
-    "secret_access_key",
-    "token",
-    "secret_key",
-    "credentials",
-    "password",
-    "passwd",
-    "secret",
-    "private_key",
-    "privatekey",
-    "api_key",
-    "access_token",
-    "client_secret",
-    "passphrase",
-];
 
-/// Names, or ends of names, of what often is one.
-const LIKELY: [&str; 33] = [
-    "access_key",
-    "account_key",
-    "apikey",
-    "auth_key",
-    "auth_string",
-    "authorization",
-    "basic_auth",
-    "bearer",
-    "connection_string",
-    "connection_uri",
-    "connection_url",
-    "cookie",
-    "credential",
-    "dsn",
-    "encryption_key",
-    "integration_key",
-    "kubeconfig",
-    "license_key",
-    "master_key",
-    "otp",
-    "pass",
-    "passcode",
-    "passwords",
-    "pin",
-    "recovery_codes",
-    "recovery_key",
-    "routing_key",
-    "seed",
-    "secrets",
-    "signing_key",
-    "shared_key",
-    "tokens",
-    "webhook_url",
-];
 
 /// Whether the name says that values are secrets. A `token` with listed values, or a limit named
 /// `max_token`, is none.
 pub fn is_certain(name: &str, schema: &Schema, kind: &Kind) -> bool {
-    schema.values.is_empty() && may_be_text(kind) && is_named(name, &CERTAIN)
+    schema.values.is_empty() && may_be_text(kind) && secret::is_certain(name)
 }
 
 /// Whether name or description suggest it.
 pub fn is_likely(name: &str, schema: &Schema, kind: &Kind) -> bool {
-    let named = || is_named(name, &CERTAIN) || is_named(name, &LIKELY);
+    let named = || secret::is_likely(name);
     match kind {
         _ if !schema.values.is_empty() => false,
         Kind::List(element) | Kind::Set(element) | Kind::Map(element) => {
             **element == Kind::String && named()
         }
-        _ => may_be_text(kind) && (named() || is_called_secret(name, &schema.description)),
+        _ => may_be_text(kind) && (named() || secret::is_described(name, &schema.description)),
     }
 }
 
 /// Whether a key in a free-form value, in any spelling, suggests a secret.
 pub fn is_secret_key(key: &str) -> bool {
     crate::naming::attribute(key)
-        .is_ok_and(|name| is_named(&name, &CERTAIN) || is_named(&name, &LIKELY))
+        .is_ok_and(|name| secret::is_likely(&name))
 }
 
 /// Whether the attribute `name` of an object called `owner` is the secret that the object stands for.
@@ -94,29 +39,6 @@ pub fn is_secret_of(
     attribute: &Attribute,
     siblings: &AttributeMap,
 ) -> bool {
-    const CONTENTS: [&str; 9] = [
-        "content",
-        "data",
-        "encrypted_value",
-        "payload",
-        "plaintext",
-        "secret_data",
-        "secret_string",
-        "string_data",
-        "value",
-    ];
-    const OWNERS: [&str; 10] = [
-        "access_key",
-        "api_key",
-        "apikey",
-        "auth_key",
-        "credential",
-        "license_key",
-        "password",
-        "secret",
-        "secret_version",
-        "token",
-    ];
     let is_generated = attribute.presence == Presence::Computed;
     let is_secret = match name {
         "authorization_header" | "auth_header" => true,
@@ -127,10 +49,10 @@ pub fn is_secret_of(
                     .iter()
                     .any(|content| siblings.contains_key(*content))
             };
-            let is_key = is_named(owner, &OWNERS) && (is_generated || owner.ends_with("key"));
+            let is_key = secret::is_owner(owner) && (is_generated || owner.ends_with("key"));
             (is_key || owner == "key" && is_generated) && !has_content()
         }
-        _ => CONTENTS.contains(&name) && is_named(owner, &OWNERS),
+        _ => CONTENTS.contains(&name) && secret::is_owner(owner),
     };
     is_secret && attribute.presence != Presence::Constant && may_hold_secret(&attribute.kind)
 }
@@ -163,25 +85,10 @@ pub fn hides_write_only(name: &str, schema: &Schema, kind: &Kind) -> bool {
     match kind {
         Kind::Map(element) if element.is_text() => true,
         Kind::Dynamic => true,
-        _ => kind.is_text() || is_named(name, &CERTAIN) || is_named(name, &LIKELY),
+        _ => kind.is_text() || secret::is_likely(name),
     }
 }
 
-fn is_named(name: &str, words: &[&str]) -> bool {
-    // `password2`, `private_key_pem` and `secret_value` are what they begin with.
-    let name = name.trim_end_matches(|last: char| last.is_ascii_digit() || last == '_');
-    let name = match name.rsplit_once('_') {
-        Some((
-            start,
-            "base" | "confirm" | "confirmation" | "hash" | "json" | "pem" | "repeat" | "value",
-        )) => start,
-        _ => name,
-    };
-    let mut ends = std::iter::successors(Some(name), |end| Some(end.split_once('_')?.1));
-    // No other word ends as `bindpassword` does.
-    ends.any(|end| words.contains(&end))
-        || name.ends_with("password") && words.contains(&"password")
-}
 
 /// Whether answers show a mask where the value was, as the document's own words have it.
 pub fn is_masked(answer: &Schema) -> bool {

@@ -11,9 +11,7 @@ use crate::mapping::{OperationMapping, ResourceMapping};
 use crate::model::{Attribute, AttributeMap, Kind, Operation, Presence, Reason};
 use crate::openapi::{self, Api};
 use std::collections::BTreeMap;
-
-/// Attributes by which people find an object that they have just made.
-const UNIQUE: [&str; 5] = ["name", "slug", "key", "code", "identifier"];
+use tfsdk_conventions::id;
 
 /// What finding an object needs.
 #[derive(Clone, Copy, Debug)]
@@ -45,7 +43,7 @@ impl Finding<'_> {
         let own_list = self.own.and_then(|own| own.list.as_ref());
         let (pointer, element) = list_response::elements(self.api, list, own_list)?;
         let element = infer::flat(self.api, &element);
-        let name = UNIQUE.into_iter().find(|name| {
+        let name = id::UNIQUE.iter().copied().find(|name| {
             let required = |attribute: &Attribute| {
                 attribute.presence == Presence::Required
                     && matches!(attribute.kind, Kind::String)

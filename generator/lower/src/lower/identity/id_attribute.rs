@@ -1,5 +1,6 @@
 //! The rule that picks the id: the attribute that fills the last path parameter.
 
+use tfsdk_conventions::id;
 use super::id_evidence;
 use super::path_parameters::{self, Paths};
 use crate::infer::id_names;
@@ -62,8 +63,7 @@ fn preferred(paths: &Paths<'_>, parameter: &str, attributes: &AttributeMap) -> O
                 let field = paths.fields.get(&attributes[*name].wire);
                 field.is_some_and(|field| field.bodies.created.is_some())
             };
-            let mut ids = ["id", "uuid", "uid"]
-                .into_iter()
+            let mut ids = id::ASSIGNED.iter().copied()
                 .filter(is_assigned)
                 .filter(is_created);
             ids.find(|name| id_evidence::fits(paths, parameter, name, &attributes[*name]))
@@ -99,7 +99,7 @@ fn by_convention(paths: &Paths<'_>, parameter: &str, attributes: &AttributeMap) 
     found.extend(
         described
             .map(|pair| pair[0])
-            .filter(|word| ["name", "slug", "key"].contains(word)),
+            .filter(|word| id::is_name(word)),
     );
     found.into_iter().map(str::to_owned).collect()
 }

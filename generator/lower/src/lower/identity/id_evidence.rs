@@ -1,6 +1,7 @@
 //! What the document shows about a candidate for the id: whether it fits the parameter, who assigns it, and
 //! whether an update can change it.
 
+use tfsdk_conventions::id;
 use super::missing_id;
 use super::path_parameters::Paths;
 use crate::infer::prose;
@@ -13,12 +14,11 @@ use crate::openapi::Shape;
 /// The reason of an id that requests describe, although the server assigns it.
 pub const SERVER_ASSIGNED: &str = "identity.server_assigned";
 
-const ID_WORDS: [&str; 5] = ["id", "uuid", "uid", "guid", "pk"];
 
 pub fn is_id_name(name: &str) -> bool {
     name.rsplit('_')
         .next()
-        .is_some_and(|word| ID_WORDS.contains(&word))
+        .is_some_and(|word| id::OPAQUE.contains(&word))
 }
 
 /// Whether the attribute `name` can hold the values of `parameter`.
@@ -76,8 +76,8 @@ pub fn accepts_id(paths: &Paths<'_>, parameter: &str) -> bool {
         let words: Vec<_> = words
             .filter(|word| !["", "the", "a", "an", "its"].contains(word))
             .collect();
-        let is_name = |word| ["name", "slug", "key", "username", "label"].contains(&word);
-        let is_id = |word| ID_WORDS.contains(&word);
+        let is_name = |word| id::is_name(word) || ["username", "label"].contains(&word);
+        let is_id = |word| id::OPAQUE.contains(&word);
         words.windows(3).any(|three| {
             three[1] == "or"
                 && (is_id(three[0]) && is_name(three[2]) || is_name(three[0]) && is_id(three[2]))
@@ -112,7 +112,7 @@ pub fn is_server_assigned(paths: &Paths<'_>, name: &str, attribute: &Attribute) 
     let is_described = prose::is_generated(description)
         && !prose::has_default(description)
         && !description.to_ascii_lowercase().contains("if ");
-    ID_WORDS.contains(&name)
+    id::OPAQUE.contains(&name)
         && sent.schema == created.schema
         && (attribute.kind == Kind::Integer || is_described)
 }

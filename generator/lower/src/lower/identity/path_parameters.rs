@@ -1,5 +1,6 @@
 //! How the parameters of a resource's path become attributes, or are filled from those it has.
 
+use tfsdk_conventions::id;
 use super::{Identity, id_attribute, id_evidence, parent_in_response, path_example};
 use crate::diagnostic::Sink;
 use crate::infer::{self, Form};
@@ -364,8 +365,7 @@ pub fn scalar(attributes: &AttributeMap, name: &str) -> bool {
 
 /// The parameter as an attribute is called: a parent's bare `id` says whose it is.
 fn spelled(read: &Operation, position: usize, parameter: &str, last: bool) -> String {
-    const BARE: [&str; 6] = ["id", "name", "key", "slug", "uuid", "code"];
-    if last || !BARE.contains(&naming::fold(parameter).as_str()) {
+    if last || !id::KEYS.contains(&naming::fold(parameter).as_str()) {
         return parameter.to_owned();
     }
     after_collection(read, position, parameter)

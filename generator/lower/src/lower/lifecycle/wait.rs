@@ -3,7 +3,7 @@
 use super::polling::Begun;
 use super::{lock, then};
 use crate::diagnostic::{Code, Diagnostic, Sink};
-use crate::infer::status::{self, State};
+use tfsdk_conventions::status::{self, State};
 use crate::infer::{self, keywords, long_running, receipt};
 use crate::lower::attribute::{address, collision};
 use crate::lower::reference::lookup::unmatched;
@@ -248,17 +248,17 @@ fn inferred(facts: Facts<'_>, reasons: &mut Vec<Reason>) -> Vec<Wait> {
         let of = |kind: State| -> Vec<String> {
             let some = states
                 .iter()
-                .filter(|state| status::classified(state) == kind);
+                .filter(|state| status::of_object(state) == kind);
             some.cloned().collect()
         };
         let (making, mut pending, mut done) =
-            (of(State::Making), of(State::Passing), of(State::Settled));
+            (of(State::Creating), of(State::Changing), of(State::Settled));
         match accepted(facts.create) {
             true => pending.extend(of(State::Open)),
             false => done.extend(of(State::Open)),
         }
         let is_certain = !making.is_empty() || accepted(facts.create) && !pending.is_empty();
-        going = of(State::Going)
+        going = of(State::Deleting)
             .pop()
             .map(|state| format!("`{name}` may be `{state}`, so a deletion takes time"));
         ends = of(State::Deleted).is_empty();

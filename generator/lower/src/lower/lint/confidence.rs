@@ -1,5 +1,6 @@
 //! The guesses behind a resource that the mapping has not settled.
 
+use tfsdk_conventions::id;
 use super::reasons;
 use crate::infer::{self, Form, Proposal, line, responses};
 use crate::lower::context::Context;
@@ -165,7 +166,6 @@ fn of_update(context: Context<'_>, proposal: &Proposal) -> Option<Doubt> {
 
 /// An id whose name has nothing in common with the parameter that it fills.
 fn of_identity(context: Context<'_>, proposal: &Proposal, resource: &Resource) -> Option<Doubt> {
-    const IDS: [&str; 3] = ["id", "uuid", "pk"];
     let (parameter, name) = reasons::bindings(context.api, proposal, resource).pop()?;
     let wire = fold(&resource.attributes.get(&name)?.wire);
     let wanted = fold(&parameter);
@@ -173,7 +173,7 @@ fn of_identity(context: Context<'_>, proposal: &Proposal, resource: &Resource) -
         wanted.ends_with("id") || wanted.ends_with("identifier") || wanted == fold(&proposal.noun);
     if proposal.form != Form::Item
         || wanted.contains(&wire)
-        || wants_id && IDS.contains(&wire.as_str())
+        || wants_id && id::PRIMARY.contains(&wire.as_str())
     {
         return None;
     }
