@@ -80,8 +80,7 @@ fn of_object(attributes: &AttributeMap) -> Vec<Value> {
 
 /// Whether a convention or a projection decides where it is read.
 fn is_paired(attribute: &Attribute) -> bool {
-    let mut reasons = attribute.reasons.iter();
-    attribute.wire.contains("/*/") || reasons.any(|reason| reason.rule.starts_with("field."))
+    attribute.wire.contains("/*/") || attribute.is_conventional()
 }
 
 /// A JSON Pointer without the steps that only describe the shape of a request.

@@ -1,8 +1,8 @@
 //! Recognises secrets that no schema marks: in maps, dynamic values and text.
 
-use tfsdk_conventions::secret::signs_url;
 use super::expression::decoded;
 use crate::lower::is_secret_key;
+use tfsdk_conventions::secret::signs_url;
 use tfsdk_testing::Value;
 
 /// Whether the entry `key` of a free-form `object` is a secret.
@@ -110,9 +110,7 @@ fn has_key_in_url(text: &str) -> bool {
         let query = url.split_once('?').map_or("", |(_, query)| query);
         let mut pairs = query.split('&').filter_map(|pair| pair.split_once('='));
         user.is_some_and(|(user, _)| user.len() >= SHORTEST_TOKEN)
-            || pairs.any(|(name, value)| {
-                !value.is_empty() && signs_url(name)
-            })
+            || pairs.any(|(name, value)| !value.is_empty() && signs_url(name))
     })
 }
 

@@ -62,7 +62,6 @@ pub fn elements(body: &Json) -> Vec<&Json> {
     }
 }
 
-
 /// The [`normalised`] words of a value's text.
 pub fn words(value: &Json) -> Vec<String> {
     let text = value.to_string();

@@ -10,7 +10,7 @@ pub use checks::{checks, never_read, removal};
 use super::examples::sample::{self, Sample};
 use super::name;
 use crate::model::{
-    AttributeMap, Authentication, Flow, Kind, Literal, NEEDED, Nesting, OnDestroy, Operation,
+    AttributeMap, Authentication, Fact, Flow, Kind, Literal, Nesting, OnDestroy, Operation,
     Presence, Provider, Resource, Returned, Sent,
 };
 use serde::Serialize;
@@ -189,7 +189,7 @@ fn configure(resource: &Resource, case: &mut Case) {
         require(&mut attributes, name);
     }
     for (name, attribute) in &mut attributes {
-        if attribute.reasons.iter().any(|reason| reason.rule == NEEDED)
+        if attribute.is(Fact::Needed)
             && !resource.import.contains(name)
             && matches!(
                 attribute.presence,

@@ -14,7 +14,7 @@ use super::{
     AttributeMapping, Mapping, OperationMapping, Order, Placed, ResourceMapping, Step, Typed, keys,
 };
 use crate::diagnostic::{Code, Diagnostic, Sink, nearest};
-use crate::model::{Presence, Reason};
+use crate::model::{Fact, Presence};
 use crate::source::{Position, Tree};
 use contradiction::Words;
 use std::collections::BTreeMap;
@@ -243,10 +243,7 @@ impl Reader<'_> {
         let mut attribute = AttributeMapping {
             position: at.clone(),
             written: tree.members().to_vec(),
-            reasons: vec![Reason {
-                rule: "mapping.attribute".to_owned(),
-                because: keys_set(tree),
-            }],
+            reasons: vec![Fact::MappedEntry.because(keys_set(tree))],
             ..Default::default()
         };
         self.contradictions(Words::Attribute, tree, at);

@@ -4,7 +4,7 @@
 use super::paths::Paths;
 use super::request_fields::Taken;
 use super::{Form, Proposal, bulk, create, key, names, path, path_template, settings, wording};
-use crate::model::{Confidence, Doubt};
+use crate::model::{Confidence, Doubt, Fact};
 use crate::naming;
 use crate::openapi::{Api, Method};
 use std::collections::BTreeMap;
@@ -160,7 +160,7 @@ impl Document<'_> {
         // The parent's read does not return a whole set, even if its update takes one.
         if proposal.form != Form::Singleton
             || proposal.delete.is_some()
-            || proposal.follows(super::whole_set::RULE)
+            || proposal.is(Fact::WholeSet)
         {
             return false;
         }

@@ -1,19 +1,15 @@
 //! Scores the operations that may create an item, and doubts those that may do something else.
 
-use tfsdk_conventions::id;
 use super::operations::{Around, Group, takes_list, takes_object};
 use super::request_fields::Taken;
 use super::score::{self, Scored};
 use super::wording::{self, CREATING, mentions, only_updates};
 use super::{Proposal, bulk, fixed_segments, key, names, parameters};
-use crate::model::{Confidence, Doubt};
+use crate::model::{Confidence, Doubt, Fact};
 use crate::naming;
 use crate::openapi::{Api, Method, Operation};
 use std::collections::BTreeSet;
-
-pub const ASSOCIATION: &str = "create.association";
-const COLLECTION: &str = "create.post_collection";
-const ELSEWHERE: &str = "create.elsewhere";
+use tfsdk_conventions::id;
 
 /// Nouns for the record of something that happened once.
 const EVENTS: [&str; 9] = [
@@ -56,7 +52,7 @@ pub fn ranked(api: &Api, item: &Group, around: Around) -> Vec<Scored> {
     let mut all = search.usual();
     if let Some(index) = association(api, item).filter(|_| all.is_empty()) {
         let because = "a request without a body that a DELETE reverses";
-        return vec![Scored::new(index, ASSOCIATION, 4, because)];
+        return vec![Scored::new(index, Fact::Association.rule(), 4, because)];
     }
     if all.is_empty() {
         all.extend(search.bodiless());
@@ -124,18 +120,23 @@ impl Search<'_> {
         let on_collection = around.post.filter(is_collection);
         let at_verb = "POST on an action path of the collection";
         let rows = [
-            (on_collection, COLLECTION, 10, "POST on the collection"),
-            (around.create_verb, "create.verb", 10, at_verb),
-            (put, "create.put_item", 8, "PUT on the item"),
-            (post, "create.post_item", 7, "POST on the item"),
+            (
+                on_collection,
+                Fact::PostOnCollection,
+                10,
+                "POST on the collection",
+            ),
+            (around.create_verb, Fact::PostOnVerb, 10, at_verb),
+            (put, Fact::PutOnItem, 8, "PUT on the item"),
+            (post, Fact::PostOnItem, 7, "POST on the item"),
         ];
         let scored = rows
             .into_iter()
-            .filter_map(|(index, rule, points, because)| {
+            .filter_map(|(index, fact, points, because)| {
                 let index = index.filter(|index| takes_object(api, *index))?;
                 let updates =
                     [put, post].contains(&Some(index)) && only_updates(&api.operations[index]);
-                Some(Scored::new(index, rule, points, because).with(
+                Some(Scored::new(index, fact.rule(), points, because).with(
                     updates,
                     -4,
                     "described as an update",
@@ -158,7 +159,12 @@ impl Search<'_> {
         };
         let index = self.around.post.filter(is_bare)?;
         let because = "POST without a body on the collection";
-        Some(Scored::new(index, COLLECTION, 4, because))
+        Some(Scored::new(
+            index,
+            Fact::PostOnCollection.rule(),
+            4,
+            because,
+        ))
     }
 
     /// Creates at other paths with the same noun.
@@ -177,7 +183,12 @@ impl Search<'_> {
         });
         let scored = others.map(|index| {
             let create = &api.operations[index];
-            let scored = Scored::new(index, ELSEWHERE, 5, "a path with the same noun");
+            let scored = Scored::new(
+                index,
+                Fact::CreateElsewhere.rule(),
+                5,
+                "a path with the same noun",
+            );
             if !around.is_conventional {
                 return scored;
             }
@@ -307,7 +318,8 @@ pub fn doubt(api: &Api, proposal: &Proposal, ranked: &[Scored], around: Around) 
     let has_unusable_create = around.post.is_some_and(|post| !takes_object(api, post));
     let is_final = proposal.update.is_none() && proposal.delete.is_none();
     let is_tied = ranked.get(1).is_some_and(|next| next.points == best.points);
-    let (rule, confidence, because) = if best.rule.ends_with("_item") && only_updates(create) {
+    let is_on_item = best.is(Fact::PutOnItem) || best.is(Fact::PostOnItem);
+    let (rule, confidence, because) = if is_on_item && only_updates(create) {
         // Users choose names, but an id comes from an object that exists already.
         let confidence = if by_id || has_unusable_create {
             Confidence::Low
@@ -325,15 +337,15 @@ pub fn doubt(api: &Api, proposal: &Proposal, ranked: &[Scored], around: Around) 
             Confidence::Low,
             "starts something that cannot be updated or deleted",
         )
-    } else if is_tied && best.rule != COLLECTION {
+    } else if is_tied && !best.is(Fact::PostOnCollection) {
         (
             "create.tie",
             Confidence::Medium,
             "has the same score as another operation",
         )
-    } else if best.rule == ELSEWHERE {
+    } else if best.is(Fact::CreateElsewhere) {
         (
-            ELSEWHERE,
+            Fact::CreateElsewhere.rule(),
             Confidence::Medium,
             "is not a POST on the item's collection",
         )

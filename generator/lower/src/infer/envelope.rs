@@ -1,10 +1,10 @@
 //! Objects around the object: `{"drink": {…}}`, `{"data": {…}, "errors": []}`.
 
-use tfsdk_conventions::{envelope::is_generic, id};
 use super::{Proposal, json_pointer};
 use crate::naming::fold;
 use crate::openapi::{Api, Envelope, Object, Property, Shape};
 use crate::source::{Pointer, Position, Tree};
+use tfsdk_conventions::{envelope::is_generic, id};
 
 /// Names that stand beside the object in an answer.
 const BESIDE: [&str; 13] = [

@@ -1,8 +1,8 @@
 //! The property names that may stand for a path parameter.
 
-use tfsdk_conventions::id;
 use crate::naming;
 use crate::openapi::Schema;
+use tfsdk_conventions::id;
 
 /// The attributes that may stand for the last parameter, best first.
 pub fn candidates(parameter: &str, noun: &str) -> Vec<String> {
@@ -26,7 +26,12 @@ pub fn candidates(parameter: &str, noun: &str) -> Vec<String> {
     if let Some((_, tail)) = name.rsplit_once('_') {
         candidates.push(tail.to_owned());
     }
-    candidates.extend(id::PRIMARY.iter().chain(id::NATURAL).map(ToString::to_string));
+    candidates.extend(
+        id::PRIMARY
+            .iter()
+            .chain(id::NATURAL)
+            .map(ToString::to_string),
+    );
     if name == noun {
         candidates.push("label".to_owned());
     }

@@ -48,11 +48,11 @@ pub use pagination::{is_page_parameter, paging, paging_by_pair};
 pub(crate) use path_template::without_format;
 pub use path_template::{fixed_segments, key, parameters, shared_parameters};
 pub(crate) use slashes::keep_slashes;
-pub(crate) use split_items::UPDATE_BELOW;
+
 pub use unions::flat;
 pub use version::{pin_versions, with_version_of};
 
-use crate::model::{Doubt, Reason};
+use crate::model::{Doubt, Fact, Reason};
 use crate::openapi::{Api, Method};
 use std::collections::HashSet;
 
@@ -77,9 +77,8 @@ pub struct Proposal {
 }
 
 impl Proposal {
-    /// Whether `rule` is among its reasons.
-    pub(crate) fn follows(&self, rule: &str) -> bool {
-        self.reasons.iter().any(|reason| reason.rule == rule)
+    pub(crate) fn is(&self, fact: Fact) -> bool {
+        fact.is_among(&self.reasons)
     }
 
     /// The indexes of its operations.
@@ -197,16 +196,12 @@ fn everywhere(api: &Api, proposals: &mut [Proposal]) {
             proposal.read = None;
             proposal.list = Some(only);
             proposal.form = Form::Item;
-            proposal.reasons = vec![Reason {
-                rule: EVERYWHERE.to_owned(),
-                because: "it lists the objects of all parents".to_owned(),
-            }];
+            let because = "it lists the objects of all parents";
+            proposal.reasons = vec![Fact::ListedEverywhere.because(because)];
         }
     }
 }
 
-/// The rule for lists across all parents.
-const EVERYWHERE: &str = "data_source.everywhere";
 /// The rule for lists of what nothing else knows.
 const LISTS_ONLY: &str = "data_source.list_only";
 

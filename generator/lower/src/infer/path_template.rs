@@ -1,8 +1,8 @@
 //! Paths without what does not matter: names of parameters, trailing slashes, variant suffixes.
 
-use tfsdk_conventions::id;
 use crate::openapi::catch_all;
 use std::borrow::Cow;
+use tfsdk_conventions::id;
 
 /// The path with its parameters blanked, so that `/a/{id}/` and `/a/{a_id}` are one.
 pub fn key(path: &str) -> String {
@@ -80,7 +80,6 @@ pub fn without_format(path: &str) -> &str {
     let stem = path.strip_suffix(".json");
     stem.filter(|stem| !stem.ends_with('/')).unwrap_or(path)
 }
-
 
 /// The key of the collection, for a path that says which key it takes: `/groups/id/{id}`, `/groups/by-name/{name}`.
 pub fn above_key_segment(path: &str) -> Option<String> {

@@ -1,12 +1,12 @@
 //! The operations of a document by path, and what stands around the path of an item.
 
-use tfsdk_conventions::id;
 use super::operations::{self, Around, Group};
-use super::path_template::{self,  fragment, without_format};
+use super::path_template::{self, fragment, without_format};
 use super::{key, names};
 use crate::naming;
 use crate::openapi::{Api, Method, Operation};
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::id;
 
 /// More strays of one noun than this say nothing about any item.
 const MOST_STRAYS: usize = 8;

@@ -1,11 +1,11 @@
 //! Responses that are only the receipt of a task, such as `{"taskId": 7}` beside `GET /tasks/{taskId}`.
 
-use tfsdk_conventions::{id, status::TASK_NOUNS};
 use super::key;
 use super::long_running;
 use crate::model::{Sign, Wait};
 use crate::naming;
 use crate::openapi::{Api, Method, Operation, Schema, Shape};
+use tfsdk_conventions::{id, status::TASK_NOUNS};
 
 /// `blank` with what polls the task of `call`, and the reason. `object` is what a read returns.
 pub fn wait(api: &Api, call: &Operation, object: &Schema, blank: Wait) -> Option<(Wait, String)> {

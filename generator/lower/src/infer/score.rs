@@ -1,6 +1,6 @@
 //! Operations that compete for one step of a resource's life, and the record of why one won.
 
-use crate::model::Reason;
+use crate::model::{Fact, Reason};
 use crate::openapi::Api;
 use std::cmp::Reverse;
 
@@ -21,6 +21,10 @@ impl Scored {
             points,
             terms: vec![format!("{because} ({points})")],
         }
+    }
+
+    pub fn is(&self, fact: Fact) -> bool {
+        self.rule == fact.rule()
     }
 
     /// Adds `points` if the term `applies`.

@@ -2,7 +2,8 @@
 
 use super::paths::Paths;
 use super::request_fields::Taken;
-use super::{Form, Proposal, create, is_single, names, path, wording};
+use super::{Form, Proposal, is_single, names, path, wording};
+use crate::model::Fact;
 use crate::naming::fold;
 use crate::openapi::{Api, Method, Operation};
 use std::collections::BTreeSet;
@@ -16,12 +17,12 @@ pub fn doubt(
 ) -> Option<(&'static str, &'static str)> {
     let (operation, own) = (&api.operations[create], path(api, proposal));
     let key = paths.key(own);
-    let is_setting = proposal.form == Form::Singleton || proposal.follows(create::ASSOCIATION);
+    let is_setting = proposal.form == Form::Singleton || proposal.is(Fact::Association);
     let is_permanent = proposal.delete.is_none()
         && paths
             .below(&key)
             .is_none_or(|items| !items.contains_key(&Method::Delete))
-        && !proposal.follows(super::whole_set::RULE);
+        && !proposal.is(Fact::WholeSet);
     if is_setting && is_personal(operation, own) {
         Some((
             "create.personal",

@@ -3,11 +3,9 @@
 use super::paths::Paths;
 use super::request_fields::Taken;
 use super::{Form, Proposal, create, names, parameters, path, reason, takes_object, wording};
+use crate::model::{Fact, Topic};
 use crate::openapi::{Api, Method};
 use std::collections::{BTreeMap, BTreeSet};
-
-/// The rule for an update below the item's path.
-pub const UPDATE_BELOW: &str = "update.subpath";
 
 /// Segments below an item at which its own properties are written.
 const OWN_PARTS: [&str; 9] = [
@@ -58,12 +56,12 @@ fn read_elsewhere(api: &Api, proposals: &mut Vec<Proposal>) {
         let reader = proposals[*reader].clone();
         let writer = &mut proposals[*writer];
         (writer.read, writer.list) = (reader.read, writer.list.or(reader.list));
-        writer.reasons.retain(|one| !one.rule.starts_with("read."));
+        Topic::retract(&[Topic::READ], &mut writer.reasons);
         let because = format!(
             "`GET {}` has the same response as the create",
             path(api, &reader)
         );
-        writer.reasons.push(reason("read.elsewhere", because));
+        writer.reasons.push(Fact::ReadElsewhere.because(because));
     }
     for reader in pairs.keys().rev() {
         proposals.remove(*reader);
@@ -146,10 +144,10 @@ fn update_below(api: &Api, paths: &Paths<'_>, proposal: &mut Proposal, create: u
     };
     proposal.update = Some(update);
     let reasons = &mut proposal.reasons;
-    reasons.retain(|one| !one.rule.starts_with("update."));
+    Topic::retract(&[Topic::UPDATE], reasons);
     let call = api.operations[update].call();
     let because = format!("`{call}` accepts fields of the create, and the item has no update");
-    reasons.push(reason(UPDATE_BELOW, because));
+    reasons.push(Fact::UpdateBelow.because(because));
 }
 
 /// The fields that both requests take.

@@ -1,13 +1,11 @@
 //! A set of other objects that one `PUT` of their ids replaces, and that a `GET` at the same path lists.
 
-use tfsdk_conventions::id;
 use super::operations::Group;
-use super::{Form, Proposal, bulk, reason, takes_object, wording};
-use crate::model::{Confidence, Doubt};
+use super::{Form, Proposal, bulk, takes_object, wording};
+use crate::model::{Confidence, Doubt, Fact};
 use crate::naming;
 use crate::openapi::{Api, Method, Operation, Shape};
-
-pub const RULE: &str = "singleton.whole_set";
+use tfsdk_conventions::id;
 
 /// Verbs of a request that takes ids and does not replace the set.
 const OTHER_VERBS: [&str; 10] = [
@@ -42,10 +40,9 @@ pub fn propose(api: &Api, group: &Group) -> Option<Proposal> {
         read: Some(read),
         update: Some(write),
         form: Form::Singleton,
-        reasons: vec![reason(
-            RULE,
-            format!("`{call}` takes the ids of all objects that the path lists"),
-        )],
+        reasons: vec![Fact::WholeSet.because(format!(
+            "`{call}` takes the ids of all objects that the path lists"
+        ))],
         doubts: vec![Doubt {
             rule: "create.whole_set".to_owned(),
             because: format!("`{call}` also removes the elements that others have added"),
@@ -86,7 +83,7 @@ pub fn ids(api: &Api, write: &Operation, read: &Operation) -> Option<Ids> {
 
 /// Gives an association that shares the path of a whole set the path of its items, so that `at` selects one of them.
 pub fn separate(api: &Api, proposals: &mut [Proposal]) {
-    let sets = proposals.iter().filter(|one| one.follows(RULE));
+    let sets = proposals.iter().filter(|one| one.is(Fact::WholeSet));
     let taken: std::collections::BTreeSet<String> = sets.map(|one| super::key(&one.at)).collect();
     for proposal in proposals.iter_mut().filter(|one| one.form == Form::Item) {
         if taken.contains(&super::key(&proposal.at)) {

@@ -2,7 +2,9 @@
 
 use crate::infer::{self, Proposal};
 use crate::mapping::{Mapping, ResourceMapping};
-use crate::model::{Argument, Attribute, AttributeMap, Attributes, Lookup, Operation, Provider};
+use crate::model::{
+    Argument, Attribute, AttributeMap, Attributes, Fact, Lookup, Operation, Provider,
+};
 use crate::naming;
 use crate::openapi::Api;
 use std::cell::RefCell;
@@ -181,8 +183,7 @@ impl Pinned {
 
     /// What was read as one object stays so when a new collection makes it look like a list.
     fn keep_single(&self, proposal: &mut Proposal) {
-        let mut rules = proposal.reasons.iter().map(|reason| reason.rule.as_str());
-        if rules.any(|rule| rule == "data_source.everywhere")
+        if proposal.is(Fact::ListedEverywhere)
             && self.name(proposal.list, Role::One).is_some()
             && self.name_of(proposal).is_none()
         {

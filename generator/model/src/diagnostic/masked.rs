@@ -1,9 +1,8 @@
 //! Logins and keys in addresses, which messages do not repeat.
 
-use tfsdk_conventions::secret::is_conceivable;
 use std::borrow::Cow;
 use std::ops::Range;
-
+use tfsdk_conventions::secret::is_conceivable;
 
 /// The text with stars over what is secret in its addresses; as long as before.
 pub(super) fn masked(text: &str) -> Cow<'_, str> {
@@ -22,7 +21,7 @@ pub(super) fn masked(text: &str) -> Cow<'_, str> {
         let mut place = query;
         for pair in address[query..].split('&') {
             let name = pair.split('=').next().unwrap_or_default();
-            
+
             if name.len() < pair.len() && is_conceivable(name) {
                 secret.push(start + place + name.len() + 1..start + place + pair.len());
             }

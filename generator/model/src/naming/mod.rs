@@ -13,7 +13,7 @@ pub use noun::{plural, singular};
 pub use reserved::is_reserved;
 pub use rust::{identifier, package};
 pub use tfsdk_conventions::fold;
-pub use words::{ transliterated, words};
+pub use words::{transliterated, words};
 
 /// A spelling of which no Terraform name can be made.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -135,4 +135,3 @@ fn spelled(character: char) -> Option<&'static str> {
         _ => return None,
     })
 }
-

@@ -1,10 +1,10 @@
 //! Pairs the members of an old object with the attributes of the document's.
 
-use tfsdk_conventions::id;
 use super::shape::{self, Shape};
 use super::words::{self, Likeness, Name};
 use crate::model::{Attribute, AttributeMap, Kind, Presence};
 use crate::provider_schema::{self, Member, Members};
+use tfsdk_conventions::id;
 
 /// How deep inside other objects a flattened attribute is looked for.
 const FLATTENED_DEPTH: usize = 2;

@@ -1,6 +1,5 @@
 //! Candidates for the whole object: its envelope, its id, and how the server shows that it is gone.
 
-use tfsdk_conventions::{id, envelope};
 use super::Evidence;
 use crate::live::body::{self, members, normalised};
 use crate::live::fix::Fix;
@@ -8,7 +7,7 @@ use crate::live::outcome::{Cause, Step};
 use crate::live::server::{Exchange, deletion_mark};
 use crate::model::Presence;
 use serde_json::{Value as Json, json};
-
+use tfsdk_conventions::{envelope, id};
 
 /// The pointer of the object in `body` that has most of the resource's properties.
 fn best_object(evidence: &Evidence, body: &Json) -> Option<String> {

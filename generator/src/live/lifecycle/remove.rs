@@ -4,7 +4,7 @@ use super::Lifecycle;
 use crate::live::body::{self, Stored, covers};
 use crate::live::outcome::{Cause, Checked, Failure, Step};
 use crate::live::plan::{Class, Probe};
-use crate::model::{Kind, NEEDED, Presence, Validator};
+use crate::model::{Fact, Kind, Presence, Validator};
 use serde_json::Value as Json;
 use tfsdk_testing::Action;
 
@@ -14,7 +14,7 @@ impl Lifecycle<'_> {
         let path = probe.path.as_str();
         let value = body::get(&self.subject.config, path).clone();
         let is_optional = self.recipe.attribute(path).is_some_and(|one| {
-            let is_needed = one.reasons.iter().any(|reason| reason.rule == NEEDED);
+            let is_needed = one.is(Fact::Needed);
             one.presence != Presence::Required && !one.sensitive && !one.replaces && !is_needed
         });
         let is_asked_for = self
@@ -116,11 +116,7 @@ impl Lifecycle<'_> {
             .any(|check| matches!(check, Validator::OneOf(_)));
         let may_be_default =
             before.value().is_none() && !body::mentions(value, &self.context.server.token);
-        let is_mapped = attribute
-            .reasons
-            .iter()
-            .any(|reason| reason.rule.contains("mapping"));
-        let is_kept_by_mapping = is_mapped
+        let is_kept_by_mapping = attribute.is_mapped()
             && attribute.presence == Presence::OptionalComputed
             && attribute.reset.is_none()
             && attribute.default.is_none();

@@ -1,6 +1,5 @@
 //! Tasks that a 202 names: whether the provider has waited for them, and the `wait` that makes it do so.
 
-use tfsdk_conventions::status::{FAILURES, TASK_NOUNS, is_failed, is_pending};
 use super::Lifecycle;
 use super::wait::{POLL, is_busy, spelled_like, status, word};
 use crate::live::body::{self, Member, members};
@@ -9,8 +8,8 @@ use crate::live::outcome::{Cause, Checked, Failure};
 use crate::live::server::{Exchange, Route};
 use crate::model::Method;
 use serde_json::{Value as Json, json};
+use tfsdk_conventions::status::{FAILURES, TASK_NOUNS, is_failed, is_pending};
 use tokio::time::{Instant, sleep};
-
 
 struct Task {
     id: Json,
@@ -33,19 +32,14 @@ impl Task {
 
     fn is_running(&self, read: &Exchange) -> bool {
         let status = status(self.object(&read.body).value);
-        read.status == 202
-            || status.is_some_and(|one| {
-                is_busy(&one) || is_pending(&word(&one))
-            })
+        read.status == 202 || status.is_some_and(|one| is_busy(&one) || is_pending(&word(&one)))
     }
 
     /// The mapping's `operation`, from the response for the finished task.
     fn operation(&self, last: &Json) -> Json {
         let (object, mut operation) = (self.object(last), json!({"url": self.url}));
         let place = |member: &Member| [&object.keys[..], &member.keys].concat().join(".");
-        if let Some(status) =
-            status(object.value).filter(|one| !is_failed(&word(one)))
-        {
+        if let Some(status) = status(object.value).filter(|one| !is_failed(&word(one))) {
             operation["field"] = place(&status).into();
             operation["done"] = json!([status.value]);
             operation["fail"] = spelled_like(status.value, FAILURES).into();
@@ -141,7 +135,7 @@ impl Lifecycle<'_> {
         let (_, end) = rest.split_once('}')?;
         let noun = collection.rsplit('/').next()?;
         let mut kinds = TASK_NOUNS.iter().chain(&["request"]);
-let kind = kinds.find(|kind| noun.contains(*kind))?;
+        let kind = kinds.find(|kind| noun.contains(*kind))?;
         let mut ids = members(&write.body);
         ids.retain(|one| {
             (one.key().ends_with("id") || one.key() == *kind)

@@ -1,6 +1,5 @@
 //! Detecting that the provider returned before the server had finished, and the `wait` that prevents it.
 
-use tfsdk_conventions::status::{is_queued, is_working, is_failed};
 use super::{Instance, Lifecycle};
 use crate::live::body::{self, Member, members};
 use crate::live::fix::Fix;
@@ -8,12 +7,12 @@ use crate::live::outcome::{Cause, Checked, Failure};
 use crate::model::Validator;
 use serde_json::{Value as Json, json};
 use std::time::Duration;
+use tfsdk_conventions::status::{is_failed, is_queued, is_working};
 use tokio::time::{Instant, sleep};
 
 pub(super) const POLL: Duration = Duration::from_millis(200);
 /// How long an object is watched whose status, such as `pending`, may also be a lasting one.
 const GLANCE: Duration = Duration::from_secs(5);
-
 
 pub(super) fn status(object: &Json) -> Option<Member<'_>> {
     let is_status = |key: &str| {

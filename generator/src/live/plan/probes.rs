@@ -195,11 +195,7 @@ pub fn candidates(recipe: &Recipe) -> Vec<String> {
     });
     // An argument keeps its rank when the mapping changes it, so that a fix is tested on it.
     all.sort_by_cached_key(|(path, one)| {
-        let is_mapped = one
-            .reasons
-            .iter()
-            .any(|reason| reason.rule.contains("mapping"));
-        let is_plain = is_mapped || !one.replaces && one.returned == Returned::Always;
+        let is_plain = one.is_mapped() || !one.replaces && one.returned == Returned::Always;
         let (name, class) = (normalised(path), Class::of(path, one));
         (
             class,

@@ -1,7 +1,7 @@
 //! Which arguments refer to other resources.
 
 use super::{arguments, own_parameter};
-use crate::model::{Kind, NEEDED, Operation, Presence, Provider, Resource};
+use crate::model::{Fact, Kind, Operation, Presence, Provider, Resource};
 use serde_json::Value as Json;
 use std::collections::BTreeMap;
 
@@ -37,8 +37,7 @@ pub fn of(model: &Provider, type_name: &str, resource: &Resource) -> BTreeMap<St
             continue;
         }
         let is_required = attribute.presence == Presence::Required && !path.contains('.');
-        let is_needed =
-            is_parent || is_required || attribute.reasons.iter().any(|one| one.rule == NEEDED);
+        let is_needed = is_parent || is_required || attribute.is(Fact::Needed);
         // In a body, `username` is as often the object's own name as a user's.
         let last = path.rsplit('.').next().unwrap_or(&path);
         let is_own_name = !is_parent && last.ends_with("name") && !last.ends_with("_name");

@@ -4,7 +4,7 @@ use crate::diagnostic::Sink;
 use crate::mapping::read::Reader;
 use crate::mapping::read::contradiction::is_consistent;
 use crate::mapping::{AttributeMapping, keys};
-use crate::model::Reason;
+use crate::model::{Fact, Reason};
 use crate::source::{Position, Text, Tree, glob};
 
 /// One entry of `rules`.
@@ -48,10 +48,8 @@ impl Rule {
 
     /// The record that this rule set `keys`.
     pub fn reason(&self, keys: &[&str]) -> Reason {
-        Reason {
-            rule: "mapping.rule".to_owned(),
-            because: format!("the rule `{}` sets `{}`", self.selector, keys.join("`, `")),
-        }
+        let keys = keys.join("`, `");
+        Fact::MappedByRule.because(format!("the rule `{}` sets `{keys}`", self.selector))
     }
 }
 

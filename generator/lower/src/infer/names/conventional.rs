@@ -4,7 +4,8 @@
 use super::{Draft, SCOPES, Word};
 use crate::infer::path_template::{above_key_segment, fragment, without_format};
 use crate::infer::vocabulary::{Evidence, Vocabulary};
-use crate::infer::{Form, Proposal, candidates, create, path, whole_set};
+use crate::infer::{Form, Proposal, candidates, path};
+use crate::model::Fact;
 use crate::naming;
 use crate::openapi::Api;
 use std::collections::{BTreeMap, BTreeSet};
@@ -70,8 +71,8 @@ pub fn rivals(
     let mut rivals = vec![0; drafts.len()];
     for same in by_noun.values() {
         let is_resource = |index: &usize| {
-            let links = [create::ASSOCIATION, whole_set::RULE];
-            drafts[*index].rank == 0 && !links.iter().any(|rule| proposals[*index].follows(rule))
+            let links = [Fact::Association, Fact::WholeSet];
+            drafts[*index].rank == 0 && !links.iter().any(|fact| proposals[*index].is(*fact))
         };
         let resources = same.iter().filter(|index| is_resource(index)).count();
         for index in same {

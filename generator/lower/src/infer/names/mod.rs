@@ -5,7 +5,8 @@ mod conventional;
 
 use super::version::is_version_segment;
 use super::vocabulary::{Evidence, Vocabulary};
-use super::{Form, Proposal, create, fixed_segments, key, parameters, path, reason};
+use super::{Form, Proposal, fixed_segments, key, parameters, path, reason};
+use crate::model::Fact;
 use crate::naming;
 use crate::openapi::Api;
 use std::collections::{BTreeMap, BTreeSet};
@@ -159,7 +160,7 @@ impl Draft {
         let mut words = words(path);
         if let Some(last) = words
             .last_mut()
-            .filter(|_| proposal.follows(super::EVERYWHERE))
+            .filter(|_| proposal.is(Fact::ListedEverywhere))
         {
             last.singular.insert_str(0, "all_");
         }
@@ -192,7 +193,7 @@ impl Draft {
         }
         let is_child = noun.above.ends_with("{}");
         let mut width = 2;
-        self.why = if proposal.follows(create::ASSOCIATION) && noun.above.contains("{}") {
+        self.why = if proposal.is(Fact::Association) && noun.above.contains("{}") {
             if !LINKS.iter().any(|link| noun.singular.ends_with(link)) {
                 self.suffix = "_association";
             }

@@ -13,7 +13,7 @@ use crate::lower::reference::lookup::unmatched;
 use crate::lower::resource::{self, list_resource, missing_create};
 use crate::lower::union::variant;
 use crate::mapping::{OperationMapping, ResourceMapping, Variants};
-use crate::model::{Presence, Provider, Resource};
+use crate::model::{Fact, Presence, Provider, Resource};
 use crate::openapi::Api;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -54,10 +54,10 @@ pub fn lower(
     for form in &forms {
         let name = names.get(form).cloned();
         let mut reasons = proposal.reasons.clone();
-        reasons.push(crate::infer::reason(
-            "variants.mapping",
-            format!("it is the variant `{form}` of `{}`", proposal.name),
-        ));
+        reasons.push(
+            Fact::SplitVariant
+                .because(format!("it is the variant `{form}` of `{}`", proposal.name)),
+        );
         let proposal = Proposal {
             reasons,
             name: name.unwrap_or_else(|| format!("{}_{form}", proposal.name)),

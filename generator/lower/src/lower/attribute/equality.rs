@@ -3,14 +3,14 @@
 //! Elements with a key are matched by it and their order still counts: servers sort lists, but a new order
 //! may be meant.
 
-use tfsdk_conventions::id;
 use crate::infer;
 use crate::lower::field::per_body::Shapes;
 use crate::lower::schema::formats::Meaning;
 use crate::mapping::{Collection, Collections};
-use crate::model::{Attributes, Equality, Kind, Presence, Reason};
+use crate::model::{Attributes, Equality, Fact, Kind, Presence, Reason};
 use crate::openapi::{LIST_KEY, Schema, Shape};
 use crate::source::Tree;
+use tfsdk_conventions::id;
 
 /// What the order of an array's elements means.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -65,14 +65,14 @@ pub fn of_array(schema: &Schema, element: &Kind, wanted: Collections) -> (Order,
         // Terraform finds an element of a set by all of it, also by what the API decides.
         Kind::Object(members) if members.values().any(is_set_by_api) => (
             key.map_or(Order::Ignored, Order::Keyed),
-            "collection.computed_members",
+            Fact::ComputedMembers.rule(),
             "it has no duplicates, but its elements have computed values, which a set does not \
              allow",
         ),
         _ if wanted != usual => mapped(Order::Set),
         _ => (
             Order::Set,
-            "collection.set",
+            Fact::Set.rule(),
             "the document forbids duplicates",
         ),
     };

@@ -5,13 +5,12 @@ use super::scope::Scope;
 use super::{
     construct, equality, examples, extensions, kind, schema_warnings, server_default, unordered,
 };
-use crate::infer;
 use crate::lower::field::per_body::Shapes;
 use crate::lower::field::usage::Usage;
 use crate::lower::field::{Field, compatibility};
 use crate::lower::schema::{description, formats, minimal_example, validators, values};
 use crate::mapping::version::Rule;
-use crate::model::{Attribute, Kind, Literal, Presence};
+use crate::model::{Attribute, Fact, Kind, Literal, Presence};
 use crate::openapi::{Api, Schema};
 use std::rc::Rc;
 
@@ -90,7 +89,7 @@ struct TypedField<'a> {
     /// The schema that configured values are validated against.
     schema: Rc<Schema>,
     kind: Kind,
-    why_json: Option<&'static str>,
+    why_json: Option<kind::WhyJson>,
     default_fault: Option<String>,
 }
 
@@ -167,7 +166,7 @@ impl TypedField<'_> {
             });
         let why_json = self
             .why_json
-            .map(|because| infer::reason("kind.json", because));
+            .map(|because| Fact::Json.because(because.text()));
         let reasons = why_json.into_iter().chain(why_equal).collect();
         let mut attribute = Attribute {
             equality,

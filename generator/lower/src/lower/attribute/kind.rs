@@ -7,32 +7,37 @@ use crate::infer::keywords;
 use crate::lower::field::per_body::Shapes;
 use crate::lower::union::{layout, speakeasy};
 use crate::mapping::version::Rule;
-use crate::model::{Kind, Scalar};
+use crate::model::{Fact, Kind, Scalar};
 use crate::openapi::{Additional, Api, Contradiction, Scalars, Schema, Shape};
 use std::rc::Rc;
 
 /// Deeper nesting is given as JSON text.
 pub const DEEPEST: usize = 10;
 
-/// Why a value is JSON text whose schema says nothing.
-pub const ANYTHING: &str = "the schema allows any value";
+/// Why a value is JSON text.
+#[derive(Clone, Copy, Debug)]
+pub enum WhyJson {
+    Recursion,
+    TooDeep,
+    TooLarge(&'static str),
+    Untyped(&'static str),
+}
 
-/// Why a schema that is met inside itself is JSON text.
-pub const RECURSION: &str = "the schema is recursive";
-
-/// Why a schema far inside others is JSON text.
-pub const TOO_DEEP: &str = "it is nested too deeply";
+impl WhyJson {
+    pub fn text(self) -> &'static str {
+        match self {
+            Self::Recursion => "the schema is recursive",
+            Self::TooDeep => "it is nested too deeply",
+            Self::TooLarge(text) | Self::Untyped(text) => text,
+        }
+    }
+}
 
 /// The kind of a value that the shapes describe, and why when it is JSON text. `name` is that of the
 /// attribute; an element or a value of a map has none.
-pub fn lower(
-    api: &Api,
-    shapes: &Shapes,
-    scope: &Scope,
-    name: &str,
-) -> (Kind, Option<&'static str>) {
+pub fn lower(api: &Api, shapes: &Shapes, scope: &Scope, name: &str) -> (Kind, Option<WhyJson>) {
     let Some(schema) = shapes.first() else {
-        return (Kind::Json, Some("no schema describes it"));
+        return (Kind::Json, Some(WhyJson::Untyped("no schema describes it")));
     };
     let unrolled = scope.depth_of(name).map(|depth| Scope {
         unrolled: Some((depth, scope.open.len())),
@@ -61,9 +66,18 @@ pub fn lower(
         }
         Shape::String => (Kind::String, None),
         Shape::Scalar(several) => (scalar(*several, shapes), None),
-        Shape::Any => (Kind::Json, Some(ANYTHING)),
-        Shape::Union(choice) => (Kind::Json, Some(layout::why_json(choice, scope.forms))),
-        Shape::Array(None) => (Kind::Json, Some("the elements have no schema")),
+        Shape::Any => (Kind::Json, Some(WhyJson::Untyped(Fact::AnyValue.wording()))),
+        Shape::Union(choice) => (
+            Kind::Json,
+            Some(match layout::excess(choice, scope.forms) {
+                Some(why) => WhyJson::TooLarge(why),
+                None => WhyJson::Untyped("the schema allows several types"),
+            }),
+        ),
+        Shape::Array(None) => (
+            Kind::Json,
+            Some(WhyJson::Untyped("the elements have no schema")),
+        ),
         Shape::Array(Some(place)) => {
             let elements = shapes.map(|side| match &side.shape {
                 Shape::Array(Some(element)) => {
@@ -75,7 +89,9 @@ pub fn lower(
             if element == Kind::Json && api.is_any_of(place) {
                 return (
                     Kind::Json,
-                    Some("it is a tuple, with a type for each position"),
+                    Some(WhyJson::Untyped(
+                        "it is a tuple, with a type for each position",
+                    )),
                 );
             }
             let kind = match equality::of_array(schema, &element, scope.collections_of(name)).0 {
@@ -91,7 +107,10 @@ pub fn lower(
                     let (element, why) = lower(api, &values, &scope.inside(schema, name), "");
                     (Kind::Map(Box::new(element)), why)
                 }
-                _ => (Kind::Json, Some("the object has no named properties")),
+                _ => (
+                    Kind::Json,
+                    Some(WhyJson::Untyped("the object has no named properties")),
+                ),
             }
         }
         Shape::Object(_) => object(api, shapes, scope, name, schema),
@@ -99,10 +118,10 @@ pub fn lower(
 }
 
 /// Why the value is JSON text whatever its type: recursion, depth or a contradiction.
-fn cut_off(shapes: &Shapes, schema: &Schema, scope: &Scope, name: &str) -> Option<&'static str> {
+fn cut_off(shapes: &Shapes, schema: &Schema, scope: &Scope, name: &str) -> Option<WhyJson> {
     if scope.ends_at(schema, name) {
         scope.objects.cut();
-        return Some(RECURSION);
+        return Some(WhyJson::Recursion);
     }
     // A list of objects is two levels.
     let deepest = scope
@@ -110,7 +129,7 @@ fn cut_off(shapes: &Shapes, schema: &Schema, scope: &Scope, name: &str) -> Optio
         .map_or(DEEPEST, |(depth, open)| DEEPEST.max(open + 2 * depth));
     if scope.open.len() > deepest {
         scope.objects.cut();
-        return Some(TOO_DEEP);
+        return Some(WhyJson::TooDeep);
     }
     if let Some(contradiction) = &schema.contradiction {
         let by = match shapes.request().is_some() {
@@ -123,7 +142,7 @@ fn cut_off(shapes: &Shapes, schema: &Schema, scope: &Scope, name: &str) -> Optio
             Contradiction::clone(contradiction),
         ));
         if by == Contradicted::Request || contradiction.is_meant() {
-            return Some("no value satisfies its schema");
+            return Some(WhyJson::Untyped("no value satisfies its schema"));
         }
     }
     None
@@ -177,11 +196,13 @@ fn object(
     scope: &Scope,
     name: &str,
     schema: &Schema,
-) -> (Kind, Option<&'static str>) {
+) -> (Kind, Option<WhyJson>) {
     if scope.budget.ends_at(scope.open.len()) {
         return (
             Kind::Json,
-            Some("the schema would have too many attributes"),
+            Some(WhyJson::Untyped(
+                "the schema would have too many attributes",
+            )),
         );
     }
     let attributes = scope
@@ -190,7 +211,9 @@ fn object(
     match attributes.is_empty() {
         true => (
             Kind::Json,
-            Some("none of its properties yields a valid Terraform name"),
+            Some(WhyJson::Untyped(
+                "none of its properties yields a valid Terraform name",
+            )),
         ),
         false => {
             let attributes = attributes.called(schema.name().as_deref());

@@ -1,12 +1,8 @@
 //! Leaves the attributes out of a resource that the field conventions marked as noise.
 
 use super::scope::Scope;
-use crate::infer;
-use crate::lower::field::conventions::noise::RULE;
-use crate::model::{Attribute, AttributeMap, Reason};
 
-/// The rule of a reason that names an attribute which was left out on purpose.
-pub const OMITTED: &str = "attribute.omitted";
+use crate::model::{Attribute, AttributeMap, Fact, Reason};
 
 /// Removes the marked attributes, except those whose address `is_named`. Returns why.
 pub fn leave_out(
@@ -24,10 +20,7 @@ pub fn leave_out(
     });
     let reasons = removed.iter().map(|(address, because)| {
         let fix = format!("`{address}: {{ignore: false}}` keeps it");
-        infer::reason(
-            OMITTED,
-            format!("`{address}` is left out: {because}; {fix}"),
-        )
+        Fact::Omitted.because(format!("`{address}` is left out: {because}; {fix}"))
     });
     reasons.collect()
 }
@@ -37,7 +30,10 @@ pub fn is_marked(attribute: &Attribute) -> bool {
 }
 
 fn mark(attribute: &Attribute) -> Option<&Reason> {
-    attribute.reasons.iter().find(|reason| reason.rule == RULE)
+    attribute
+        .reasons
+        .iter()
+        .find(|reason| reason.is(Fact::Noise))
 }
 
 /// Asked first, because changing a nested object copies it.

@@ -6,21 +6,18 @@
 use super::from_field;
 use super::scope::Scope;
 use crate::diagnostic::Sink;
-use crate::infer::{self, json_pointer};
+use crate::infer::json_pointer;
 use crate::lower::field::per_body::Shapes;
 use crate::lower::field::{self, Field, projection, secrets};
 use crate::lower::reference::lookup::{self, unmatched};
 use crate::mapping::AttributeMapping;
-use crate::model::{Attribute, AttributeMap, Kind};
+use crate::model::{Attribute, AttributeMap, Fact, Kind};
 use crate::naming;
 use crate::openapi::{Api, Schema};
 use std::rc::Rc;
 
 /// The properties that lead from an object to one in it.
 type Path = Vec<String>;
-
-const FROM: &str = "mapping.from";
-const TO: &str = "mapping.to";
 
 /// The moved attributes of this object, and its schemas without their properties.
 pub fn take(api: &Api, shapes: &Shapes, scope: &Scope) -> (Vec<(String, Attribute)>, Shapes) {
@@ -77,10 +74,11 @@ pub fn take(api: &Api, shapes: &Shapes, scope: &Scope) -> (Vec<(String, Attribut
         let Some(mut attribute) = lower(api, shapes, scope, name, paths) else {
             continue;
         };
-        for (rule, path) in [(FROM, &read), (TO, &sent)] {
-            attribute.reasons.extend(path.as_ref().map(|path| {
-                infer::reason(rule, format!("the mapping names `{}`", path.join(".")))
-            }));
+        for (fact, path) in [(Fact::MappedFrom, &read), (Fact::MappedTo, &sent)] {
+            attribute.reasons.extend(
+                path.as_ref()
+                    .map(|path| fact.because(format!("the mapping names `{}`", path.join(".")))),
+            );
         }
         let (read, sent) = paths;
         left = left.by_direction(
@@ -164,13 +162,14 @@ fn is_called(property: &str, name: &str) -> bool {
 
 /// The word of `entry`, `from` or `to`, whose property was not found for `attribute`.
 pub fn unmet(entry: &AttributeMapping, attribute: Option<&Attribute>) -> Option<&'static str> {
-    let has =
-        |rule| attribute.is_some_and(|one| one.reasons.iter().any(|reason| reason.rule == rule));
+    let has = |fact| attribute.is_some_and(|one| one.is(fact));
     match (&entry.from, &entry.to) {
-        (Some(from), _) if !has(FROM) && attribute.is_none_or(|one| one.wire != *from) => {
+        (Some(from), _)
+            if !has(Fact::MappedFrom) && attribute.is_none_or(|one| one.wire != *from) =>
+        {
             Some("from")
         }
-        (_, Some(_)) if !has(TO) => Some("to"),
+        (_, Some(_)) if !has(Fact::MappedTo) => Some("to"),
         _ => None,
     }
 }

@@ -1,9 +1,8 @@
 //! Optional attributes that some request cannot do without, so that lifecycle tests configure them.
 
 use crate::infer::keywords::choice;
-use crate::infer::reason;
 use crate::lower::field::per_body::Shapes;
-use crate::model::{Attribute, AttributeMap, Kind, Literal, NEEDED, Presence, Validator};
+use crate::model::{Attribute, AttributeMap, Fact, Kind, Literal, Presence, Validator};
 use crate::openapi::{Api, Schema};
 use crate::source::Tree;
 
@@ -24,7 +23,7 @@ pub fn note_first_form(api: &Api, create: &Schema, attributes: &mut AttributeMap
     if attributes.values().any(Attribute::is_form) {
         return;
     }
-    let because = "the first variant of the create request requires it";
+    let because = Fact::NeededByVariant.wording();
     if let Some(first) = choice(create).and_then(|choice| choice.branches.first()) {
         let first = api.schema(&first.position);
         mark(attributes, because, |one| requires(&first, one));
@@ -72,9 +71,9 @@ fn mark(attributes: &mut AttributeMap, because: &str, is_required: impl Fn(&Attr
             Presence::Optional | Presence::OptionalComputed
         ) && attribute.default.is_none()
             && is_required(attribute)
-            && attribute.reasons.iter().all(|reason| reason.rule != NEEDED)
+            && !attribute.is(Fact::Needed)
         {
-            attribute.reasons.push(reason(NEEDED, because.to_owned()));
+            attribute.reasons.push(Fact::Needed.because(because));
         }
     }
 }

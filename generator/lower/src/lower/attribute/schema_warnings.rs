@@ -1,13 +1,13 @@
 //! What a document says of an attribute and cannot mean, or what Terraform cannot express.
 
-use super::kind;
+use super::kind::WhyJson;
 use super::presence::Decided;
 use super::scope::Scope;
 use crate::diagnostic::{Code, Diagnostic};
 use crate::lower::field::{compatibility, secrets};
 use crate::lower::schema::pattern::{self, Unfit};
 use crate::lower::schema::values;
-use crate::lower::union::layout;
+
 use crate::model::{Kind, Presence};
 use crate::openapi::{Api, Schema, Shape};
 use crate::source::{Position, Tree};
@@ -21,7 +21,7 @@ pub struct Seen<'a> {
     /// What a change sends, where a create sends it too.
     pub changed: Option<&'a Schema>,
     pub kind: &'a Kind,
-    pub why_json: Option<&'a str>,
+    pub why_json: Option<WhyJson>,
     /// What is wrong with the document's default.
     pub default_fault: Option<&'a str>,
     pub decided: &'a Decided,
@@ -51,15 +51,15 @@ pub fn collect(scope: &Scope, seen: &Seen) {
 /// Why a value that has a schema is JSON text.
 fn json_fallback(seen: &Seen, address: &str) -> Option<Diagnostic> {
     let (code, message) = match seen.why_json? {
-        kind::RECURSION => (
+        WhyJson::Recursion => (
             Code::Recursion,
             format!("`{address}` is recursive, so it becomes a JSON string where it repeats"),
         ),
-        kind::TOO_DEEP => (
+        WhyJson::TooDeep => (
             Code::TooLarge,
             format!("`{address}` is nested too deeply, so it becomes a JSON string"),
         ),
-        why @ (layout::TOO_MANY | layout::TOO_DEEP) => (
+        WhyJson::TooLarge(why) => (
             Code::TooLarge,
             format!("`{address}` is a JSON string: {why}"),
         ),

@@ -2,15 +2,12 @@
 
 use crate::lower::field::secrets;
 use crate::lower::schema::values;
-use crate::model::Attribute;
+use crate::model::{Attribute, Fact};
 use crate::openapi::{Api, Schema};
 use crate::source::Tree;
 
 pub fn describe(api: &Api, attribute: &mut Attribute, schema: &Schema) {
-    let applies = attribute
-        .reasons
-        .iter()
-        .any(|reason| reason.rule == "presence.server_default");
+    let applies = attribute.is(Fact::ServerDefault);
     if !applies || attribute.sensitive || secrets::is_secret_key(&attribute.wire) {
         return;
     }

@@ -1,7 +1,7 @@
 //! Settings that always exist, where null restores a default that responses then show.
 
 use crate::infer::{self, server_fields};
-use crate::model::{AttributeMap, PlanRule, Presence, Reset, Returned};
+use crate::model::{AttributeMap, PlanRule, Presence, Reset, Returned, Topic};
 
 /// Makes nullable arguments computed. An import would otherwise plan to remove every default.
 pub fn leave_defaults_to_server(attributes: &mut AttributeMap) {
@@ -13,9 +13,7 @@ pub fn leave_defaults_to_server(attributes: &mut AttributeMap) {
         {
             (attribute.presence, attribute.plan) =
                 (Presence::OptionalComputed, PlanRule::KeepsPriorValue);
-            attribute
-                .reasons
-                .retain(|reason| !reason.rule.starts_with("presence."));
+            Topic::retract(&[Topic::PRESENCE], &mut attribute.reasons);
             attribute.reasons.push(infer::reason(
                 "presence.setting",
                 "null restores the default of this setting, which responses then show",

@@ -1,17 +1,12 @@
 //! The attributes pass of every resource, data source, action and ephemeral resource.
 
-use super::noise::OMITTED;
 use super::scope::Scope;
 use super::{budget, collision, contradiction};
 use crate::diagnostic::Sink;
-use crate::infer;
 use crate::lower::field::per_body::Shapes;
 use crate::mapping::ResourceMapping;
-use crate::model::{AttributeMap, Provider, Reason, Skipped};
+use crate::model::{AttributeMap, Fact, Provider, Reason, Skipped};
 use crate::openapi::Api;
-
-/// The rule of a reason that names a property without an attribute.
-pub const DROPPED: &str = "attribute.dropped";
 
 /// The attributes of a root object, before parameters and overrides.
 pub struct AttributeTree {
@@ -67,17 +62,17 @@ impl AttributeTree {
 }
 
 fn left_out(name: &str, because: &str) -> Reason {
-    infer::reason(DROPPED, format!("`{name}` is left out: {because}"))
+    Fact::Dropped.because(format!("`{name}` is left out: {because}"))
 }
 
 /// Lists the dropped properties among `reasons` under `skipped`.
 pub fn record_dropped(provider: &mut Provider, type_name: &str, reasons: &[Reason]) {
     let dropped = reasons
         .iter()
-        .filter(|reason| [DROPPED, OMITTED].contains(&&*reason.rule));
+        .filter(|reason| reason.is(Fact::Dropped) || reason.is(Fact::Omitted));
     provider.skipped.extend(dropped.map(|reason| Skipped {
         subject: type_name.to_owned(),
         reason: reason.because.clone(),
-        deliberate: reason.rule == OMITTED,
+        deliberate: reason.is(Fact::Omitted),
     }));
 }

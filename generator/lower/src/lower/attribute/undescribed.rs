@@ -3,9 +3,8 @@
 use super::construct;
 use crate::diagnostic::{Code, Diagnostic};
 use crate::infer::keywords::choice;
-use crate::infer::reason;
 use crate::lower::field::secrets;
-use crate::model::{Attribute, AttributeMap, Equality, Kind, NEEDED, Returned, Sent};
+use crate::model::{Attribute, AttributeMap, Equality, Fact, Kind, Returned, Sent};
 use crate::naming;
 use crate::openapi::{Additional, Api, Location, Parameter, Schema, Shape};
 
@@ -75,10 +74,9 @@ pub fn add_undescribed(create: Option<&Schema>, noun: &str, attributes: &mut Att
                 returned: Returned::Never,
                 description: "The API's document requires this property but does not describe it."
                     .to_owned(),
-                reasons: vec![reason(
-                    NEEDED,
-                    "the create request requires it without describing it",
-                )]
+                reasons: vec![
+                    Fact::Needed.because("the create request requires it without describing it"),
+                ]
                 .into(),
                 ..construct::plain()
             };

@@ -1,13 +1,11 @@
 //! Arrays whose order has no meaning although the document does not forbid duplicates.
 
-use crate::infer::{self, prose};
+use crate::infer::prose;
 use crate::lower::field::Field;
 use crate::lower::field::per_body::Shapes;
-use crate::model::{Attribute, Kind, Validator};
+use crate::model::{Attribute, Fact, Kind, Validator};
 use crate::openapi::{Api, Schema, Shape};
 use std::rc::Rc;
-
-pub const RULE: &str = "collection.unordered";
 
 /// Last words of collections of scalars or objects in any order.
 const MEMBERSHIPS: [&str; 17] = [
@@ -162,14 +160,14 @@ pub fn as_unique(shapes: &Shapes) -> Shapes {
 pub fn explain(attribute: &mut Attribute, because: &str) {
     attribute.validators.retain(|one| *one != Validator::Unique);
     let reasons = &mut attribute.reasons;
-    reasons.retain(|one| !["collection.set", "collection.computed_members"].contains(&&*one.rule));
-    reasons.push(infer::reason(RULE, because));
+    reasons.retain(|one| !one.is(Fact::Set) && !one.is(Fact::ComputedMembers));
+    reasons.push(Fact::Unordered.because(because));
 }
 
 /// Undoes this inference.
 pub fn keep_order(attribute: &mut Attribute) {
-    if attribute.reasons.iter().any(|one| one.rule == RULE) {
-        attribute.reasons.retain(|one| one.rule != RULE);
+    if attribute.is(Fact::Unordered) {
+        attribute.reasons.retain(|one| !one.is(Fact::Unordered));
         if let Kind::Set(element) = &attribute.kind {
             attribute.kind = Kind::List(element.clone());
         }

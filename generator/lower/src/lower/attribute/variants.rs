@@ -9,7 +9,7 @@ use crate::lower::field::per_body::Shapes;
 use crate::lower::schema::{description, validators};
 use crate::lower::union::layout::PairedVariants;
 use crate::lower::union::variant::{Tag, Variant};
-use crate::model::{Attribute, AttributeMap, Attributes, Equality, Kind, Reason};
+use crate::model::{Attribute, AttributeMap, Attributes, Equality, Fact, Kind, Reason};
 use crate::naming;
 use crate::openapi::{Api, Schema};
 use std::rc::Rc;
@@ -80,12 +80,12 @@ pub fn add(
     }
 }
 
-fn reasons(variant: &Variant, why_json: Option<&str>) -> Vec<Reason> {
+fn reasons(variant: &Variant, why_json: Option<kind::WhyJson>) -> Vec<Reason> {
     let because = match variant.whole {
         true => "it is one of the value's variants",
         false => "it is one of the object's variants",
     };
-    let json = why_json.map(|because| reason("kind.json", because));
+    let json = why_json.map(|because| Fact::Json.because(because.text()));
     [reason("kind.variant", because)]
         .into_iter()
         .chain(json)

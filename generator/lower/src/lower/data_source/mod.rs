@@ -6,14 +6,14 @@ mod search;
 mod singular;
 
 use crate::diagnostic::Sink;
-use crate::infer::{reason, whole_set};
+use crate::infer::reason;
 use crate::lower::attribute::{address, construct};
 use crate::lower::context::Subject;
 use crate::lower::lifecycle::hooks;
 use crate::lower::operation::arguments;
 use crate::mapping::Lookups;
 use crate::model::{
-    Attribute, AttributeMap, DataSource, Lookup, Operation, Presence, Provider, Resource,
+    Attribute, AttributeMap, DataSource, Fact, Lookup, Operation, Presence, Provider, Resource,
 };
 use std::collections::BTreeMap;
 
@@ -26,7 +26,7 @@ pub fn of_one(subject: Subject<'_>, provider: &mut Provider, resource: &Resource
         return;
     }
     // The data source of the listed objects has this name.
-    if subject.proposal.follows(whole_set::RULE) {
+    if subject.proposal.is(Fact::WholeSet) {
         return;
     }
     let type_name = subject.type_name(provider);

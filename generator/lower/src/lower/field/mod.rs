@@ -122,12 +122,8 @@ impl Field {
 
 /// The request property that `attribute` stands for, also where a convention reads it elsewhere.
 pub fn property_of(attribute: &Attribute) -> String {
-    let is_conventional = attribute
-        .reasons
-        .iter()
-        .any(|one| one.rule.starts_with("field."));
     match attribute.request_path() {
-        path if is_conventional && path.len() == 1 => path.concat(),
+        path if attribute.is_conventional() && path.len() == 1 => path.concat(),
         _ => attribute.wire.clone(),
     }
 }

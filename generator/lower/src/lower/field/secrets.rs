@@ -1,12 +1,10 @@
 //! Which values are secrets: certainly, so that Terraform hides them, or likely, so that whoever
 //! makes the provider is asked.
 
-use tfsdk_conventions::secret::{self, CONTENTS};
 use crate::model::{Attribute, AttributeMap, Kind, Presence};
 use crate::openapi::Schema;
 use crate::source::Tree;
-
-
+use tfsdk_conventions::secret::{self, CONTENTS};
 
 /// Whether the name says that values are secrets. A `token` with listed values, or a limit named
 /// `max_token`, is none.
@@ -28,8 +26,7 @@ pub fn is_likely(name: &str, schema: &Schema, kind: &Kind) -> bool {
 
 /// Whether a key in a free-form value, in any spelling, suggests a secret.
 pub fn is_secret_key(key: &str) -> bool {
-    crate::naming::attribute(key)
-        .is_ok_and(|name| secret::is_likely(&name))
+    crate::naming::attribute(key).is_ok_and(|name| secret::is_likely(&name))
 }
 
 /// Whether the attribute `name` of an object called `owner` is the secret that the object stands for.
@@ -88,7 +85,6 @@ pub fn hides_write_only(name: &str, schema: &Schema, kind: &Kind) -> bool {
         _ => kind.is_text() || secret::is_likely(name),
     }
 }
-
 
 /// Whether answers show a mask where the value was, as the document's own words have it.
 pub fn is_masked(answer: &Schema) -> bool {

@@ -1,6 +1,5 @@
 //! The rule that picks the id: the attribute that fills the last path parameter.
 
-use tfsdk_conventions::id;
 use super::id_evidence;
 use super::path_parameters::{self, Paths};
 use crate::infer::id_names;
@@ -8,6 +7,7 @@ use crate::model::{Attribute, AttributeMap, Kind, Presence, Returned, Sent, Told
 use crate::naming;
 use crate::openapi::{Api, Operation, Shape};
 use std::collections::BTreeMap;
+use tfsdk_conventions::id;
 
 /// The best attribute for `parameter`, which the create's path does not have.
 pub fn pick(
@@ -63,7 +63,9 @@ fn preferred(paths: &Paths<'_>, parameter: &str, attributes: &AttributeMap) -> O
                 let field = paths.fields.get(&attributes[*name].wire);
                 field.is_some_and(|field| field.bodies.created.is_some())
             };
-            let mut ids = id::ASSIGNED.iter().copied()
+            let mut ids = id::ASSIGNED
+                .iter()
+                .copied()
                 .filter(is_assigned)
                 .filter(is_created);
             ids.find(|name| id_evidence::fits(paths, parameter, name, &attributes[*name]))

@@ -1,7 +1,6 @@
 //! What the document shows about a candidate for the id: whether it fits the parameter, who assigns it, and
 //! whether an update can change it.
 
-use tfsdk_conventions::id;
 use super::missing_id;
 use super::path_parameters::Paths;
 use crate::infer::prose;
@@ -10,10 +9,7 @@ use crate::mapping::Id;
 use crate::model::{Attribute, Kind, Presence, Returned, Sent, Told};
 use crate::naming;
 use crate::openapi::Shape;
-
-/// The reason of an id that requests describe, although the server assigns it.
-pub const SERVER_ASSIGNED: &str = "identity.server_assigned";
-
+use tfsdk_conventions::id;
 
 pub fn is_id_name(name: &str) -> bool {
     name.rsplit('_')

@@ -5,7 +5,7 @@ use crate::infer::{self, id_names};
 use crate::lower::attribute::address;
 use crate::lower::reference::lookup::{lacks, unmatched};
 use crate::mapping::{Id, ResourceMapping};
-use crate::model::{Attribute, AttributeMap, PlanRule, Presence};
+use crate::model::{Attribute, AttributeMap, Fact, PlanRule, Presence};
 use std::collections::BTreeMap;
 
 /// Lets the last parameters of the path stand for the attributes that the mapping names. `before`
@@ -83,9 +83,7 @@ pub fn nested(
         return;
     };
     let of_path = |attribute: &Attribute| {
-        let mut rules = attribute.reasons.iter().map(|reason| reason.rule.as_str());
-        attribute.presence == Presence::Computed
-            && rules.any(|rule| rule == "attribute.path_parameter")
+        attribute.presence == Presence::Computed && attribute.is(Fact::PathParameter)
     };
     if !attributes.get(&old).is_some_and(of_path) {
         return;

@@ -2,7 +2,7 @@
 
 use crate::lower::operation::parameter;
 use crate::lower::schema::formats;
-use crate::model::{Attribute, Form, Kind, Literal, Presence, Validator};
+use crate::model::{Attribute, Fact, Form, Kind, Literal, Presence, Validator};
 use crate::openapi::{Api, Location, Operation};
 
 /// What examples show for a string that has no example.
@@ -58,7 +58,7 @@ pub fn suit(api: &Api, operation: &Operation, name: &str, attribute: &mut Attrib
     // Examples and tests generate a value from the pattern.
     for validator in &wanted.validators {
         if let Validator::Pattern(pattern) = validator {
-            let reason = crate::infer::reason("example.path_pattern", pattern.clone());
+            let reason = Fact::PathPattern.because(pattern.clone());
             attribute.example = None;
             if !attribute.reasons.contains(&reason) {
                 attribute.reasons.push(reason);

@@ -1,6 +1,5 @@
 //! How the parameters of a resource's path become attributes, or are filled from those it has.
 
-use tfsdk_conventions::id;
 use super::{Identity, id_attribute, id_evidence, parent_in_response, path_example};
 use crate::diagnostic::Sink;
 use crate::infer::{self, Form};
@@ -8,10 +7,13 @@ use crate::lower::attribute::{address, construct, extensions};
 use crate::lower::context::Subject;
 use crate::lower::field::Fields;
 use crate::mapping::version::Rule;
-use crate::model::{Attribute, AttributeMap, Clear, Operations, PlanRule, Presence, Sent};
+use crate::model::{
+    Attribute, AttributeMap, Clear, Fact, Operations, PlanRule, Presence, Sent, Topic,
+};
 use crate::naming;
 use crate::openapi::{Api, Method, Operation};
 use std::collections::BTreeMap;
+use tfsdk_conventions::id;
 
 /// The operations whose path parameters are bound.
 pub struct Paths<'a> {
@@ -286,15 +288,12 @@ fn leave_to_server(attribute: &mut Attribute) {
     (attribute.sent, attribute.replaces, attribute.example) = (Sent::Never, false, None);
     attribute.clear = Clear::ByBody;
     attribute.validators.clear();
-    attribute.reasons.retain(|one| {
-        !["presence", "sent", "removal", "replace"]
-            .iter()
-            .any(|family| one.rule.starts_with(family))
-    });
+    let topics = [Topic::PRESENCE, Topic::SENT, Topic::REMOVAL, Topic::REPLACE];
+    Topic::retract(&topics, &mut attribute.reasons);
     let because = "the server assigns it, and requests only repeat it";
     attribute
         .reasons
-        .push(infer::reason(id_evidence::SERVER_ASSIGNED, because));
+        .push(Fact::ServerAssignedId.because(because));
 }
 
 /// What stands in the path must be configured, and no request to that path can change it.
@@ -399,9 +398,7 @@ fn made(read: &Operation, parameter: &str, by_server: bool) -> Attribute {
     }
     attribute.replaces = !by_server;
     let because = "it is a path parameter and appears in no body";
-    attribute
-        .reasons
-        .push(infer::reason("attribute.path_parameter", because));
+    attribute.reasons.push(Fact::PathParameter.because(because));
     attribute
 }
 

@@ -3,7 +3,7 @@
 use crate::infer::{self, Proposal, id_names};
 use crate::lower::attribute::{address, extensions};
 use crate::lower::context::Context;
-use crate::model::{Attribute, AttributeMap};
+use crate::model::{Attribute, AttributeMap, Fact};
 use crate::openapi::Operation;
 
 /// Takes the rivals of the previous id out of `attributes`, to be put back once the path is bound.
@@ -25,10 +25,7 @@ pub fn rivals(
             .get(name)
             .is_some_and(|one| one.wire == former.wire)
     };
-    let of_path = former
-        .reasons
-        .iter()
-        .any(|reason| reason.rule == "attribute.path_parameter");
+    let of_path = former.is(Fact::PathParameter);
     let rivals: Vec<_> = match names.iter().position(is_former) {
         Some(rank) => names[..rank].iter().collect(),
         // The first is the name that the parameter's own attribute has.

@@ -11,7 +11,7 @@ use crate::lower::lifecycle::polling::Begun;
 use crate::lower::reference::lookup::{find, unmatched};
 use crate::lower::schema::description;
 use crate::mapping::{ActionMapping, Extent, OperationMapping, Placed};
-use crate::model::{Action, Kind, Provider};
+use crate::model::{Action, Fact, Kind, Provider};
 use crate::naming;
 use crate::openapi::{Api, Operation, Shape};
 use crate::source::Position;
@@ -120,8 +120,7 @@ fn lower(
     let mut responses = operation.responses.iter();
     let accepted = responses.any(|response| response.status == "202");
     if accepted && waits.is_empty() {
-        reasons.push(reason(
-            "wait.undecided",
+        reasons.push(Fact::WaitUndecided.because(
             "the operation returns 202, and its completion cannot be detected: set `wait` in the \
              mapping",
         ));

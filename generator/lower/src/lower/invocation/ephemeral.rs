@@ -14,7 +14,7 @@ use crate::lower::reference::lookup::{find, unmatched};
 use crate::lower::schema::description;
 use crate::mapping::{EphemeralMapping, Extent, OperationMapping, ResourceMapping};
 use crate::model::{
-    AttributeMap, Body, Ephemeral, Expires, Method, Operation, Presence, Provider, Reason,
+    AttributeMap, Body, Ephemeral, Expires, Fact, Method, Operation, Presence, Provider, Reason,
 };
 use std::collections::BTreeMap;
 
@@ -98,10 +98,7 @@ pub fn lower(
         own.and_then(|own| following.lower(own, &mut invocation.attributes, sink))
     };
     let (renew, close) = (follow(own.renew.as_ref()), follow(own.close.as_ref()));
-    let mut reasons = vec![reason(
-        "ephemeral.mapping",
-        "the mapping lists it".to_owned(),
-    )];
+    let mut reasons = vec![Fact::MappedEphemeral.because("the mapping lists it".to_owned())];
     reasons.extend(invocation.dropped);
     let expires = expires(own, &invocation.attributes, &mut reasons, sink);
     if own.renew.is_some() && expires.is_none() && own.expires.is_none() {

@@ -20,7 +20,7 @@ use crate::lower::overrides::{inapplicable, renaming};
 use crate::mapping::{OperationMapping, ResourceMapping};
 use crate::model::{
     Attribute, AttributeMap, Body, Equality, Kind, Operation, PlanRule, Presence, Reason, Returned,
-    Sent,
+    Sent, Topic,
 };
 use crate::openapi::{self, Location, Shape};
 use crate::{infer, naming};
@@ -180,10 +180,9 @@ fn in_path(
 
 /// Without what is said of an object's later life, which there is none of.
 fn plain(attributes: &mut AttributeMap) {
-    let later = ["plan.", "replace.", "sent."];
+    let later = [Topic::PLAN, Topic::REPLACE, Topic::SENT];
     for attribute in attributes.values_mut() {
-        let reasons = &mut attribute.reasons;
-        reasons.retain(|reason| !later.iter().any(|start| reason.rule.starts_with(start)));
+        Topic::retract(&later, &mut attribute.reasons);
         if attribute.sent == Sent::OnCreate {
             attribute.sent = Sent::Always;
         }

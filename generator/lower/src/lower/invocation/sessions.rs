@@ -6,7 +6,7 @@ use crate::infer::{self, roles};
 use crate::lower::context::Context;
 use crate::lower::reference::{lookup, operation_index};
 use crate::mapping::{EphemeralMapping, Extent, OperationMapping, ResourceMapping};
-use crate::model::{Presence, Provider};
+use crate::model::{Fact, Presence, Provider};
 use crate::naming;
 use crate::openapi::{Api, Method};
 
@@ -60,8 +60,7 @@ pub fn add(
         let Ok(Some(mut made)) = ephemeral::lower(context, &name, &own, sink) else {
             continue;
         };
-        made.reasons
-            .retain(|reason| reason.rule != "ephemeral.mapping");
+        made.reasons.retain(|one| !one.is(Fact::MappedEphemeral));
         made.reasons.push(infer::reason(
             "ephemeral.session",
             "a POST returns a secret that expires or can be revoked",

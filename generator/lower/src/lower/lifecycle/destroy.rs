@@ -8,8 +8,8 @@ use crate::lower::operation::request;
 use crate::lower::overrides::renaming::renamed;
 use crate::mapping::ResourceMapping;
 use crate::model::{
-    Attribute, AttributeMap, Body, Kind, Literal, OnDestroy, PlanRule, Presence, Reason, Resource,
-    Returned, Sent,
+    Attribute, AttributeMap, Body, Fact, Kind, Literal, OnDestroy, PlanRule, Presence, Reason,
+    Resource, Returned, Sent,
 };
 use crate::openapi::{Api, Method, Operation};
 
@@ -33,7 +33,7 @@ pub fn decide(
     if delete.is_some() {
         return OnDestroy::Delete;
     }
-    reasons.push(infer::reason("destroy.forget", "no operation deletes it"));
+    reasons.push(Fact::NoDelete.because("no operation deletes it"));
     if proposal.form != Form::Singleton {
         context.undeleted.note(&proposal.name, &create.position);
     }

@@ -15,7 +15,8 @@ use crate::lower::operation::request;
 use crate::lower::reference::lookup::{find, unmatched};
 use crate::mapping::{ResourceMapping, ThenMapping};
 use crate::model::{
-    Attribute, AttributeMap, Body, Operations, PlanRule, Presence, Sent, Then, When, mentioned,
+    Attribute, AttributeMap, Body, Fact, Operations, PlanRule, Presence, Sent, Then, When,
+    mentioned,
 };
 use crate::openapi::{Api, Operation};
 use crate::source::Position;
@@ -292,9 +293,7 @@ fn take<'a>(
     if let Some(found) = offered.get(name).filter(|_| open) {
         let mut found = found.clone();
         found.sent = Sent::Never;
-        found
-            .reasons
-            .retain(|reason| reason.rule != "sent.on_update");
+        found.reasons.retain(|one| !one.is(Fact::SentOnUpdate));
         attributes.insert(name.to_owned(), found);
     }
     let attribute = attributes.get_mut(name)?;

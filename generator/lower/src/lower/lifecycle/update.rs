@@ -3,14 +3,12 @@
 use crate::diagnostic::Sink;
 use crate::infer::{self, keywords};
 use crate::lower::attribute::undescribed;
-use crate::lower::field::conventions::server_owned;
 use crate::lower::field::per_body::Shapes;
-use crate::lower::identity::id_evidence;
 use crate::lower::operation::arguments::Parameters;
 use crate::lower::operation::parameter_names::Names;
 use crate::lower::reference::lookup::unmatched;
 use crate::mapping::OperationMapping;
-use crate::model::{self, AttributeMap, Body, Mask, Operations, Presence, Sent, Style};
+use crate::model::{self, AttributeMap, Body, Fact, Mask, Operations, Presence, Sent, Style};
 use crate::openapi::{Location, Operation, Schema, Shape};
 
 /// What the body of an update is, and where it says what changes.
@@ -52,7 +50,7 @@ pub fn settle(
 /// A POST below the item changes only the fields that it gets, and may refuse those that it cannot change.
 pub fn send_changes_below(proposal: &infer::Proposal, operations: &mut Operations) {
     if let Some(call) = &mut operations.update
-        && proposal.follows(infer::UPDATE_BELOW)
+        && proposal.is(Fact::UpdateBelow)
         && (call.method, &call.body) == (model::Method::Post, &Body::ByMethod)
     {
         call.body = Body::Changed;
@@ -122,11 +120,8 @@ fn repeated_id(
     schema: Option<&Schema>,
     attributes: &AttributeMap,
 ) -> Option<String> {
-    let (name, id) = attributes.iter().find(|(_, one)| {
-        one.reasons
-            .iter()
-            .any(|reason| reason.rule == id_evidence::SERVER_ASSIGNED)
-    })?;
+    let mut all = attributes.iter();
+    let (name, id) = all.find(|(_, one)| one.is(Fact::ServerAssignedId))?;
     let property = schema?.property(&id.request_property())?;
     (property.required || call.method != model::Method::Patch).then(|| name.clone())
 }
@@ -139,11 +134,9 @@ fn repeated_by_convention(call: &model::Operation, attributes: &AttributeMap) ->
         Body::Changed => false,
         _ => return Vec::new(),
     };
-    let is_repeated = |reason: &model::Reason| {
-        reason.rule == server_owned::REPEATED || is_full && reason.rule == server_owned::ECHOED
-    };
-    let repeated = attributes.iter().filter(|(name, attribute)| {
-        attribute.reasons.iter().any(is_repeated) && !call.always.contains(name)
+
+    let repeated = attributes.iter().filter(|(name, one)| {
+        (one.is(Fact::Repeated) || is_full && one.is(Fact::Echoed)) && !call.always.contains(name)
     });
     repeated.map(|(name, _)| name.clone()).collect()
 }

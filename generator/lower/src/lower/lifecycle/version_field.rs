@@ -7,7 +7,7 @@ use crate::lower::attribute::address;
 use crate::lower::field::{Field, Fields};
 use crate::lower::reference::lookup::unmatched;
 use crate::mapping::{Etag, ResourceMapping};
-use crate::model::{Attribute, AttributeMap, IfMatch, PlanRule, Presence, Resource, Sent};
+use crate::model::{Attribute, AttributeMap, Fact, IfMatch, PlanRule, Presence, Resource, Sent};
 
 /// What such a property is called, without regard to how words are joined.
 const NAMES: [&str; 8] = [
@@ -97,11 +97,7 @@ const IN_METADATA: &str = "metadata.resource_version";
 fn has_version_in_metadata(attributes: &AttributeMap) -> bool {
     let metadata = attributes.get("metadata").and_then(|one| one.kind.object());
     let version = metadata.and_then(|members| members.get("resource_version"));
-    version.is_some_and(|one| {
-        let mut reasons = one.reasons.iter();
-        one.presence == Presence::Computed
-            && reasons.any(|reason| reason.rule == "field.server_owned")
-    })
+    version.is_some_and(|one| one.presence == Presence::Computed && one.is(Fact::ServerOwned))
 }
 
 fn is_version(wire: &str) -> bool {

@@ -3,17 +3,17 @@
 use super::polling::Begun;
 use super::{lock, then};
 use crate::diagnostic::{Code, Diagnostic, Sink};
-use tfsdk_conventions::status::{self, State};
 use crate::infer::{self, keywords, long_running, receipt};
 use crate::lower::attribute::{address, collision};
 use crate::lower::reference::lookup::unmatched;
 use crate::mapping::version::Rule;
 use crate::mapping::{Mapping, Placed, ResourceMapping};
 use crate::model::{
-    AttributeMap, Kind, LifeStep, Operations, Presence, Reason, Sign, Wait, Waiting,
+    AttributeMap, Fact, Kind, LifeStep, Operations, Presence, Reason, Sign, Wait, Waiting,
 };
 use crate::openapi::{Api, Operation, Schema};
 use std::collections::BTreeMap;
+use tfsdk_conventions::status::{self, State};
 
 /// What is known of a resource.
 #[derive(Clone, Copy)]
@@ -33,8 +33,6 @@ pub struct Facts<'a> {
 
 /// Twenty minutes, as providers by hand have it.
 const LIMIT: u64 = 20 * 60;
-
-const RECEIPT: &str = "wait.receipt";
 
 /// What is waited for, and how long.
 pub fn decide(
@@ -56,7 +54,10 @@ pub fn decide(
         }
         None => inferred(facts, reasons),
     };
-    let receipts = reasons.iter().filter(|one| one.rule == RECEIPT).count();
+    let receipts = reasons
+        .iter()
+        .filter(|one| one.is(Fact::WaitsForReceipt))
+        .count();
     let untimed = if mapping.follows(Rule::ReceiptTimeouts) {
         0
     } else {
@@ -300,8 +301,7 @@ fn inferred(facts: Facts<'_>, reasons: &mut Vec<Reason>) -> Vec<Wait> {
             .iter()
             .any(|wait| wait.after.contains(&LifeStep::Create))
     {
-        reasons.push(infer::reason(
-            "wait.undecided",
+        reasons.push(Fact::WaitUndecided.because(
             "the create returns 202, and its completion cannot be detected: set `wait` in the \
              mapping",
         ));
@@ -329,7 +329,10 @@ fn of_operations(facts: Facts<'_>, reasons: &mut Vec<Reason>) -> Vec<Wait> {
         };
         let (rule, (wait, because)) = match long_running::wait(api, call, blank()) {
             Some(found) => ("wait.operation", found),
-            None => (RECEIPT, receipt::wait(api, call, facts.answer, blank())?),
+            None => (
+                Fact::WaitsForReceipt.rule(),
+                receipt::wait(api, call, facts.answer, blank())?,
+            ),
         };
         reasons.push(infer::reason(rule, because));
         Some(wait)

@@ -1,15 +1,17 @@
 //! The guesses behind a resource that the mapping has not settled.
 
-use tfsdk_conventions::id;
 use super::reasons;
 use crate::infer::{self, Form, Proposal, line, responses};
 use crate::lower::context::Context;
 use crate::lower::identity::missing_id;
 use crate::mapping::version::Rule;
 use crate::mapping::{ResourceMapping, Step};
-use crate::model::{Attribute, Confidence, Doubt, Kind, Presence, Resource, Returned, Sent};
+use crate::model::{
+    Attribute, Confidence, Doubt, Fact, Kind, Presence, Resource, Returned, Sent, Topic,
+};
 use crate::naming::fold;
 use crate::openapi::{Location, Method};
+use tfsdk_conventions::id;
 
 /// The doubts that remain.
 pub fn doubts(
@@ -28,14 +30,14 @@ pub fn doubts(
     doubts.extend(of_identity(context, proposal, resource));
     doubts.extend(of_unknown_id(context, proposal, resource));
     for reason in &resource.reasons {
-        let (rule, because, line) = match reason.rule.as_str() {
-            "destroy.forget" => (
+        let (rule, because, line) = match () {
+            () if reason.is(Fact::NoDelete) => (
                 "delete.none",
                 "no operation deletes it",
                 "on_destroy: forget",
             ),
-            "wait.undecided" => (
-                "wait.undecided",
+            () if reason.is(Fact::WaitUndecided) => (
+                Fact::WaitUndecided.rule(),
                 "the create returns 202, and nothing shows when it has finished",
                 "wait: none",
             ),
@@ -54,15 +56,22 @@ pub fn doubts(
 
 /// Whether the entry has the key that the doubt is about.
 fn is_settled(doubt: &Doubt, own: &ResourceMapping) -> bool {
-    match doubt.rule.split('.').next() {
-        Some("create") => own.create.is_some(),
-        Some("parameters") => !own.parameters.is_empty(),
-        Some("read") => own.read.is_some(),
-        Some("update") => own.update.is_some() || own.skip.contains(&Step::Update),
-        Some("delete") => own.skip.contains(&Step::Delete),
-        Some("identity") => own.identity.id.is_some() || own.identity.find.is_some(),
-        _ => false,
-    }
+    let skips = |step| own.skip.contains(&step);
+    let identity = &own.identity;
+    let settled = [
+        (Topic::CREATE, own.create.is_some()),
+        (Topic::PARAMETERS, !own.parameters.is_empty()),
+        (Topic::READ, own.read.is_some()),
+        (Topic::UPDATE, own.update.is_some() || skips(Step::Update)),
+        (Topic::DELETE, skips(Step::Delete)),
+        (
+            Topic::IDENTITY,
+            identity.id.is_some() || identity.find.is_some(),
+        ),
+    ];
+    settled
+        .iter()
+        .any(|(topic, is_set)| *is_set && topic.has_rule(&doubt.rule))
 }
 
 fn medium(rule: &str, because: String, alternatives: Vec<String>) -> Doubt {

@@ -5,7 +5,7 @@ use crate::infer::{self, Form, Proposal, reason};
 use crate::lower::operation::pagination;
 use crate::mapping::ResourceMapping;
 use crate::mapping::version::Version;
-use crate::model::{Reason, Resource};
+use crate::model::{Reason, Resource, Topic};
 use crate::openapi::Api;
 
 pub fn record(
@@ -30,7 +30,7 @@ pub fn record(
     }
     if own.is_some_and(|own| own.waiting.waits.is_some()) {
         reasons.push(reason("wait.mapping", "the mapping sets `wait`"));
-    } else if !reasons.iter().any(|one| one.rule.starts_with("wait.")) {
+    } else if !reasons.iter().any(|one| one.is_about(Topic::WAIT)) {
         reasons.push(reason(
             "wait.none",
             "no status code or status property indicates an asynchronous operation",
@@ -62,21 +62,21 @@ fn operations(
 ) {
     let mapped = own.map(|own| [&own.create, &own.read, &own.update, &own.delete, &own.list]);
     let steps = [
-        ("create.", proposal.create),
-        ("read.", proposal.read),
-        ("update.", proposal.update),
-        ("delete.", proposal.delete),
-        ("list.", proposal.list),
+        (Topic::CREATE, proposal.create),
+        (Topic::READ, proposal.read),
+        (Topic::UPDATE, proposal.update),
+        (Topic::DELETE, proposal.delete),
+        (Topic::LIST, proposal.list),
     ];
     for (position, (step, chosen)) in steps.into_iter().enumerate() {
         let said = mapped.and_then(|all| all[position].as_ref());
         let is_named = said.is_some_and(|said| said.call.is_some());
         if is_named || chosen.is_none() {
-            reasons.retain(|one| !(one.rule.starts_with(step) && proposal.reasons.contains(one)));
+            reasons.retain(|one| !(one.is_about(step) && proposal.reasons.contains(one)));
         }
         if let Some(index) = chosen.filter(|_| is_named) {
             let because = format!("the mapping names `{}`", api.operations[index].call());
-            reasons.push(reason(&format!("{step}mapping"), because));
+            reasons.push(step.because("mapping", because));
         }
     }
     if proposal.update.is_none() {

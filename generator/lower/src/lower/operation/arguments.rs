@@ -9,14 +9,11 @@ use crate::lower::context::Subject;
 use crate::lower::reference::lookup::unmatched;
 use crate::mapping::{Mapping, Placed, ResourceMapping};
 use crate::model::{
-    Argument, Attribute, AttributeMap, Operation, Operations, PlanRule, Presence, Reason, Resource,
-    Sent,
+    Argument, Attribute, AttributeMap, Fact, Operation, Operations, PlanRule, Presence, Reason,
+    Resource, Sent,
 };
+use crate::naming;
 use crate::openapi::{self, Api, Location, Parameter};
-use crate::{infer, naming};
-
-const REQUIRED: &str = "parameter.required";
-const WANTED: &str = "parameter.mapping";
 
 /// What decides about the parameters of a resource.
 #[derive(Clone, Copy, Debug)]
@@ -64,11 +61,17 @@ impl<'a> Parameters<'a> {
             let Some(name) = names.get(parameter, |wire| in_path.get(wire).cloned()) else {
                 continue;
             };
-            let (rule, because) = match parameter.required {
-                true => (REQUIRED, format!("`{}` requires it", operation.call())),
-                false => (WANTED, "the mapping lists it under `parameters`".to_owned()),
+            let (fact, because) = match parameter.required {
+                true => (
+                    Fact::RequiredParameter,
+                    format!("`{}` requires it", operation.call()),
+                ),
+                false => (
+                    Fact::MappedParameter,
+                    "the mapping lists it under `parameters`".to_owned(),
+                ),
             };
-            let reason = infer::reason(rule, because);
+            let reason = fact.because(because);
             let presence = match parameter.required {
                 true => Presence::Required,
                 false => Presence::Optional,
@@ -214,10 +217,15 @@ fn is_named(entry: &Placed<String>, parameter: &Parameter) -> bool {
     }
 }
 
+/// Whether the attribute exists only for a parameter.
+fn is_parameter(attribute: &Attribute) -> bool {
+    let first = attribute.reasons.first();
+    first.is_some_and(|one| one.is(Fact::RequiredParameter) || one.is(Fact::MappedParameter))
+}
+
 /// An attribute that is there for another reason: what a call requires, somebody has to say.
 fn set(known: &mut Attribute, presence: Presence, reason: &Reason) {
-    let is_parameter = |reason: &Reason| reason.rule == REQUIRED || reason.rule == WANTED;
-    let made = known.reasons.first().is_some_and(is_parameter);
+    let made = is_parameter(known);
     let open = known.presence != Presence::Required;
     if !open || presence != Presence::Required {
         return;
@@ -245,10 +253,9 @@ pub fn settle(operations: &Operations, attributes: &mut AttributeMap) {
         given.any(|given| given == name)
     };
     for (name, attribute) in attributes {
-        let first = attribute.reasons.first();
-        let Some(rule) = first.map(|reason| reason.rule.as_str()) else {
+        if !is_parameter(attribute) {
             continue;
-        };
+        }
         let reads = operations
             .read
             .as_ref()
@@ -256,9 +263,7 @@ pub fn settle(operations: &Operations, attributes: &mut AttributeMap) {
         let is_read = reads && attribute.presence == Presence::Required;
         let updates = |update: &Operation| takes(update, name);
         let is_changed = operations.update.as_ref().is_some_and(updates);
-        if rule == REQUIRED || rule == WANTED {
-            attribute.replaces = is_read || takes(&operations.create, name) && !is_changed;
-        }
+        attribute.replaces = is_read || takes(&operations.create, name) && !is_changed;
     }
 }
 

@@ -12,7 +12,7 @@ use crate::lower::field::compatibility;
 use crate::lower::field::per_body::Shapes;
 use crate::mapping::OperationMapping;
 use crate::mapping::version::Rule;
-use crate::model::{AttributeMap, Body, Reason};
+use crate::model::{AttributeMap, Body, Fact, Reason};
 use crate::openapi::{Api, Method, Operation, Property, Schema, Shape};
 use crate::source::Position;
 use std::collections::BTreeSet;
@@ -107,7 +107,7 @@ impl<'a> Bodies<'a> {
             bare_list: None,
         };
         bodies.shapes = bodies.schemas(subject, crud);
-        if proposal.follows(whole_set::RULE) {
+        if proposal.is(Fact::WholeSet) {
             bodies.read_as_sent(api, crud);
         }
         if subject.context.mapping.follows(Rule::BareLists)

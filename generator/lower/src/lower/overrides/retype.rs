@@ -1,10 +1,10 @@
 //! `type` of the mapping: another type than the document gives.
 
 use super::constraints;
-use crate::lower::attribute::{construct, kind};
+use crate::lower::attribute::construct;
 use crate::mapping::{Container, Primitive, Typed};
 use crate::model::{
-    Attribute, Equality, Kind, Literal, Presence, Reset, Returned, Scalar, Sent, Validator,
+    Attribute, Equality, Fact, Kind, Literal, Presence, Reset, Returned, Scalar, Sent, Validator,
 };
 
 /// What an attribute is part of.
@@ -43,7 +43,7 @@ pub fn retype(attribute: &mut Attribute, of: Typed, around: Around) -> Result<()
             }
             attribute.default = attribute.default.take().map(as_json);
         }
-        Typed::Text if attribute.kind == Kind::Json && is_anything(attribute) => {
+        Typed::Text if attribute.kind == Kind::Json && attribute.is(Fact::AnyValue) => {
             attribute.kind = Kind::String;
             attribute.equality = Equality::JsonText;
         }
@@ -106,12 +106,6 @@ fn as_json(default: Literal) -> Literal {
         Literal::Boolean(value) => value.to_string(),
         Literal::Json(text) => text,
     })
-}
-
-/// Whether the document allows any value, and so any text.
-fn is_anything(attribute: &Attribute) -> bool {
-    let mut reasons = attribute.reasons.iter();
-    reasons.any(|reason| reason.because == kind::ANYTHING)
 }
 
 /// Lets text that may stand for other types be text. Whether there was any.
@@ -224,9 +218,7 @@ fn narrow(attribute: &mut Attribute, kind: Kind) {
         attribute.sensitive |= contains(&attribute.kind, |one| one.sensitive);
         attribute.equality = Equality::Exact;
         attribute.example = None;
-        attribute
-            .reasons
-            .retain(|reason| reason.rule != "kind.json");
+        attribute.reasons.retain(|reason| !reason.is(Fact::Json));
     }
     if matches!(kind, Kind::Set(_)) {
         attribute

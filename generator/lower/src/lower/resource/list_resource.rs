@@ -7,7 +7,7 @@ use crate::lower::context::Context;
 use crate::lower::operation::{pagination, parameter, request};
 use crate::lower::overrides::renaming;
 use crate::mapping::{OperationMapping, ResourceMapping};
-use crate::model::{self, Argument, Attribute, Kind, Resource, Returned};
+use crate::model::{self, Argument, Attribute, Fact, Kind, Resource, Returned};
 use crate::naming;
 use crate::openapi::{self, Api, Location};
 use crate::source::Position;
@@ -91,14 +91,11 @@ pub fn add(
     let Some(listing) = find(context, proposal, own, resource) else {
         return;
     };
-    resource.reasons.push(infer::reason(
-        "list.resource",
-        format!(
-            "the elements of `{} {}` contain the ids of their objects",
-            listing.call.method.as_str(),
-            listing.call.path
-        ),
-    ));
+    resource.reasons.push(Fact::ListResource.because(format!(
+        "the elements of `{} {}` contain the ids of their objects",
+        listing.call.method.as_str(),
+        listing.call.path
+    )));
     resource.operations.list = Some(listing.call);
 }
 

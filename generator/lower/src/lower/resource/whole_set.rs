@@ -5,7 +5,9 @@ use crate::infer::{self, json_pointer, whole_set::Ids};
 use crate::lower::context::Subject;
 use crate::lower::operation::crud::Crud;
 use crate::lower::operation::pagination;
-use crate::model::{Kind, Literal, OnDestroy, PlanRule, Presence, Resource, Then, When};
+use crate::model::{
+    Fact, Kind, Literal, OnDestroy, PlanRule, Presence, Resource, Then, Topic, When,
+};
 
 /// The main read only shows that the set exists, and a further read at the same path returns its elements.
 pub fn settle(
@@ -29,7 +31,7 @@ pub fn settle(
     }
     let because = format!("it has the `{}` of each listed object", ids.key);
     let reasons = &mut attribute.reasons;
-    reasons.retain(|one| !one.rule.starts_with("presence.") && !one.rule.starts_with("removal."));
+    Topic::retract(&[Topic::PRESENCE, Topic::REMOVAL], reasons);
     reasons.push(infer::reason("field.whole_set", because));
 
     let mut call = read.clone();
@@ -52,7 +54,7 @@ pub fn settle(
         let name = crate::lower::overrides::renaming::renamed(subject.own, name);
         let empty = (name.to_owned(), Literal::Json("[]".to_owned()));
         resource.on_destroy = OnDestroy::Reset([empty].into());
-        resource.reasons.retain(|one| one.rule != "destroy.forget");
+        resource.reasons.retain(|one| !one.is(Fact::NoDelete));
         let reason = infer::reason("destroy.empty", "destroying it empties the set");
         resource.reasons.push(reason);
     }

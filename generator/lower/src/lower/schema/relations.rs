@@ -55,11 +55,8 @@ pub fn add_one(relation: &Relation, attributes: &mut AttributeMap) {
 fn is_optional(attribute: &Attribute, wire: &str) -> bool {
     let optional = [Presence::Optional, Presence::OptionalComputed];
     // A convention may read the property from elsewhere.
-    let is_conventional = attribute
-        .reasons
-        .iter()
-        .any(|one| one.rule.starts_with("field."));
-    (attribute.wire == wire || is_conventional && attribute.request_path() == [wire])
+
+    (attribute.wire == wire || attribute.is_conventional() && attribute.request_path() == [wire])
         && optional.contains(&attribute.presence)
         && attribute.default.is_none()
 }

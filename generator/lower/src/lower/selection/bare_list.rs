@@ -2,6 +2,7 @@
 
 use crate::infer::{self, Form, Proposal};
 use crate::mapping::ResourceMapping;
+use crate::model::Topic;
 use crate::openapi::{Api, Method, Shape};
 
 /// Turns a proposal that only lists into a singleton, unless the entry names its operations.
@@ -25,7 +26,7 @@ pub fn make_singleton(api: &Api, proposal: &mut Proposal, own: &ResourceMapping)
         (proposal.read, proposal.list) = (Some(index), None);
         proposal.delete = beside(Method::Delete);
         proposal.form = Form::Singleton;
-        proposal.reasons.retain(|one| one.rule.starts_with("name."));
+        proposal.reasons.retain(|one| one.is_about(Topic::NAME));
         let because = "the mapping selects a list that is written as a whole";
         proposal.reasons.push(infer::reason("singleton", because));
     }

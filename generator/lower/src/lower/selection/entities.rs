@@ -6,6 +6,7 @@ use crate::infer::{self, Form, Proposal};
 use crate::lower::attribute::extensions;
 use crate::mapping::Mapping;
 use crate::mapping::version::Rule;
+use crate::model::Topic;
 use crate::naming;
 use crate::openapi::Api;
 use crate::source::{Position, Tree};
@@ -233,17 +234,16 @@ fn fill(api: &Api, proposal: &mut Proposal, steps: &BTreeMap<Step, usize>) {
         }
         *slot = Some(*index);
         let inferred = match step {
-            Step::Create => "create.",
-            Step::Update => "update.",
-            Step::Read => "read.",
-            Step::Delete => "delete.",
+            Step::Create => Topic::CREATE,
+            Step::Update => Topic::UPDATE,
+            Step::Read => Topic::READ,
+            Step::Delete => Topic::DELETE,
         };
-        let kept = |rule: &str| !rule.starts_with(inferred) && !rule.starts_with("data_source.");
-        proposal.reasons.retain(|reason| kept(&reason.rule));
+        Topic::retract(&[inferred, Topic::DATA_SOURCE], &mut proposal.reasons);
         let because = format!("`{OPERATION}` names `{}`", api.operations[*index].call());
         proposal
             .reasons
-            .push(infer::reason(&format!("{inferred}extension"), because));
+            .push(inferred.because("extension", because));
         if *step == Step::Read {
             proposal.form = match api.operations[*index].path.ends_with('}') {
                 true => Form::Item,
@@ -255,9 +255,7 @@ fn fill(api: &Api, proposal: &mut Proposal, steps: &BTreeMap<Step, usize>) {
 
 /// Gives a name, from which a proposal that has it by chance steps aside.
 fn rename(proposals: &mut [Proposal], index: usize, name: &str, because: &str) {
-    proposals[index]
-        .reasons
-        .retain(|reason| !reason.rule.starts_with("name."));
+    Topic::retract(&[Topic::NAME], &mut proposals[index].reasons);
     let mut others = proposals.iter().enumerate();
     let other = others.position(|(at, other)| at != index && other.name == name);
     if let Some(other) = other {

@@ -1,7 +1,7 @@
 //! How much of what could be generated is: all, what the mapping lists, or nothing.
 
 use crate::mapping::{Extent, Mapping};
-use crate::model::{Provider, Skipped};
+use crate::model::{Fact, Provider, Skipped};
 use crate::naming;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -21,9 +21,7 @@ pub fn apply(provider: &mut Provider, mapping: &Mapping, of_forms: &BTreeSet<Str
             || generate.list == Extent::Listed && !listed.contains(name)
         {
             resource.operations.list = None;
-            resource
-                .reasons
-                .retain(|reason| reason.rule != "list.resource");
+            resource.reasons.retain(|one| !one.is(Fact::ListResource));
         }
     }
     let skipped = &mut provider.skipped;

@@ -4,6 +4,7 @@
 use crate::infer::{self, Conventions, Proposal};
 use crate::mapping::Mapping;
 use crate::mapping::version::Rule;
+use crate::model::Topic;
 use crate::naming;
 use crate::openapi::Api;
 use crate::source::{Position, glob};
@@ -67,9 +68,7 @@ fn keep_mentioned(api: &Api, mapping: &Mapping, proposals: &mut [Proposal]) {
             proposals[holder].name = format!("{}_{}", former.name, proposals[holder].noun);
         }
         let proposal = &mut proposals[index];
-        proposal
-            .reasons
-            .retain(|one| !one.rule.starts_with("name."));
+        Topic::retract(&[Topic::NAME], &mut proposal.reasons);
         let because = format!(
             "`{}` is its name in version 1, which the mapping uses",
             former.name

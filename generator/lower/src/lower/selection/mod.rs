@@ -12,6 +12,7 @@ use crate::lower::body::envelope;
 use crate::lower::reference::{lookup, methods};
 use crate::mapping::version::Rule;
 use crate::mapping::{Mapping, Placed, ResourceMapping, Step};
+use crate::model::{Fact, Topic};
 use crate::openapi::{self, Api};
 use crate::source::glob;
 use std::collections::BTreeMap;
@@ -168,15 +169,13 @@ fn claim(
 
 fn rename(proposal: &mut Proposal, name: &String, resource: &ResourceMapping) {
     // The lock may have renamed the proposal; its reason still has the inferred name.
-    let inferred = format!("`{name}`");
+
     let is_inferred = proposal
         .reasons
         .iter()
-        .any(|one| one.rule.starts_with("name.") && one.because.starts_with(&inferred));
+        .any(|one| one.is_about(Topic::NAME) && one.names().next() == Some(name));
     if resource.at.is_some() && !is_inferred {
-        proposal
-            .reasons
-            .retain(|one| !one.rule.starts_with("name."));
+        Topic::retract(&[Topic::NAME], &mut proposal.reasons);
         proposal
             .reasons
             .push(infer::reason("name.mapping", "the mapping names it"));
@@ -312,7 +311,7 @@ fn at_path(api: &Api, proposals: &[Proposal], at: &str) -> Option<usize> {
                     .iter()
                     .any(|at| is(at, &api.operations[delete].path))
             };
-            find(&|one| one.follows("read.elsewhere") && one.delete.is_some_and(is_item))
+            find(&|one| one.is(Fact::ReadElsewhere) && one.delete.is_some_and(is_item))
         })
 }
 

@@ -14,12 +14,6 @@ const MOST: usize = 60;
 /// Levels of variants in variants.
 pub const DEEPEST: usize = 2;
 
-/// Why a choice among more variants than anybody can choose from is JSON text.
-pub const TOO_MANY: &str = "it has too many variants";
-
-/// Why a choice inside other choices is JSON text.
-pub const TOO_DEEP: &str = "it is a union nested in too many other unions";
-
 /// How the variants of an object become attributes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Layout<'a> {
@@ -33,12 +27,12 @@ pub enum Layout<'a> {
     Only(&'a str),
 }
 
-/// Why a union is JSON text when `variants` choices are around it.
-pub fn why_json(choice: &Choice, variants: usize) -> &'static str {
+/// The limit that a union exceeds when `variants` choices are around it.
+pub fn excess(choice: &Choice, variants: usize) -> Option<&'static str> {
     match choice.can_be_told {
-        true if choice.branches.len() > MOST => TOO_MANY,
-        true if variants >= DEEPEST => TOO_DEEP,
-        _ => "the schema allows several types",
+        true if choice.branches.len() > MOST => Some("it has too many variants"),
+        true if variants >= DEEPEST => Some("it is a union nested in too many other unions"),
+        _ => None,
     }
 }
 

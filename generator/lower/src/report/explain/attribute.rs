@@ -2,7 +2,7 @@
 
 use super::{Decision, Explanation, Location, origin, resource, stated};
 use crate::mapping::AttributeMapping;
-use crate::model::{Attribute, Equality, Kind, PlanRule, Presence, Reason, Sent};
+use crate::model::{Attribute, Equality, Fact, Kind, PlanRule, Presence, Reason, Sent};
 use crate::report::Analysis;
 use crate::report::entity::{Entity, Member, Mode};
 use crate::report::summary::Summary;
@@ -107,16 +107,16 @@ fn family(rule: &str) -> &str {
 
 fn decision(analysis: &Analysis, reason: &Reason, own: Option<&AttributeMapping>) -> Decision {
     let mut decision = Decision::new(&reason.rule, &reason.because);
-    if reason.rule == "mapping.rule" {
+    if reason.is(Fact::MappedByRule) {
         let mut rules = analysis.mapping.rules.iter();
-        let rule = rules.rfind(|rule| reason.because.contains(&format!("`{}`", rule.selector)));
+        let rule = rules.rfind(|rule| reason.names().next() == Some(&rule.selector));
         decision.mapping = rule.map(|rule| Location::at(&rule.position, ""));
-    } else if let Some(own) = own.filter(|_| reason.rule.contains("mapping")) {
+    } else if let Some(own) = own.filter(|_| reason.is_mapped()) {
         decision.mapping = Some(Location::at(&own.position, ""));
         let file = analysis.api.sources.file(own.position.file);
         if let Some(node) = file
             .at(&own.position.pointer)
-            .filter(|_| reason.rule == "mapping.attribute")
+            .filter(|_| reason.is(Fact::MappedEntry))
         {
             let keys: Vec<_> = node
                 .members()

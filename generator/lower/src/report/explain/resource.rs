@@ -2,7 +2,7 @@
 
 use super::{Decision, Explanation, Location, stated};
 use crate::mapping::AttributeMapping;
-use crate::model::{Operation, Reason, Resource};
+use crate::model::{Fact, Operation, Reason, Resource};
 use crate::report::Analysis;
 use crate::report::entity::{Entity, Mode};
 use crate::report::summary::Summary;
@@ -72,12 +72,9 @@ pub fn entry<'a>(analysis: &'a Analysis, entity: &Entity<'_>) -> Entry<'a> {
         .unzip();
     name = owner.map_or(name, |owner| analysis.short(owner));
     // Variants are described by the entry that is split.
-    let split = resource.and_then(|one| {
-        one.reasons
-            .iter()
-            .find(|reason| reason.rule == "variants.mapping")
-    });
-    if let Some(whole) = split.and_then(|reason| reason.because.rsplit('`').nth(1)) {
+    let mut reasons = resource.into_iter().flat_map(|one| &one.reasons);
+    let split = reasons.find(|reason| reason.is(Fact::SplitVariant));
+    if let Some(whole) = split.and_then(|reason| reason.names().last()) {
         name = whole;
     }
     let (section, found) = match entity.mode {
@@ -193,7 +190,9 @@ pub fn explain(analysis: &Analysis, entity: &Entity<'_>) -> Explanation {
         entity
             .reasons
             .iter()
-            .filter(|reason| entity.mode == Mode::Resource || !reason.rule.starts_with("delete."))
+            .filter(|reason| {
+                entity.mode == Mode::Resource || !reason.is_about(crate::model::Topic::DELETE)
+            })
             .map(decide),
     );
     decisions.extend(entity.doubts.iter().map(|doubt| Decision {

@@ -3,8 +3,7 @@
 use super::members::with;
 use super::{Sample, of};
 use crate::model::{
-    Attribute, AttributeMap, Clear, Kind, Literal, NEEDED, Presence, Reset, Returned, Sent,
-    Validator,
+    Attribute, AttributeMap, Clear, Fact, Kind, Literal, Presence, Reset, Returned, Sent, Validator,
 };
 use serde_json::{Value as Json, json};
 
@@ -43,7 +42,7 @@ pub fn removable(attributes: &AttributeMap) -> impl Iterator<Item = (&String, Js
             && !one.inline
             // The mapping sends null whatever the document allows, so a mock cannot judge it.
             && !matches!(one.clear, Clear::Null | Clear::AlwaysNull)
-            && one.reasons.iter().all(|reason| reason.rule != NEEDED)
+            && !one.is(Fact::Needed)
     });
     optional.filter_map(|(name, attribute)| {
         // An update may allow only the first values of an enum.
@@ -155,8 +154,7 @@ fn can_change(attribute: &Attribute) -> bool {
 
 /// Whether it may be the discriminator of variants that were merged into one object.
 fn selects_variant(attribute: &Attribute) -> bool {
-    let mut reasons = attribute.reasons.iter();
-    is_enum(attribute) && reasons.any(|one| one.rule == NEEDED && one.because.contains("variant"))
+    is_enum(attribute) && attribute.is(Fact::NeededByVariant)
 }
 
 fn is_enum(attribute: &Attribute) -> bool {

@@ -1,7 +1,7 @@
 //! Which attributes a smallest valid object has: the required ones, and what rules about several want.
 
 use super::{Sample, of};
-use crate::model::{Attribute, AttributeMap, Kind, NEEDED, Presence, Returned, Sent, Validator};
+use crate::model::{Attribute, AttributeMap, Fact, Kind, Presence, Returned, Sent, Validator};
 use std::collections::BTreeMap;
 
 /// An attribute of an example.
@@ -33,9 +33,7 @@ pub fn with(attributes: &AttributeMap, wanted: &[&str], which: usize) -> Vec<Mem
         chosen.take_one_of(&[name]);
     }
     for (name, attribute) in attributes {
-        if attribute.sent != Sent::OnUpdate
-            && attribute.reasons.iter().any(|reason| reason.rule == NEEDED)
-        {
+        if attribute.sent != Sent::OnUpdate && attribute.is(Fact::Needed) {
             chosen.take_one_of(&[name.as_str()]);
         }
     }

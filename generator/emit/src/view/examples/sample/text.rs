@@ -1,12 +1,12 @@
 //! Texts that pass the checks.
 
 use super::pattern;
-use crate::model::{Attribute, BYTES, Equality, Form, Literal, Validator};
+use crate::model::{Attribute, BYTES, Equality, Fact, Form, Literal, Validator};
 
 /// One of several texts that pass all checks, again from the first when there are no more.
 pub fn one(attribute: &Attribute, which: usize) -> Option<String> {
     let in_path = attribute.reasons.iter();
-    let in_path = in_path.filter(|reason| reason.rule == "example.path_pattern");
+    let in_path = in_path.filter(|reason| reason.is(Fact::PathPattern));
     let in_path: Vec<_> = in_path
         .map(|reason| Validator::Pattern(reason.because.clone()))
         .collect();
@@ -18,10 +18,10 @@ pub fn one(attribute: &Attribute, which: usize) -> Option<String> {
         _ => &[],
     };
     let mut meant: Vec<&str> = form.to_vec();
-    for reason in attribute.reasons.iter() {
-        meant.extend(match reason.rule.as_str() {
-            "format.email" | "format.idn-email" => ["someone@example.com", "else@example.com"],
-            "format.hostname" | "format.idn-hostname" => ["www.example.com", "example.com"],
+    for format in attribute.formats() {
+        meant.extend(match format {
+            "email" | "idn-email" => ["someone@example.com", "else@example.com"],
+            "hostname" | "idn-hostname" => ["www.example.com", "example.com"],
             _ => continue,
         });
     }

@@ -11,7 +11,7 @@ use crate::lower::field::secrets;
 use crate::lower::field::usage::ReadBack;
 use crate::mapping::ServerDefaults;
 use crate::mapping::version::Rule::{RemovalResets, VolatileNames};
-use crate::model::{Attribute, Clear, Kind, PlanRule, Presence, Reason, Returned, Sent};
+use crate::model::{Attribute, Clear, Fact, Kind, PlanRule, Presence, Reason, Returned, Sent};
 use crate::openapi::Schema;
 
 pub use facts::{Decided, Facts};
@@ -19,6 +19,7 @@ pub use facts::{Decided, Facts};
 /// A rule: its name, what it saw, and the answer if it holds.
 struct Rule<T> {
     name: &'static str,
+    /// Empty where the reason would say no more than the presence does.
     because: &'static str,
     gives: fn(&Facts, Presence) -> Option<T>,
 }
@@ -75,7 +76,7 @@ const PRESENCE: &[Rule<Presence>] = &[
         |facts, _| (!facts.read_back.detects_drift()).then_some(Presence::Optional),
     ),
     rule(
-        "presence.server_default",
+        Fact::ServerDefault.rule(),
         "the document specifies a default, which the server fills in",
         |facts, _| (facts.schema.default.is_some()).then_some(Presence::OptionalComputed),
     ),
@@ -112,21 +113,15 @@ const PRESENCE: &[Rule<Presence>] = &[
 
 /// What is known of a computed value before apply.
 const PLAN: &[Rule<PlanRule>] = &[
-    rule(
-        "plan.configured",
-        "the planned value is the configured value",
-        |_, presence| {
-            let decided = [Presence::Required, Presence::Optional, Presence::Constant];
-            decided
-                .contains(&presence)
-                .then_some(PlanRule::AsConfigured)
-        },
-    ),
-    rule(
-        "plan.default_sent",
-        "its default is planned when it is not configured",
-        |facts, _| facts.required.then_some(PlanRule::KeepsPriorValue),
-    ),
+    rule("plan.configured", "", |_, presence| {
+        let decided = [Presence::Required, Presence::Optional, Presence::Constant];
+        decided
+            .contains(&presence)
+            .then_some(PlanRule::AsConfigured)
+    }),
+    rule("plan.default_sent", "", |facts, _| {
+        facts.required.then_some(PlanRule::KeepsPriorValue)
+    }),
     rule(
         "plan.touched_name",
         "servers set properties of this name on every update, although requests list it",
@@ -140,16 +135,12 @@ const PLAN: &[Rule<PlanRule>] = &[
             (chosen && touched).then_some(PlanRule::ChangesOnUpdate)
         },
     ),
-    rule(
-        "plan.server_keeps",
-        "the server keeps the value it chose until it is configured",
-        |_, presence| (presence == Presence::OptionalComputed).then_some(PlanRule::KeepsPriorValue),
-    ),
-    rule(
-        "plan.shown_once",
-        "no later response returns it",
-        |facts, _| (facts.read_back == ReadBack::Once).then_some(PlanRule::KeepsPriorValue),
-    ),
+    rule("plan.server_keeps", "", |_, presence| {
+        (presence == Presence::OptionalComputed).then_some(PlanRule::KeepsPriorValue)
+    }),
+    rule("plan.shown_once", "", |facts, _| {
+        (facts.read_back == ReadBack::Once).then_some(PlanRule::KeepsPriorValue)
+    }),
     rule(
         "plan.never_updated",
         "the object is never updated",
@@ -203,7 +194,7 @@ const REPLACES: &[Rule<bool>] = &[
 /// In which bodies it travels.
 const SENT: &[Rule<Sent>] = &[
     rule(
-        "sent.on_create",
+        Fact::SentOnCreate.rule(),
         "only the create request accepts it",
         |facts, _| {
             let only = facts.in_create && !facts.in_update && facts.updatable == Updatable::Yes;
@@ -211,7 +202,7 @@ const SENT: &[Rule<Sent>] = &[
         },
     ),
     rule(
-        "sent.on_update",
+        Fact::SentOnUpdate.rule(),
         "only the update request accepts it, so an update follows the create",
         |facts, _| (!facts.in_create && facts.in_update).then_some(Sent::OnUpdate),
     ),
@@ -307,19 +298,10 @@ pub fn decide(facts: &Facts) -> Decided {
     let clear = first((CLEAR, Clear::ByBody), facts, presence, &mut reasons);
     let returned = first((RETURNED, Returned::Always), facts, presence, &mut reasons);
     let sensitive = first((SENSITIVE, false), facts, presence, &mut reasons);
-    // Reasons that say no more than the presence does.
-    let plain = [
-        "plan.configured",
-        "plan.default_sent",
-        "plan.server_keeps",
-        "plan.shown_once",
-    ];
-    let sent_twice = replaces && sent == Sent::OnCreate;
-    reasons.retain(|reason| {
-        let told =
-            plain.contains(&reason.rule.as_str()) || sent_twice && reason.rule == "sent.on_create";
-        !told
-    });
+    if replaces && sent == Sent::OnCreate {
+        // The reason for the replacement says the same.
+        reasons.retain(|reason| !reason.is(Fact::SentOnCreate));
+    }
     let mut decided = Decided {
         reset: None,
         presence,

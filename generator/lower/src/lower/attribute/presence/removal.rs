@@ -4,7 +4,7 @@ use super::{Decided, Facts, Rule, first, rule};
 use crate::infer::{prose, server_fields};
 use crate::lower::field::usage::ReadBack;
 use crate::mapping::ServerDefaults;
-use crate::model::{Kind, Literal, PlanRule, Presence, Reset, Returned};
+use crate::model::{Kind, Literal, PlanRule, Presence, Reset, Returned, Topic};
 use crate::source::Tree;
 
 #[derive(Clone, Copy, PartialEq)]
@@ -92,9 +92,7 @@ pub fn decide(facts: &Facts, decided: &mut Decided) {
         _ if facts.schema.nullable => Some(Reset::Null),
         Removal::Clears if decided.presence == Presence::OptionalComputed && !decided.replaces => {
             (decided.presence, decided.plan) = (Presence::Optional, PlanRule::AsConfigured);
-            decided
-                .reasons
-                .retain(|reason| !reason.rule.starts_with("presence."));
+            Topic::retract(&[Topic::PRESENCE], &mut decided.reasons);
             Some(Reset::Empty)
         }
         Removal::Clears | Removal::Resets => Some(Reset::Server),

@@ -1,9 +1,10 @@
 //! JSON:API: the members of `attributes` and `relationships` are the resource's own fields.
 
 use super::row::Row;
-use super::{Table, references, server_owned};
+use super::{Table, references};
 use crate::lower::field::Occurrence;
 use crate::lower::field::per_body::Shapes;
+use crate::model::Fact;
 use crate::openapi::Schema;
 
 const MEMBERS: [&str; 7] = [
@@ -77,7 +78,7 @@ fn settle_type(table: &mut Table<'_>, attributes: &[Row]) {
     if attributes.iter().any(|one| one.name == "type") {
         "resource_type".clone_into(&mut row.name);
     }
-    row.note(server_owned::REPEATED, "JSON:API requests require it");
+    row.note(Fact::Repeated.rule(), "JSON:API requests require it");
 }
 
 fn settle_id(table: &mut Table<'_>) {
@@ -92,7 +93,7 @@ fn settle_id(table: &mut Table<'_>) {
         row.change_requests(api, |_| None);
     }
     if table.shapes.update.is_some() {
-        row.note(server_owned::REPEATED, "JSON:API updates require it");
+        row.note(Fact::Repeated.rule(), "JSON:API updates require it");
     }
 }
 

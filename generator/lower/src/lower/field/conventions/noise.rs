@@ -5,13 +5,11 @@
 use super::row::{self, Row};
 use super::{Table, expanded, references};
 use crate::lower::field::secrets;
+use crate::model::Fact;
 use crate::naming;
 use crate::openapi::{Api, Schema, Shape};
 use crate::source::Tree;
 use std::collections::BTreeSet;
-
-/// The rule of a marked attribute.
-pub const RULE: &str = "field.noise";
 
 /// So many `…_url` properties of one object are a link collection.
 const MANY_LINKS: usize = 8;
@@ -71,7 +69,7 @@ pub(super) fn mark(table: &mut Table<'_>) {
         } else {
             continue;
         };
-        table.rows[at].note(RULE, because);
+        table.rows[at].note(Fact::Noise.rule(), because);
     }
 }
 

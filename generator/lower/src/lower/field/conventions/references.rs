@@ -1,6 +1,5 @@
 //! Objects in requests that only carry the id of another object: `rack: {id}` becomes `rack_id`.
 
-use tfsdk_conventions::id;
 use super::Table;
 use super::row::{self, Row};
 use crate::lower::field::projection::{self, EACH};
@@ -9,6 +8,7 @@ use crate::naming;
 use crate::openapi::{Additional, Api, Schema, Shape};
 use crate::source::Tree;
 use std::rc::Rc;
+use tfsdk_conventions::id;
 
 #[derive(Clone, Copy, PartialEq)]
 pub enum Style {
@@ -67,7 +67,8 @@ pub fn id_steps(api: &Api, response: &Rc<Schema>) -> Option<(Vec<String>, bool)>
 }
 
 fn id_property(api: &Api, object: &Schema) -> Option<String> {
-    let mut found = id::OF_REFERENCES.iter()
+    let mut found = id::OF_REFERENCES
+        .iter()
         .filter_map(|name| object.property(name));
     let key = found.find(|one| row::is_key(&api.schema(&one.schema)))?;
     Some(key.name.clone())

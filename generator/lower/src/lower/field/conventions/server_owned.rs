@@ -3,13 +3,9 @@
 use super::row::Row;
 use super::{Table, noise};
 use crate::lower::field::Occurrence;
+use crate::model::Fact;
 use crate::openapi::{Api, Schema, Shape};
 use crate::source::Tree;
-
-/// The rule of an attribute that every update sends, also unchanged or computed.
-pub const REPEATED: &str = "sent.repeated";
-/// The rule of a computed attribute that an update sends back if it replaces the whole object.
-pub const ECHOED: &str = "sent.echoed";
 
 const CREATION: [&str; 9] = [
     "created_at",
@@ -59,29 +55,29 @@ pub(super) fn withhold(table: &mut Table<'_>) {
     for at in table.select(|row| row.sent.is_some() && row.read.is_some() && !table.is_named(row)) {
         let row = &mut table.rows[at];
         let name = row.name.as_str();
-        let (rule, because) = match name {
+        let (fact, because) = match name {
             _ if is_required(row) => continue,
-            "status" if is_kubernetes => ("field.server_owned", "it is the observed state"),
+            "status" if is_kubernetes => (Fact::ServerOwned, "it is the observed state"),
             _ if is_object_meta && OBJECT_META.contains(&name) => {
-                ("field.server_owned", "the server maintains this metadata")
+                (Fact::ServerOwned, "the server maintains this metadata")
             }
             _ if row.read_at == ["_embedded"] || noise::own_link(api, row).is_some() => (
-                "field.server_owned",
+                Fact::ServerOwned,
                 "the server adds links and related objects",
             ),
             _ if is_audited && MODIFICATION.contains(&name) => {
-                ("field.server_owned", "the server records each change")
+                (Fact::ServerOwned, "the server records each change")
             }
             _ if is_audited && CREATION.contains(&name) => {
-                (ECHOED, "the server records the creation")
+                (Fact::Echoed, "the server records the creation")
             }
             _ if is_filled_by_server(api, row) => {
-                ("field.server_owned", "all its properties are read-only")
+                (Fact::ServerOwned, "all its properties are read-only")
             }
             _ => continue,
         };
         row.change_requests(api, |_| None);
-        row.note(rule, because);
+        row.note(fact.rule(), because);
     }
     if is_kubernetes && table.site.is_root {
         fix_type(table);

@@ -6,7 +6,7 @@ use crate::lower::attribute::relocated;
 use crate::lower::overrides::constraints::{self, innermost};
 use crate::lower::overrides::retype::{self, Around};
 use crate::mapping::{AttributeMapping, Container, Order, Typed};
-use crate::model::{Attribute, Clear, Equality, Form, Kind, Presence, Sent};
+use crate::model::{Attribute, Clear, Equality, Fact, Form, Kind, Presence, Sent};
 
 /// What has the attribute.
 #[derive(Clone, Copy)]
@@ -110,9 +110,7 @@ pub fn relax_set(entry: &mut AttributeMapping, attribute: &Attribute) {
             _ => Order::Ignored,
         });
         let because = "its elements have computed values, so `type: set` gives an unordered list";
-        entry
-            .reasons
-            .push(crate::infer::reason("collection.computed_members", because));
+        entry.reasons.push(Fact::ComputedMembers.because(because));
     }
 }
 

@@ -1,0 +1,187 @@
+//! The decisions of lowering that later passes depend on.
+//!
+//! `model.yaml` stores each as a [`Reason`], and this is the only code that decodes one, so a model that is read back
+//! has the same facts as one that was just lowered. Elsewhere, the strings of a reason are only printed.
+
+use super::{Attribute, NEEDED, Reason};
+
+macro_rules! facts {
+    ($($(#[$doc:meta])* $fact:ident = $rule:expr $(=> $wording:literal)?,)*) => {
+        /// A decision about an attribute, a resource or a proposed resource.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+        #[non_exhaustive]
+        pub enum Fact {
+            $($(#[$doc])* $fact,)*
+        }
+
+        impl Fact {
+            /// Its rule name in `model.yaml`.
+            pub const fn rule(self) -> &'static str {
+                match self {
+                    $(Self::$fact => $rule,)*
+                }
+            }
+
+            /// The explanation that distinguishes it from other facts of its rule; empty for most.
+            pub const fn wording(self) -> &'static str {
+                match self {
+                    $(Self::$fact => concat!($($wording)?),)*
+                }
+            }
+        }
+    };
+}
+
+facts! {
+    /// The attribute is optional, but some request requires it.
+    Needed = NEEDED,
+    NeededByVariant = NEEDED => "the first variant of the create request requires it",
+    Json = "kind.json",
+    AnyValue = "kind.json" => "the schema allows any value",
+    /// No body has the attribute; it exists to fill a path.
+    PathParameter = "attribute.path_parameter",
+    /// The explanation is the pattern of the path parameter that the attribute fills.
+    PathPattern = "example.path_pattern",
+    RequiredParameter = "parameter.required",
+    MappedParameter = "parameter.mapping",
+    /// Requests describe the id, although the server assigns it.
+    ServerAssignedId = "identity.server_assigned",
+    ServerOwned = "field.server_owned",
+    ServerDefault = "presence.server_default",
+    /// Left out unless the mapping names it.
+    Noise = "field.noise",
+    /// Every update sends it, although it is unchanged or computed.
+    Repeated = "sent.repeated",
+    /// An update with a full body sends it back.
+    Echoed = "sent.echoed",
+    SentOnCreate = "sent.on_create",
+    SentOnUpdate = "sent.on_update",
+    Set = "collection.set",
+    ComputedMembers = "collection.computed_members",
+    /// A set by its name or description, without `uniqueItems`.
+    Unordered = "collection.unordered",
+    MappedEntry = "mapping.attribute",
+    MappedByRule = "mapping.rule",
+    MappedFrom = "mapping.from",
+    MappedTo = "mapping.to",
+    /// A property cannot have an attribute.
+    Dropped = "attribute.dropped",
+    /// A property has no attribute because it is noise.
+    Omitted = "attribute.omitted",
+    NoDelete = "destroy.forget",
+    WaitUndecided = "wait.undecided",
+    WaitsForReceipt = "wait.receipt",
+    ListResource = "list.resource",
+    MappedEphemeral = "ephemeral.mapping",
+    /// The resource is one variant of a mapping entry that is split.
+    SplitVariant = "variants.mapping",
+    PostOnCollection = "create.post_collection",
+    PostOnVerb = "create.verb",
+    PostOnItem = "create.post_item",
+    PutOnItem = "create.put_item",
+    CreateElsewhere = "create.elsewhere",
+    Association = "create.association",
+    WholeSet = "singleton.whole_set",
+    ReadElsewhere = "read.elsewhere",
+    UpdateBelow = "update.subpath",
+    /// A list across all parents.
+    ListedEverywhere = "data_source.everywhere",
+}
+
+impl Fact {
+    /// The reason that records it.
+    pub fn because(self, because: impl Into<String>) -> Reason {
+        let (rule, because) = (self.rule().to_owned(), because.into());
+        Reason { rule, because }
+    }
+
+    pub fn is_among(self, reasons: &[Reason]) -> bool {
+        reasons.iter().any(|reason| reason.is(self))
+    }
+}
+
+/// What a reason or a doubt is about: the first part of its rule name.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Topic(&'static str);
+
+impl Topic {
+    pub const CREATE: Self = Self("create");
+    pub const READ: Self = Self("read");
+    pub const UPDATE: Self = Self("update");
+    pub const DELETE: Self = Self("delete");
+    pub const LIST: Self = Self("list");
+    pub const DATA_SOURCE: Self = Self("data_source");
+    pub const IDENTITY: Self = Self("identity");
+    pub const NAME: Self = Self("name");
+    pub const PARAMETERS: Self = Self("parameters");
+    pub const WAIT: Self = Self("wait");
+    pub const PLAN: Self = Self("plan");
+    pub const PRESENCE: Self = Self("presence");
+    pub const REMOVAL: Self = Self("removal");
+    pub const REPLACE: Self = Self("replace");
+    pub const SENT: Self = Self("sent");
+
+    pub fn has_rule(self, rule: &str) -> bool {
+        rule.split('.').next() == Some(self.0)
+    }
+
+    /// The reason with the rule name `TOPIC.rule`.
+    pub fn because(self, rule: &str, because: String) -> Reason {
+        let rule = format!("{}.{rule}", self.0);
+        Reason { rule, because }
+    }
+
+    /// Removes the reasons about `topics`, which have been decided again.
+    pub fn retract(topics: &[Self], reasons: &mut Vec<Reason>) {
+        reasons.retain(|reason| !topics.iter().any(|topic| reason.is_about(*topic)));
+    }
+}
+
+impl Reason {
+    pub fn is(&self, fact: Fact) -> bool {
+        self.rule == fact.rule() && (fact.wording().is_empty() || self.because == fact.wording())
+    }
+
+    pub fn is_about(&self, topic: Topic) -> bool {
+        topic.has_rule(&self.rule)
+    }
+
+    /// Whether the mapping decided it.
+    pub fn is_mapped(&self) -> bool {
+        self.rule.contains("mapping")
+    }
+
+    /// The names that the explanation quotes, which the format stores nowhere else.
+    pub fn names(&self) -> impl Iterator<Item = &str> {
+        self.because.split('`').skip(1).step_by(2)
+    }
+}
+
+impl Attribute {
+    pub fn is(&self, fact: Fact) -> bool {
+        fact.is_among(&self.reasons)
+    }
+
+    /// Whether the mapping decided anything about it.
+    pub fn is_mapped(&self) -> bool {
+        self.reasons.iter().any(Reason::is_mapped)
+    }
+
+    /// Whether the mapping sets `sensitive`, to either value.
+    pub fn is_sensitivity_mapped(&self) -> bool {
+        let is_entry = |one: &&Reason| one.is(Fact::MappedEntry) || one.is(Fact::MappedByRule);
+        let mut keys = self.reasons.iter().filter(is_entry).flat_map(Reason::names);
+        keys.any(|key| key == "sensitive")
+    }
+
+    /// Whether a convention decided where requests and responses have it.
+    pub fn is_conventional(&self) -> bool {
+        self.reasons.iter().any(|one| one.is_about(Topic("field")))
+    }
+
+    /// The OpenAPI formats that decided how it is validated or compared.
+    pub fn formats(&self) -> impl Iterator<Item = &str> {
+        let rules = self.reasons.iter().map(|reason| &reason.rule);
+        rules.filter_map(|rule| rule.strip_prefix("format."))
+    }
+}
