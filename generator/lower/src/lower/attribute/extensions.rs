@@ -4,7 +4,8 @@
 use super::presence;
 use super::scope::Scope;
 use crate::diagnostic::{Code, Diagnostic, Sink, nearest};
-use crate::lower::field::{Field, Fields};
+use crate::lower::field::Field;
+use crate::lower::field::per_body::Shapes;
 use crate::mapping::Mapping;
 use crate::mapping::version::Rule;
 use crate::model::{
@@ -81,13 +82,13 @@ pub fn name(api: &Api, field: &Field) -> Option<String> {
 }
 
 /// The attribute of the property that is marked as the one which tells objects apart.
-pub fn identity(api: &Api, fields: &Fields, attributes: &AttributeMap) -> Option<String> {
+pub fn identity(api: &Api, shapes: &Shapes, attributes: &AttributeMap) -> Option<String> {
     if !api.reads_extensions() {
         return None;
     }
     let is_marked = |(_, attribute): &(&String, &Attribute)| {
-        let field = fields.get(&attribute.wire);
-        field.is_some_and(|field| flag(&field.schemas(api), "x-terraform-id") == Some(true))
+        let schemas = Field::named(shapes, &attribute.wire).schemas(api);
+        flag(&schemas, "x-terraform-id") == Some(true)
     };
     let marked = attributes.iter().find(is_marked);
     marked.map(|(name, _)| name.clone())

@@ -28,7 +28,7 @@ pub fn lower(api: &Api, shapes: &Shapes, scope: &Scope) -> AttributeMap {
     let shapes = parts.shapes;
     if let Some(create) = &shapes.create {
         let is_named = |wire: &str| {
-            let stated = || extensions::name(api, Fields::of(&shapes).get(wire)?);
+            let stated = || extensions::name(api, &Field::named(&shapes, wire));
             scope.given_name(wire).or_else(stated).is_some()
         };
         scope

@@ -1,5 +1,5 @@
-//! The field table: for each logical field of an object, its location and shape in each request, response
-//! and parameter.
+//! The field table: for each logical field of an object, its location and shape in each request and
+//! response. The attributes pass builds it once for each object.
 //!
 //! [`Fields::of`] pairs properties by name, and `conventions` those that differ in name or shape.
 //! `usage` derives from a row whether the field is
@@ -16,7 +16,7 @@ pub mod usage;
 use self::per_body::{PerBody, Shapes};
 use crate::infer::json_pointer;
 use crate::model::{Attribute, Reason};
-use crate::openapi::{Api, Operation, Property, Schema};
+use crate::openapi::{Api, Property, Schema};
 use crate::source::Position;
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -57,8 +57,7 @@ pub struct Field {
     /// Its location in requests as a JSON Pointer, if that is another.
     pub sent_at: Option<String>,
     pub bodies: PerBody<Occurrence>,
-    /// The schema of the parameter of this name in the operation that addresses the object.
-    pub parameter: Option<Position>,
+
     /// The name that a convention gives it.
     pub name: Option<String>,
     /// What conventions decided.
@@ -66,8 +65,8 @@ pub struct Field {
 }
 
 impl Field {
-    /// The property `name` of every body.
-    fn named(object: &Shapes, name: &str) -> Self {
+    /// The property `name` as every body declares it, before any convention.
+    pub fn named(object: &Shapes, name: &str) -> Self {
         let find = |body: &Rc<Schema>| body.property(name).map(Occurrence::from);
         Self {
             wire: name.to_owned(),
@@ -141,7 +140,7 @@ pub fn is_below(
 }
 
 /// The fields of one object, sorted by [`Field::wire`].
-#[derive(Debug, Default)]
+#[derive(Debug)]
 pub struct Fields(Vec<Field>);
 
 impl Fields {
@@ -157,29 +156,7 @@ impl Fields {
         )
     }
 
-    /// Adds the parameters of the operation that addresses the object. Of namesakes, the first counts.
-    pub fn with_parameters(mut self, item: &Operation) -> Self {
-        for parameter in item.parameters.iter().rev() {
-            let row = self.row(&parameter.name).unwrap_or_else(|row| {
-                self.0
-                    .insert(row, Field::named(&Shapes::default(), &parameter.name));
-                row
-            });
-            self.0[row].parameter.clone_from(&parameter.schema);
-        }
-        self
-    }
-
-    pub fn get(&self, wire: &str) -> Option<&Field> {
-        self.0.get(self.row(wire).ok()?)
-    }
-
     pub fn iter(&self) -> impl Iterator<Item = &Field> {
         self.0.iter()
-    }
-
-    fn row(&self, wire: &str) -> Result<usize, usize> {
-        self.0
-            .binary_search_by(|field| field.wire.as_str().cmp(wire))
     }
 }

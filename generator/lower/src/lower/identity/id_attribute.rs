@@ -60,8 +60,8 @@ fn preferred(paths: &Paths<'_>, parameter: &str, attributes: &AttributeMap) -> O
             .find(is_assigned),
         None if id_evidence::accepts_id(paths, parameter) => {
             let is_created = |name: &&str| {
-                let field = paths.fields.get(&attributes[*name].wire);
-                field.is_some_and(|field| field.bodies.created.is_some())
+                let field = paths.declared(&attributes[*name].wire);
+                field.bodies.created.is_some()
             };
             let mut ids = id::ASSIGNED
                 .iter()
@@ -124,10 +124,7 @@ fn only_name(attributes: &AttributeMap) -> Option<&str> {
 
 /// Whether `/repos/{repo}` takes the name: the parameter is a string, and the `id` is a number.
 fn is_by_name(paths: &Paths<'_>, parameter: &str, attributes: &AttributeMap) -> bool {
-    let schema = paths
-        .fields
-        .get(parameter)
-        .and_then(|field| field.parameter.as_ref());
+    let schema = paths.parameter(parameter);
     parameter == paths.subject.proposal.noun
         && !path_parameters::scalar(attributes, parameter)
         && path_parameters::scalar(attributes, "name")

@@ -4,7 +4,6 @@
 use super::missing_id;
 use super::path_parameters::Paths;
 use crate::infer::prose;
-use crate::lower::field::Field;
 use crate::mapping::Id;
 use crate::model::{Attribute, Kind, Presence, Returned, Sent, Told};
 use crate::naming;
@@ -20,11 +19,7 @@ pub fn is_id_name(name: &str) -> bool {
 /// Whether the attribute `name` can hold the values of `parameter`.
 pub fn fits(paths: &Paths<'_>, parameter: &str, name: &str, attribute: &Attribute) -> bool {
     let api = paths.subject.context.api;
-    let declared = paths
-        .fields
-        .get(parameter)
-        .and_then(|field| field.parameter.as_ref());
-    let declared = declared.map(|schema| api.schema(schema));
+    let declared = paths.parameter(parameter).map(|schema| api.schema(schema));
     let is_uuid = declared.as_ref().is_some_and(|one| one.format == "uuid");
     let is_integer = declared.is_some_and(|one| one.shape == Shape::Integer);
     let is_namesake = naming::attribute(parameter).is_ok_and(|own| own == name);
@@ -87,9 +82,15 @@ pub fn is_server_assigned(paths: &Paths<'_>, name: &str, attribute: &Attribute) 
         attribute.presence,
         Presence::Optional | Presence::OptionalComputed
     );
-    let Some(Field { bodies, .. }) = paths.fields.get(&attribute.wire) else {
+    let bodies = paths.declared(&attribute.wire).bodies;
+    let is_parameter = paths
+        .item
+        .parameters
+        .iter()
+        .any(|one| one.name == attribute.wire);
+    if bodies.all().next().is_none() && !is_parameter {
         return false;
-    };
+    }
     // The create does not take it, and the update only repeats it.
     if is_optional && attribute.sent == Sent::OnUpdate && is_id_name(name) {
         return true;
@@ -115,9 +116,7 @@ pub fn is_server_assigned(paths: &Paths<'_>, name: &str, attribute: &Attribute) 
 
 /// Whether the update can rename the object. A body that repeats the create's says nothing about that.
 pub fn is_renamable(paths: &Paths<'_>, name: &str, attribute: &Attribute) -> bool {
-    let Some(Field { bodies, .. }) = paths.fields.get(&attribute.wire) else {
-        return false;
-    };
+    let bodies = paths.declared(&attribute.wire).bodies;
     let (Some(create), Some(update)) = (&bodies.create, &bodies.update) else {
         return false;
     };
@@ -136,12 +135,7 @@ pub fn is_renamable(paths: &Paths<'_>, name: &str, attribute: &Attribute) -> boo
 }
 
 fn has_format(paths: &Paths<'_>, attribute: &Attribute, format: &str) -> bool {
-    let schemas = paths
-        .fields
-        .get(&attribute.wire)
-        .map(|field| field.schemas(paths.subject.context.api));
-    schemas
-        .into_iter()
-        .flatten()
-        .any(|one| one.format == format)
+    let field = paths.declared(&attribute.wire);
+    let schemas = field.schemas(paths.subject.context.api);
+    schemas.iter().any(|one| one.format == format)
 }

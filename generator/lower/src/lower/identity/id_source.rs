@@ -6,7 +6,8 @@ use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer;
 use crate::lower::attribute::address;
 use crate::lower::context::Subject;
-use crate::lower::field::Fields;
+use crate::lower::field::Field;
+use crate::lower::field::per_body::Shapes;
 use crate::lower::operation::crud::Crud;
 use crate::mapping::version::Rule;
 use crate::mapping::{Id, ResourceMapping};
@@ -16,7 +17,7 @@ use crate::openapi::{self, Api, Schema, Shape};
 pub fn decide(
     subject: Subject<'_>,
     crud: &Crud<'_>,
-    fields: &Fields,
+    shapes: &Shapes,
     identity: &Identity,
     resource: &mut Resource,
     sink: &mut Sink,
@@ -27,7 +28,7 @@ pub fn decide(
     let id = server_assigned(identity, &resource.attributes);
     resource.operations.create.told = in_response(api, own, create, id.is_some());
     let is_unknown = resource.operations.create.told.is_none()
-        && id.is_some_and(|id| !is_returned(api, create, fields, &id.wire));
+        && id.is_some_and(|id| !is_returned(api, create, shapes, &id.wire));
     let finding = Finding {
         api,
         servers: context.servers,
@@ -87,15 +88,11 @@ fn server_assigned<'a>(identity: &Identity, attributes: &'a AttributeMap) -> Opt
 }
 
 /// Whether the create response has the field: in the object, at its root or one level down.
-fn is_returned(api: &Api, create: &openapi::Operation, fields: &Fields, wire: &str) -> bool {
+fn is_returned(api: &Api, create: &openapi::Operation, shapes: &Shapes, wire: &str) -> bool {
     let Some(response) = create.success() else {
         return false;
     };
-    if wire.starts_with('/')
-        || fields
-            .get(wire)
-            .is_some_and(|field| field.bodies.created.is_some())
-    {
+    if wire.starts_with('/') || Field::named(shapes, wire).bodies.created.is_some() {
         return true;
     }
     let mut schema = infer::flat(api, response);

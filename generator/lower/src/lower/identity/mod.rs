@@ -19,7 +19,7 @@ use self::path_parameters::Paths;
 use crate::diagnostic::Sink;
 use crate::lower::attribute::extensions;
 use crate::lower::context::Subject;
-use crate::lower::field::Fields;
+use crate::lower::field::per_body::Shapes;
 use crate::lower::operation::crud::Crud;
 use crate::model::AttributeMap;
 use std::collections::BTreeMap;
@@ -37,7 +37,7 @@ impl Identity {
     pub fn of(
         subject: Subject<'_>,
         crud: &Crud<'_>,
-        fields: &Fields,
+        shapes: &Shapes,
         attributes: &mut AttributeMap,
         sink: &mut Sink,
     ) -> Self {
@@ -45,7 +45,7 @@ impl Identity {
         let item = crud.reading.named;
         let is_mapped = own.is_some_and(|own| own.identity.id.is_some());
         let unbound = is_mapped.then(|| attributes.clone());
-        let marked = extensions::identity(context.api, fields, attributes);
+        let marked = extensions::identity(context.api, shapes, attributes);
         let rivals = match marked {
             None if !is_mapped => previous_id::rivals(context, proposal, item, attributes),
             _ => None,
@@ -57,7 +57,7 @@ impl Identity {
         };
         let paths = Paths {
             subject,
-            fields,
+            shapes,
             create: crud.create,
             item,
             others: [crud.update, last],

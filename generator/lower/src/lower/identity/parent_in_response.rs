@@ -43,7 +43,10 @@ fn find(paths: &Paths<'_>, parameter: &str) -> Option<String> {
                 )
         })
     };
-    let field = paths.fields.iter().find(|field| is_parent(&field.wire))?;
+    let properties = paths.shapes.all().flat_map(|body| body.properties());
+    let parameters = paths.item.parameters.iter().map(|one| one.name.as_str());
+    let names = properties.map(|one| one.name.as_str()).chain(parameters);
+    let field = paths.declared(names.filter(|name| is_parent(name)).min()?);
     let parent = api.schema(&field.bodies.read.as_ref()?.schema);
     parent
         .property(key)

@@ -5,20 +5,22 @@ use crate::diagnostic::Sink;
 use crate::infer::{self, Form};
 use crate::lower::attribute::{address, construct, extensions};
 use crate::lower::context::Subject;
-use crate::lower::field::Fields;
+use crate::lower::field::Field;
+use crate::lower::field::per_body::Shapes;
 use crate::mapping::version::Rule;
 use crate::model::{
     Attribute, AttributeMap, Clear, Fact, Operations, PlanRule, Presence, Sent, Topic,
 };
 use crate::naming;
 use crate::openapi::{Api, Method, Operation};
+use crate::source::Position;
 use std::collections::BTreeMap;
 use tfsdk_conventions::id;
 
 /// The operations whose path parameters are bound.
 pub struct Paths<'a> {
     pub subject: Subject<'a>,
-    pub fields: &'a Fields,
+    pub shapes: &'a Shapes,
     pub create: &'a Operation,
     /// The operation whose path addresses the object.
     pub item: &'a Operation,
@@ -37,6 +39,17 @@ struct Slot<'a> {
 }
 
 impl Paths<'_> {
+    /// A property as the document declares it. Released providers chose their ids without the fields' conventions.
+    pub fn declared(&self, wire: &str) -> Field {
+        Field::named(self.shapes, wire)
+    }
+
+    /// The schema of a parameter of the operation that addresses the object.
+    pub fn parameter(&self, name: &str) -> Option<&Position> {
+        let mut parameters = self.item.parameters.iter();
+        parameters.find(|one| one.name == name)?.schema.as_ref()
+    }
+
     /// Binds every path parameter to an attribute, adding those that no body has.
     pub fn bind(&self, attributes: &mut AttributeMap, sink: &mut Sink) -> Identity {
         let (api, proposal) = (self.subject.context.api, self.subject.proposal);
@@ -207,10 +220,8 @@ impl Paths<'_> {
         }
         // In the body of a PATCH it would be a rename.
         let update = self.others[0].filter(|update| update.method == Method::Patch);
-        let field = self.fields.get(&attribute.wire);
-        let is_demanded = field
-            .and_then(|field| field.bodies.update.as_ref())
-            .is_some_and(|one| one.required);
+        let sent = self.declared(&attribute.wire).bodies.update;
+        let is_demanded = sent.is_some_and(|one| one.required);
         if self.is_conventional()
             && slot.is_id
             && slot.in_create

@@ -13,7 +13,7 @@ mod wait;
 
 use crate::diagnostic::Sink;
 use crate::lower::context::{Context, Subject};
-use crate::lower::field::Fields;
+
 use crate::lower::identity::id_source;
 use crate::lower::operation::bodies::Bodies;
 use crate::lower::operation::crud::Crud;
@@ -28,7 +28,7 @@ pub fn decide(
     subject: Subject<'_>,
     crud: &Crud<'_>,
     bodies: &Bodies<'_>,
-    fields: &Fields,
+
     resource: &mut Resource,
     sink: &mut Sink,
 ) {
@@ -39,7 +39,7 @@ pub fn decide(
         &resource.attributes,
     );
     update::send_changes_below(subject.proposal, &mut resource.operations);
-    version_field::settle(subject.own, fields, resource, sink);
+    version_field::settle(subject.own, &bodies.shapes, resource, sink);
     update::send_required(
         &bodies.shapes,
         &mut resource.operations,

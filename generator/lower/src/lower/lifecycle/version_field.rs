@@ -4,7 +4,8 @@
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer;
 use crate::lower::attribute::address;
-use crate::lower::field::{Field, Fields};
+use crate::lower::field::Field;
+use crate::lower::field::per_body::Shapes;
 use crate::lower::reference::lookup::unmatched;
 use crate::mapping::{Etag, ResourceMapping};
 use crate::model::{Attribute, AttributeMap, Fact, IfMatch, PlanRule, Presence, Resource, Sent};
@@ -24,7 +25,7 @@ const NAMES: [&str; 8] = [
 /// Takes the field that the mapping names, or the one that leaves no doubt.
 pub fn settle(
     own: Option<&ResourceMapping>,
-    fields: &Fields,
+    shapes: &Shapes,
     resource: &mut Resource,
     sink: &mut Sink,
 ) {
@@ -58,9 +59,7 @@ pub fn settle(
             let certain = |(name, one): &(&String, &Attribute)| {
                 !decided(name)
                     && is_version(&one.wire)
-                    && fields
-                        .get(&one.wire)
-                        .is_some_and(Field::is_only_for_updates)
+                    && Field::named(shapes, &one.wire).is_only_for_updates()
             };
             let (name, because) = match attributes.iter().find(certain) {
                 Some((name, _)) => (

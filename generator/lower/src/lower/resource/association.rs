@@ -5,7 +5,6 @@ use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, Proposal, id_names};
 use crate::lower::body::list_response;
 use crate::lower::context::{Context, Subject};
-use crate::lower::field::Fields;
 use crate::lower::field::per_body::Shapes;
 use crate::lower::identity::list_match;
 use crate::lower::identity::path_parameters::Paths;
@@ -69,7 +68,7 @@ fn bind(
     let mut attributes = AttributeMap::default();
     let paths = Paths {
         subject,
-        fields: &Fields::default().with_parameters(delete),
+        shapes: &Shapes::default(),
         create,
         item: delete,
         others: [get, list],

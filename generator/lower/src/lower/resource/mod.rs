@@ -17,7 +17,7 @@ use crate::diagnostic::Sink;
 use crate::infer::roles;
 use crate::lower::attribute::extensions;
 use crate::lower::context::Subject;
-use crate::lower::field::Fields;
+
 use crate::lower::identity::{Identity, id_source};
 use crate::lower::lifecycle::{self, soft_delete, update};
 use crate::lower::lint;
@@ -64,17 +64,17 @@ fn from_crud<'a>(
 ) -> Result<Resource, String> {
     let create = crud.create;
     let bodies = Bodies::of(subject, crud, sink)?;
-    let fields = Fields::of(&bodies.shapes).with_parameters(crud.reading.named);
+    let shapes = &bodies.shapes;
     let mut root = Root::of(subject, crud, &bodies, variant, sink)?;
-    let identity = Identity::of(subject, crud, &fields, &mut root.attributes, sink);
+    let identity = Identity::of(subject, crud, shapes, &mut root.attributes, sink);
     let binder = Binder::new(subject, crud, &bodies, &identity);
     let mut resource = binder.resource(root.attributes, root.reasons, sink)?;
     if let Some(ids) = &bodies.whole_set {
         whole_set::settle(subject, crud, ids, &mut resource, sink);
     }
     delete_arguments::add(subject, crud.delete, &mut resource);
-    soft_delete::decide(subject, &bodies.shapes, &mut resource, sink);
-    id_source::decide(subject, crud, &fields, &identity, &mut resource, sink);
+    soft_delete::decide(subject, shapes, &mut resource, sink);
+    id_source::decide(subject, crud, shapes, &identity, &mut resource, sink);
     if subject
         .context
         .mapping
@@ -90,7 +90,7 @@ fn from_crud<'a>(
     };
     apply_overrides(subject, &root.settings, &mut resource, sink);
     secrets::mark_copies(subject, &mut resource);
-    lifecycle::decide(subject, crud, &bodies, &fields, &mut resource, sink);
+    lifecycle::decide(subject, crud, &bodies, &mut resource, sink);
     resource.description = describe(subject.context.api, crud, &bodies);
     resource.deprecated = description::deprecation(create.deprecated);
     Ok(resource)

@@ -11,7 +11,7 @@ use crate::lower::attribute::tree::AttributeTree;
 use crate::lower::attribute::{likely_secrets, max_depth};
 use crate::lower::body::{envelope, shared_envelope};
 use crate::lower::context::{Context, Subject};
-use crate::lower::field::Fields;
+
 use crate::lower::field::per_body::Shapes;
 use crate::lower::identity::path_parameters::{self, Paths};
 use crate::lower::lifecycle::{self, destroy};
@@ -135,7 +135,7 @@ impl<'a> Parent<'a> {
         let key = collection::key(&mut attributes, element, &self.element, sink)?;
         let paths = Paths {
             subject,
-            fields: &Fields::of(&self.shapes).with_parameters(read),
+            shapes: &self.shapes,
             create: write,
             item: read,
             others: [None, None],
