@@ -1,5 +1,6 @@
 //! Lists the objects of a type in each of its parents, and gives them addresses.
 
+use tfsdk_conventions::id;
 use super::route::{self, Routes};
 use super::{Adoption, Names, Severity, one_line, reason};
 use crate::model::{Literal, Resource, Validator};
@@ -234,17 +235,29 @@ fn obstacle(core: &Core, type_name: &str, resource: &Resource) -> Option<&'stati
              in the mapping",
         )
     } else if !resource.import.is_empty() && !core.schemas().identities.contains_key(type_name) {
-        Some("its ID is a secret or not a scalar")
-    } else {
+        Some("its ID is a secret or not a scalar") } else if resource.import.iter().any(|id| is_suspect(resource, id)) {
+Some("its ID looks like a secret; if it is none, set `sensitive: false` for that attribute in \
+             the mapping") } else {
         None
     }
+}
+
+/// Whether the attribute at `path`, such as `metadata.name`, may be a secret.
+fn is_suspect(resource: &Resource, path: &str) -> bool {
+    let mut attributes = Some(&resource.attributes);
+    path.split('.').any(|name| {
+        let attribute = attributes.and_then(|all| all.get(name));
+        attributes = attribute.and_then(|one| one.kind.object());
+        attribute.is_some_and(|one| crate::lower::is_unmarked_secret(name, one))
+    })
 }
 
 /// The display name if it says more than the ids do, otherwise the ids that are not the parents'.
 fn own_name(resource: &Resource, keys: &Keys, label: String) -> String {
     let words = |text| str::split(text, |one: char| !one.is_ascii_alphanumeric());
     let known: Vec<_> = keys.values().map(String::as_str).flat_map(words).collect();
-    if words(label.as_str()).any(|word| !word.is_empty() && !known.contains(&word)) {
+    let is_secret = id::DISPLAYED.iter().any(|name| is_suspect(resource, name));
+if !is_secret && words(label.as_str()).any(|word| !word.is_empty() && !known.contains(&word)) {
         return label;
     }
     let parents = route::scope(resource);

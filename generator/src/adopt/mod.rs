@@ -26,6 +26,7 @@ use tfsdk_testing::{Core, Failure, Message};
 
 const SUSPECTED: &str = "looks like a secret and is replaced by a variable; mark the attribute \
     `sensitive` in the mapping, or the first plan shows an update";
+const OMITTED: &str = "looks like a secret and is left out; the server keeps its value";
 
 /// What to look for.
 #[derive(Clone, Copy, Debug)]
@@ -125,9 +126,9 @@ pub async fn adopt(model: &Provider, selection: Selection<'_>) -> Result<Adoptio
                     if let Some(doubt) = doubt {
                         adoption.note(Severity::Review, &address, doubt);
                     }
-                    for path in &configuration.suspected {
-                        adoption.note(Severity::Review, &address, format!("`{path}` {SUSPECTED}"));
-                    }
+                    let suspected = configuration.suspected.iter().map(|path| (path, SUSPECTED));
+let omitted = configuration.omitted.iter().map(|path| (path, OMITTED));
+for (path, note) in suspected.chain(omitted) { adoption.note(Severity::Review, &address, format!("`{path}` {note}")); }
                     addresses.push(address);
                 }
                 Err(failure) => adoption.note(Severity::Failed, &address, reason(&failure)),

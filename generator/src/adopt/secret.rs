@@ -16,6 +16,14 @@ pub fn is_labelled(object: &Value, key: &str) -> bool {
     key.eq_ignore_ascii_case("value") && ["name", "key", "Name", "Key"].into_iter().any(names)
 }
 
+/// Whether there is nothing to hide.
+pub fn is_empty(value: &Value) -> bool {
+    match value {
+        Value::String(text) => text.is_empty(),
+        value => value.children().is_empty(),
+    }
+}
+
 fn is_named(key: &str, value: &Value) -> bool {
     match value {
         Value::Null | Value::Unknown(_) | Value::Bool(_) => false,

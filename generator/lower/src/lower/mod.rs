@@ -64,7 +64,7 @@ use crate::source::{Pointer, Position};
 use std::rc::Rc;
 
 pub use self::body::shared_envelope::default_envelope;
-pub use self::field::secrets::is_secret_key;
+pub use self::field::secrets::{is_secret_key, is_unmarked_secret};
 pub use self::reference::operation_index::spelled;
 pub use self::schema::pattern::is_safe_pattern;
 

@@ -1,5 +1,7 @@
 //! Keeps secrets out of the report, the journal and the mapping.
 
+use tfsdk_conventions::secret;
+use crate::lower::is_unmarked_secret;
 use crate::live::body::normalised;
 use crate::model::AttributeMap;
 use serde_json::Value as Json;
@@ -13,7 +15,7 @@ const SHORTEST_TOKEN: usize = 16;
 
 #[derive(Debug, Default)]
 pub struct Secrets {
-    /// Normalised property names of sensitive attributes.
+    /// Normalised property names of attributes that are or may be secrets.
     names: BTreeSet<String>,
     values: BTreeSet<String>,
 }
@@ -21,7 +23,7 @@ pub struct Secrets {
 impl Secrets {
     pub fn add_attributes(&mut self, attributes: &AttributeMap) {
         for (name, attribute) in attributes {
-            if attribute.sensitive || attribute.write_only {
+            if attribute.sensitive || attribute.write_only || is_unmarked_secret(name, attribute) {
                 let wire = attribute.wire.rsplit('/').next().unwrap_or_default();
                 let sent = attribute.request_path().pop().unwrap_or_default();
                 self.names
@@ -33,10 +35,8 @@ impl Secrets {
     }
 
     fn is_secret_name(&self, name: &str) -> bool {
-        let name = normalised(name);
-        self.names.contains(&name)
-            || name.ends_with("key")
-            || tfsdk_rest::observe::is_secret_name(&name)
+        let folded = normalised(name);
+self.names.contains(&folded) || folded.ends_with("key") || secret::is_masked(name)
     }
 
     /// Flags, empty values and settings such as `token_ttl` are worth showing.

@@ -1,7 +1,7 @@
 //! Which values are secrets: certainly, so that Terraform hides them, or likely, so that whoever
 //! makes the provider is asked.
 
-use crate::model::{Attribute, AttributeMap, Kind, Presence};
+use crate::model::{Attribute, AttributeMap, Kind, Presence, Fact, Validator};
 use crate::openapi::Schema;
 use crate::source::Tree;
 use tfsdk_conventions::secret::{self, CONTENTS};
@@ -14,13 +14,27 @@ pub fn is_certain(name: &str, schema: &Schema, kind: &Kind) -> bool {
 
 /// Whether name or description suggest it.
 pub fn is_likely(name: &str, schema: &Schema, kind: &Kind) -> bool {
-    let named = || secret::is_likely(name);
+    schema.values.is_empty() && is_suggested(name, &schema.description, kind)
+}
+
+/// The same for a finished attribute, under either of its names, unless it is hidden anyway or the mapping decides.
+pub fn is_unmarked_secret(name: &str, attribute: &Attribute) -> bool {
+    let is_enum = |one: &Validator| matches!(one, Validator::OneOf(_));
+    let wire = attribute.wire.rsplit('/').next().unwrap_or_default();
+    let original = crate::naming::property(wire).unwrap_or_default();
+    let is_suspect = |name| is_suggested(name, &attribute.description, &attribute.kind);
+    (is_suspect(name) || is_suspect(&original))
+        && !(attribute.sensitive || attribute.write_only || attribute.is_sensitivity_mapped())
+        && !attribute.is(Fact::PathParameter)
+        && !attribute.validators.iter().any(is_enum)
+}
+
+fn is_suggested(name: &str, description: &str, kind: &Kind) -> bool {
     match kind {
-        _ if !schema.values.is_empty() => false,
         Kind::List(element) | Kind::Set(element) | Kind::Map(element) => {
-            **element == Kind::String && named()
+            **element == Kind::String && secret::is_likely(name)
         }
-        _ => may_be_text(kind) && (named() || secret::is_described(name, &schema.description)),
+        _ => may_be_text(kind) && (secret::is_likely(name) || secret::is_described(name, description)),
     }
 }
 
