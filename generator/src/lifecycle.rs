@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use std::mem::take;
 use std::sync::{Mutex, PoisonError, mpsc};
 use std::time::Duration;
-use tfsdk_acceptance::{Cases, Cause, Checks, Failure, Outcome, Report, Target, Test};
+use tfsdk_acceptance::{Cases, Checks, Outcome, Report, Target, Test};
 
 /// The pause between two polls, in milliseconds.
 const POLL: u64 = 10;
@@ -109,11 +109,7 @@ impl Tests<'_> {
                     resources: [(name.to_owned(), case)].into(),
                 };
                 let mut report = run(&cases, &checks);
-                if is_guessed
-                    && report
-                        .failure()
-                        .is_some_and(|(_, failure)| wants_members(failure))
-                {
+                if is_guessed && !report.lacks.is_empty() {
                     report =
                         Report::skipped("it is JSON, and the empty object is not valid for it");
                 }
@@ -132,12 +128,6 @@ fn has_placeholder(sample: &Json) -> bool {
         Json::Object(all) => all.values().any(has_placeholder),
         _ => sample == "{}",
     }
-}
-
-/// Whether a request is invalid for what an object lacks, and not for its type.
-fn wants_members(failure: &Failure) -> bool {
-    let phrases = ["missing properties", "none of the variants"];
-    failure.cause == Cause::InvalidRequest && phrases.iter().any(|one| failure.detail.contains(one))
 }
 
 fn in_parallel(

@@ -1,8 +1,8 @@
 //! From the state of an object to the arguments that keep it as it is.
 
-use crate::lower::is_unmarked_secret;
 use super::expression::{Expression, Members, encodable};
 use super::{Names, secret};
+use crate::lower::is_unmarked_secret;
 use crate::model::{Attribute, AttributeMap, Kind, Literal, Presence, Reset, Resource};
 use crate::view::hcl::quoted;
 use std::collections::{BTreeMap, BTreeSet};
@@ -15,9 +15,9 @@ pub struct Configuration {
     /// For `ignore_changes`: what is required, but missing from the state.
     pub ignored: BTreeSet<String>,
     /// Paths of values that look like secrets, in attributes that are not sensitive.
-pub suspected: Vec<String>,
-/// Paths of likely secrets that need no variable, because the server keeps them.
-pub omitted: Vec<String>,
+    pub suspected: Vec<String>,
+    /// Paths of likely secrets that need no variable, because the server keeps them.
+    pub omitted: Vec<String>,
 }
 
 pub struct Variable {
@@ -107,14 +107,19 @@ impl<'a> Builder<'a> {
         let secret = attribute.sensitive || attribute.write_only;
         let parent = self.parents.get(&place.path).filter(|_| !secret);
         let is_suspect = is_unmarked_secret(name, attribute) && !secret::is_empty(value);
-let is_written = match attribute.presence {
+        let is_written = match attribute.presence {
             Presence::Computed | Presence::Constant => false,
             Presence::Required => true,
             _ if value.is_null() => false,
             _ if is_reset_if_omitted(attribute, value) => true,
             Presence::OptionalComputed if attribute.default.is_none() && parent.is_none() => {
-                self.result.omitted.extend(is_suspect.then(|| place.path.clone()));
-self.detail == Detail::Full && !secret && !is_suspect && attribute.deprecated.is_empty()
+                self.result
+                    .omitted
+                    .extend(is_suspect.then(|| place.path.clone()));
+                self.detail == Detail::Full
+                    && !secret
+                    && !is_suspect
+                    && attribute.deprecated.is_empty()
             }
             _ => true,
         };

@@ -1,12 +1,12 @@
 //! Lists the objects of a type in each of its parents, and gives them addresses.
 
-use tfsdk_conventions::id;
 use super::route::{self, Routes};
 use super::{Adoption, Names, Severity, one_line, reason};
 use crate::model::{Literal, Resource, Validator};
 use serde_json::json;
 use std::collections::BTreeMap;
 use tfsdk::address::Address;
+use tfsdk_conventions::id;
 use tfsdk_testing::{Core, Listed, Objects, Value};
 
 const TOO_LONG: &str = "so this type and its children are not imported; raise `--limit`, or correct \
@@ -235,9 +235,13 @@ fn obstacle(core: &Core, type_name: &str, resource: &Resource) -> Option<&'stati
              in the mapping",
         )
     } else if !resource.import.is_empty() && !core.schemas().identities.contains_key(type_name) {
-        Some("its ID is a secret or not a scalar") } else if resource.import.iter().any(|id| is_suspect(resource, id)) {
-Some("its ID looks like a secret; if it is none, set `sensitive: false` for that attribute in \
-             the mapping") } else {
+        Some("its ID is a secret or not a scalar")
+    } else if resource.import.iter().any(|id| is_suspect(resource, id)) {
+        Some(
+            "its ID looks like a secret; if it is none, set `sensitive: false` for that attribute in \
+             the mapping",
+        )
+    } else {
         None
     }
 }
@@ -257,7 +261,7 @@ fn own_name(resource: &Resource, keys: &Keys, label: String) -> String {
     let words = |text| str::split(text, |one: char| !one.is_ascii_alphanumeric());
     let known: Vec<_> = keys.values().map(String::as_str).flat_map(words).collect();
     let is_secret = id::DISPLAYED.iter().any(|name| is_suspect(resource, name));
-if !is_secret && words(label.as_str()).any(|word| !word.is_empty() && !known.contains(&word)) {
+    if !is_secret && words(label.as_str()).any(|word| !word.is_empty() && !known.contains(&word)) {
         return label;
     }
     let parents = route::scope(resource);

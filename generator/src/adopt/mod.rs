@@ -127,8 +127,10 @@ pub async fn adopt(model: &Provider, selection: Selection<'_>) -> Result<Adoptio
                         adoption.note(Severity::Review, &address, doubt);
                     }
                     let suspected = configuration.suspected.iter().map(|path| (path, SUSPECTED));
-let omitted = configuration.omitted.iter().map(|path| (path, OMITTED));
-for (path, note) in suspected.chain(omitted) { adoption.note(Severity::Review, &address, format!("`{path}` {note}")); }
+                    let omitted = configuration.omitted.iter().map(|path| (path, OMITTED));
+                    for (path, note) in suspected.chain(omitted) {
+                        adoption.note(Severity::Review, &address, format!("`{path}` {note}"));
+                    }
                     addresses.push(address);
                 }
                 Err(failure) => adoption.note(Severity::Failed, &address, reason(&failure)),

@@ -29,6 +29,7 @@ mod write;
 pub use document::Document;
 pub use faults::Faults;
 pub use server::{Exchange, Mock, Options};
+pub use validate::Lack;
 
 /// Why a mock cannot start.
 #[derive(Debug, thiserror::Error)]

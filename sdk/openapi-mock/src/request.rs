@@ -5,6 +5,7 @@ use crate::document::Index;
 use crate::faults::Faults;
 use crate::route::Route;
 use crate::schema::{elements, members};
+use crate::validate::Violation;
 use axum::http::request::Parts;
 use serde_json::{Value, json};
 
@@ -93,13 +94,13 @@ impl<'a> Request<'a> {
     }
 
     /// Decodes the body and returns all violations of the document.
-    pub fn accept(&mut self, bytes: &[u8]) -> Vec<String> {
+    pub fn accept(&mut self, bytes: &[u8]) -> Vec<Violation> {
         let parameters = elements(&self.route.operation["parameters"]).iter();
         let mut violations: Vec<_> = parameters
             .flat_map(|parameter| self.check_parameter(parameter))
             .collect();
         match self.decode_body(bytes) {
-            Err(problem) => violations.push(format!("body: {problem}")),
+            Err(problem) => violations.push((format!("body: {problem}"), None)),
             Ok(()) if bytes.is_empty() => {}
             Ok(()) => {
                 let partial = self
@@ -111,18 +112,16 @@ impl<'a> Request<'a> {
         violations
     }
 
-    fn check(&self, subject: &str, schema: &Value, value: &Value, partial: bool) -> Vec<String> {
+    fn check(&self, subject: &str, schema: &Value, value: &Value, partial: bool) -> Vec<Violation> {
         let found = self
             .document
             .validators
             .check(&self.document.root, schema, value, partial);
-        found
-            .iter()
-            .map(|violation| format!("{subject}{violation}"))
-            .collect()
+        let located = |(text, lack)| (format!("{subject}{text}"), lack);
+        found.into_iter().map(located).collect()
     }
 
-    fn check_parameter(&self, parameter: &Value) -> Vec<String> {
+    fn check_parameter(&self, parameter: &Value) -> Vec<Violation> {
         let [name, location, style] =
             ["name", "in", "style"].map(|key| parameter[key].as_str().unwrap_or_default());
         let schema = self.document.schema(&parameter["schema"]);
@@ -151,7 +150,7 @@ impl<'a> Request<'a> {
         let subject = format!("{location} parameter {name}");
         let value = match (value, style) {
             (Value::Null, _) if parameter["required"] == true && location != "path" => {
-                return vec![format!("{subject}: is required")];
+                return vec![(format!("{subject}: is required"), None)];
             }
             (Value::Null, _) => return Vec::new(),
             (Value::String(text), "spaceDelimited") => text.split_whitespace().collect(),

@@ -5,6 +5,7 @@ use crate::request::Request;
 use crate::respond::{self, Reply};
 use crate::route::{Verb, split};
 use crate::store::{Entry, Store};
+use crate::validate::Lack;
 use crate::{Document, Error, codec, read, write};
 use axum::body::Bytes;
 use axum::extract::{DefaultBodyLimit, State};
@@ -84,6 +85,7 @@ impl Mock {
             options,
             store,
             log: VecDeque::new(),
+            lacks: None,
         }));
         let router = axum::Router::new()
             .fallback(serve)
@@ -109,6 +111,11 @@ impl Mock {
             self.address,
             lock(&self.server).options.base_path
         )
+    }
+
+    /// What the first invalid request of an operation lacked.
+    pub fn lacks(&self) -> Vec<Lack> {
+        lock(&self.server).lacks.clone().unwrap_or_default()
     }
 
     /// The stored objects, without envelopes, by their path.
@@ -166,6 +173,7 @@ struct Server {
     store: Store,
     random: u64,
     log: VecDeque<Exchange>,
+    lacks: Option<Vec<Lack>>,
 }
 
 fn lock(server: &Mutex<Server>) -> MutexGuard<'_, Server> {
@@ -252,7 +260,12 @@ impl Server {
                 return Reply::message(status, &violations[0]);
             }
         };
-        *violations = request.accept(body);
+        let lacks: Vec<_>;
+        (*violations, lacks) = request.accept(body).into_iter().unzip();
+        if !violations.is_empty() {
+            self.lacks
+                .get_or_insert(lacks.into_iter().flatten().collect());
+        }
         if !violations.is_empty() && !self.options.lenient {
             let status = if request.route.operation["responses"]["422"].is_object() {
                 422

@@ -13,9 +13,27 @@ type Compiled = Arc<Result<Validator, String>>;
 #[derive(Default)]
 pub struct Validators(Mutex<HashMap<(String, bool), Compiled>>);
 
+/// What an invalid value lacks, as opposed to what it has and must not.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[non_exhaustive]
+pub enum Lack {
+    /// A required property.
+    Property,
+    /// A variant of a union that it matches.
+    Variant,
+}
+
+pub type Violation = (String, Option<Lack>);
+
 impl Validators {
     /// The violations, which never quote the value. `partial` applies the rules of a merge patch.
-    pub fn check(&self, root: &Value, schema: &Value, value: &Value, partial: bool) -> Vec<String> {
+    pub fn check(
+        &self,
+        root: &Value,
+        schema: &Value,
+        value: &Value,
+        partial: bool,
+    ) -> Vec<Violation> {
         let compiled = {
             let mut cache = self.0.lock().unwrap_or_else(PoisonError::into_inner);
             cache
@@ -25,7 +43,7 @@ impl Validators {
         };
         match &*compiled {
             Ok(validator) => validator.violations(value),
-            Err(error) => vec![format!(": the document's schema is invalid: {error}")],
+            Err(error) => vec![(format!(": the document's schema is invalid: {error}"), None)],
         }
     }
 }
@@ -42,7 +60,7 @@ impl Validator {
         Ok(Self(schemas, index))
     }
 
-    fn violations(&self, value: &Value) -> Vec<String> {
+    fn violations(&self, value: &Value) -> Vec<Violation> {
         let result = self.0.validate(value, self.1);
         let mut violations = result.err().as_ref().map(describe).unwrap_or_default();
         // The validator visits some keywords in hash order.
@@ -53,7 +71,7 @@ impl Validator {
     }
 }
 
-fn describe(error: &ValidationError) -> Vec<String> {
+fn describe(error: &ValidationError) -> Vec<Violation> {
     let message = match &error.kind {
         // A subtype that lists its own union in `allOf` refers to itself; the value is not at fault.
         ErrorKind::RefCycle { .. } => return Vec::new(),
@@ -71,7 +89,12 @@ fn describe(error: &ValidationError) -> Vec<String> {
         ErrorKind::MultipleOf { want, .. } => format!("value is not a multiple of {want}"),
         kind => kind.to_string(),
     };
-    vec![format!("{}: {message}", error.instance_location)]
+    let lack = match error.kind {
+        ErrorKind::Required { .. } => Some(Lack::Property),
+        ErrorKind::AnyOf => Some(Lack::Variant),
+        _ => None,
+    };
+    vec![(format!("{}: {message}", error.instance_location), lack)]
 }
 
 fn compile(root: &Value, schema: &Value, partial: bool) -> Result<Validator, String> {

@@ -92,6 +92,7 @@ impl<'a, D: Driver> Lifecycle<'a, D> {
         report.outcome.requests = requests
             .map(|one| format!("{} {} {}", one.method, one.path, one.status))
             .collect();
+        report.lacks = self.mock.map(Mock::lacks).unwrap_or_default();
         self.driver.set_state(self.written);
         report
     }

@@ -15,6 +15,8 @@ pub struct Report {
     pub checks: BTreeMap<Check, Verdict>,
     /// The objects on a real server that could not be destroyed.
     pub remaining: Vec<String>,
+    /// What the request lacked, if the test failed at an invalid one.
+    pub lacks: Vec<openapi_mock::Lack>,
 }
 
 impl Report {

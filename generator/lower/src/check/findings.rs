@@ -14,6 +14,13 @@ pub struct Origins<'a> {
     pub document: usize,
 }
 
+/// What is wrong, and the fix if it is known.
+pub(super) type Fault = (String, Option<String>);
+
+pub(super) fn fault(why: impl Into<String>) -> Fault {
+    (why.into(), None)
+}
+
 /// Where findings go.
 pub(super) struct Findings<'a> {
     sink: &'a mut Sink,
@@ -72,6 +79,10 @@ impl<'a> Findings<'a> {
     /// `subject` is a type name, or an attribute behind one: `kiosk_drink.recipe.steps`. `key` is
     /// the word of the mapping that decides it.
     pub(super) fn add(&mut self, subject: &str, key: &str, what: &str) {
+        self.add_with_fix(subject, key, what, None);
+    }
+
+    pub(super) fn add_with_fix(&mut self, subject: &str, key: &str, what: &str, fix: Option<&str>) {
         if !self.told.insert((subject.to_owned(), key.to_owned())) {
             return;
         }
@@ -80,13 +91,7 @@ impl<'a> Findings<'a> {
             None => (subject, None),
         };
         let own = type_name.strip_prefix(&self.prefix).unwrap_or(type_name);
-        // Other findings may quote values, which can contain anything.
-        let (what, fix) = match what.rsplit_once("; ") {
-            Some((what, fix)) if ["block", "derived", "identity"].contains(&key) => {
-                (what, Some(fix))
-            }
-            _ => (what, None),
-        };
+
         let message = match address {
             Some(address) => format!("`{address}` of `{own}`: {what}"),
             None => format!("`{own}`: {what}"),

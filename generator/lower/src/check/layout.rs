@@ -1,6 +1,6 @@
 //! Blocks and derived attributes.
 
-use super::findings::Findings;
+use super::findings::{Fault, Findings, fault};
 use super::{attribute, operation};
 use crate::diagnostic::nearest;
 use crate::model::{Attribute, AttributeMap, Kind, Nesting, Presence, Resource, import_names};
@@ -11,12 +11,9 @@ const TIMEOUTS: &str = "timeouts";
 
 pub(super) fn check(name: &str, resource: &Resource, findings: &mut Findings) {
     for (derived, template) in &resource.state.derived {
-        if let Err(why) = derivable(resource, derived, template) {
-            findings.add(
-                name,
-                "derived",
-                &format!("`{derived}` cannot be derived: {why}"),
-            );
+        if let Err((why, fix)) = derivable(resource, derived, template) {
+            let what = format!("`{derived}` cannot be derived: {why}");
+            findings.add_with_fix(name, "derived", &what, fix.as_deref());
         }
     }
     if resource.state.blocks.is_empty() {
@@ -35,21 +32,18 @@ pub(super) fn check(name: &str, resource: &Resource, findings: &mut Findings) {
             {
                 Ok(())
             }
-            None if address == TIMEOUTS => {
-                Err("the resource has no timeouts; set one, such as `create: 20m`".to_owned())
-            }
-            None => Err("there is no such attribute".to_owned()),
+            None if address == TIMEOUTS => Err(fault(
+                "the resource has no timeouts; set one, such as `create: 20m`",
+            )),
+            None => Err(fault("there is no such attribute")),
         };
-        if let Err(why) = outcome {
+        if let Err((why, fix)) = outcome {
             let (subject, key) = match all.contains_key(address) {
                 true => (format!("{name}.{address}"), "block"),
                 false => (name.to_owned(), TIMEOUTS),
             };
-            findings.add(
-                &subject,
-                key,
-                &format!("`{address}` cannot be a block: {why}"),
-            );
+            let what = format!("`{address}` cannot be a block: {why}");
+            findings.add_with_fix(&subject, key, &what, fix.as_deref());
         }
     }
 }
@@ -69,14 +63,14 @@ fn collect<'a>(
     }
 }
 
-fn fits(attribute: &Attribute, nesting: Nesting) -> Result<(), String> {
-    let why = match (&attribute.kind, nesting) {
-        _ if attribute.write_only => "it is write-only; make its attributes write-only instead",
+fn fits(attribute: &Attribute, nesting: Nesting) -> Result<(), Fault> {
+    let (why, fix) = match (&attribute.kind, nesting) {
+        _ if attribute.write_only => ("it is write-only", "make its attributes write-only instead"),
         _ if !attribute.replaces_when.is_empty() => {
-            "it has `replace: {when: …}`; use a `plan` hook instead"
+            ("it has `replace: {when: …}`", "use a `plan` hook instead")
         }
         (_, Nesting::Single) if attribute.presence == Presence::OptionalComputed => {
-            "a single block cannot be computed; write `block: list`"
+            ("a single block cannot be computed", "write `block: list`")
         }
         (Kind::Object(_), _) => return Ok(()),
         (Kind::List(element), Nesting::List) | (Kind::Set(element), Nesting::Set)
@@ -85,11 +79,11 @@ fn fits(attribute: &Attribute, nesting: Nesting) -> Result<(), String> {
             return Ok(());
         }
         (Kind::List(_) | Kind::Set(_), Nesting::Single) => {
-            "it is a collection; write `block: list` or `block: set`"
+            ("it is a collection", "write `block: list` or `block: set`")
         }
-        _ => "it is not an object, or a list or set of objects",
+        _ => return Err(fault("it is not an object, or a list or set of objects")),
     };
-    Err(why.to_owned())
+    Err((why.to_owned(), Some(fix.to_owned())))
 }
 
 /// Whether Terraform accepts block syntax at `address`.
@@ -97,16 +91,15 @@ fn is_reachable(
     resource: &Resource,
     all: &BTreeMap<String, &Attribute>,
     address: &str,
-) -> Result<(), String> {
+) -> Result<(), Fault> {
     let blocks = &resource.state.blocks;
     let presence = all[address].presence;
     if let Some((parent, _)) = address.rsplit_once('.')
         && presence != Presence::Computed
         && !blocks.contains_key(parent)
     {
-        return Err(format!(
-            "it is inside the attribute `{parent}`; make that a block too"
-        ));
+        let why = format!("it is inside the attribute `{parent}`");
+        return Err((why, Some("make that a block too".to_owned())));
     }
     if presence != Presence::OptionalComputed {
         return Ok(());
@@ -122,36 +115,33 @@ fn is_reachable(
         .find(is_attribute)
         .map(|(other, _)| other.as_str());
     match other.or(has_limits.then_some(TIMEOUTS)) {
-        Some(other) => Err(format!(
-            "Terraform accepts an optional and computed block only in a resource without \
-                 nested attributes, and `{other}` is one; make `{other}` a block too"
+        Some(other) => Err((
+            format!(
+                "Terraform accepts an optional and computed block only in a resource without \
+                 nested attributes, and `{other}` is one"
+            ),
+            Some(format!("make `{other}` a block too")),
         )),
         None => Ok(()),
     }
 }
 
-fn derivable(resource: &Resource, name: &str, template: &str) -> Result<(), String> {
+fn derivable(resource: &Resource, name: &str, template: &str) -> Result<(), Fault> {
     if !naming::is_legal(name) || naming::is_reserved(name) || name == TIMEOUTS {
-        return Err("it is not a valid attribute name".to_owned());
+        return Err(fault("it is not a valid attribute name"));
     }
     if resource.attributes.contains_key(name) {
-        return Err(
-            "the resource already has an attribute of this name; choose another name, or \
-                 `rename` that attribute under `attributes`"
-                .to_owned(),
-        );
+        let why = "the resource already has an attribute of this name";
+        let fix = "choose another name, or `rename` that attribute under `attributes`";
+        return Err((why.to_owned(), Some(fix.to_owned())));
     }
-    for source in
-        import_names(template).map_err(|why| format!("the template is invalid, because {why}"))?
-    {
+    let invalid = |why| fault(format!("the template is invalid, because {why}"));
+    for source in import_names(template).map_err(invalid)? {
         let why = match operation::at(source, &resource.attributes) {
             None => {
                 let near = nearest(resource.attributes.keys(), source);
-                let near = near.map(|near| format!("; did you mean `{near}`?"));
-                return Err(format!(
-                    "there is no attribute `{source}`, or it is inside a collection{}",
-                    near.unwrap_or_default()
-                ));
+                let why = format!("there is no attribute `{source}`, or it is inside a collection");
+                return Err((why, near.map(|near| format!("did you mean `{near}`?"))));
             }
             Some(one) if one.sensitive || one.write_only => "is a secret",
             Some(one) if !attribute::is_single(&one.kind) || one.presence == Presence::Constant => {
@@ -159,7 +149,7 @@ fn derivable(resource: &Resource, name: &str, template: &str) -> Result<(), Stri
             }
             Some(_) => continue,
         };
-        return Err(format!("`{source}` {why}"));
+        return Err(fault(format!("`{source}` {why}")));
     }
     Ok(())
 }

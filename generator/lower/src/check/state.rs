@@ -1,6 +1,6 @@
 //! Import formats, identities, upgrades and former names.
 
-use super::findings::Findings;
+use super::findings::{Fault, Findings, fault};
 use super::{attribute, operation};
 use crate::diagnostic::nearest;
 use crate::model::{LAST_VERSION, Presence, Resource, import_names};
@@ -10,21 +10,16 @@ pub(super) fn check(name: &str, resource: &Resource, findings: &mut Findings) {
     super::layout::check(name, resource, findings);
     let state = &resource.state;
     for format in &state.import_formats {
-        let names = import_names(format).map_err(str::to_owned);
-        if let Err(why) = names.and_then(|names| identifies(&names, resource)) {
-            findings.add(
-                name,
-                "import",
-                &format!("`{format}` cannot be an import format: {why}"),
-            );
+        let names = import_names(format).map_err(fault);
+        if let Err((why, fix)) = names.and_then(|names| identifies(&names, resource)) {
+            let fix = fix.map(|fix| format!("; {fix}")).unwrap_or_default();
+            let what = format!("`{format}` cannot be an import format: {why}{fix}");
+            findings.add(name, "import", &what);
         }
     }
-    if let Err(why) = identity(resource) {
-        findings.add(
-            name,
-            "identity",
-            &format!("its resource identity is invalid: {why}"),
-        );
+    if let Err((why, fix)) = identity(resource) {
+        let what = format!("its resource identity is invalid: {why}");
+        findings.add_with_fix(name, "identity", &what, fix.as_deref());
     }
     if !(0..=LAST_VERSION).contains(&resource.schema_version) {
         findings.add(
@@ -62,14 +57,16 @@ pub(super) fn check(name: &str, resource: &Resource, findings: &mut Findings) {
     }
 }
 
-fn identity(resource: &Resource) -> Result<(), String> {
+fn identity(resource: &Resource) -> Result<(), Fault> {
     let names: Vec<&str> = resource.state.identity.iter().map(String::as_str).collect();
     for (index, name) in names.iter().enumerate() {
         match operation::at(name, &resource.attributes) {
-            _ if names[..index].contains(name) => return Err(format!("it names `{name}` twice")),
-            Some(one) if one.sensitive => return Err(format!("`{name}` is sensitive")),
+            _ if names[..index].contains(name) => {
+                return Err(fault(format!("it names `{name}` twice")));
+            }
+            Some(one) if one.sensitive => return Err(fault(format!("`{name}` is sensitive"))),
             Some(one) if one.presence == Presence::Optional => {
-                return Err(format!("`{name}` may be null"));
+                return Err(fault(format!("`{name}` may be null")));
             }
             _ => {}
         }
@@ -82,22 +79,23 @@ fn identity(resource: &Resource) -> Result<(), String> {
 }
 
 /// Whether an object can be read when these attributes are known.
-fn identifies(names: &[&str], resource: &Resource) -> Result<(), String> {
+fn identifies(names: &[&str], resource: &Resource) -> Result<(), Fault> {
     for name in names {
         let Some(one) = operation::at(name, &resource.attributes) else {
-            let near = nearest(resource.attributes.keys(), name)
-                .map(|near| format!("; did you mean `{near}`?"))
-                .unwrap_or_default();
-            return Err(format!("there is no attribute `{name}`{near}"));
+            let near = nearest(resource.attributes.keys(), name);
+            let fix = near.map(|near| format!("did you mean `{near}`?"));
+            return Err((format!("there is no attribute `{name}`"), fix));
         };
         if !attribute::is_single(&one.kind) || one.write_only || one.presence == Presence::Constant
         {
-            return Err(format!("`{name}` is not a scalar stored in the state"));
+            return Err(fault(format!(
+                "`{name}` is not a scalar stored in the state"
+            )));
         }
     }
     let is_known = |name: &str| names.contains(&name) || resource.from_provider.contains_key(name);
     match resource.import.iter().find(|name| !is_known(name)) {
-        Some(name) => Err(format!("reading the object needs `{name}`")),
+        Some(name) => Err(fault(format!("reading the object needs `{name}`"))),
         None => Ok(()),
     }
 }

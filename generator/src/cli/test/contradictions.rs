@@ -3,6 +3,7 @@
 use super::Reports;
 use crate::report::Analysis;
 use crate::source::Tree;
+use openapi_mock::Lack;
 use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_acceptance::{Cause, Failure, Report};
 
@@ -48,7 +49,7 @@ fn collect(entry: &Tree, keys: &mut BTreeSet<String>) {
 }
 
 /// Whether the mapping key `key` states a behaviour of the server that would prevent this failure.
-fn explains(key: &str, step: &str, failure: &Failure) -> bool {
+fn explains(key: &str, step: &str, failure: &Failure, lacks: &[Lack]) -> bool {
     let is_violation = failure.cause == Cause::InvalidRequest;
     let is_behaviour = matches!(
         failure.cause,
@@ -60,7 +61,7 @@ fn explains(key: &str, step: &str, failure: &Failure) -> bool {
         "wait" => matches!(failure.cause, Cause::ProviderError | Cause::Timeout),
         "clear" | "default" => (is_behaviour || is_violation) && step == "remove",
         "body" => (is_behaviour || is_violation) && matches!(step, "update" | "drift" | "remove"),
-        "optional" => is_violation && failure.detail.contains("missing properties"),
+        "optional" => is_violation && lacks.contains(&Lack::Property),
         _ => false,
     }
 }
@@ -71,7 +72,7 @@ pub fn excuse(reports: &mut Reports, statements: &Statements) {
         let type_name = name.split('.').next().unwrap_or(name);
         let mut keys = statements.get(type_name).into_iter().flatten();
         if let Some((step, failure)) = report.failure()
-            && let Some(key) = keys.find(|key| explains(key, &step, failure))
+            && let Some(key) = keys.find(|key| explains(key, &step, failure, &report.lacks))
         {
             *report = Report::skipped(&format!(
                 "needs a live test (`--live`), because the mock follows the document and ignores \

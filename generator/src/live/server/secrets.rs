@@ -1,11 +1,11 @@
 //! Keeps secrets out of the report, the journal and the mapping.
 
-use tfsdk_conventions::secret;
-use crate::lower::is_unmarked_secret;
 use crate::live::body::normalised;
+use crate::lower::is_unmarked_secret;
 use crate::model::AttributeMap;
 use serde_json::Value as Json;
 use std::collections::BTreeSet;
+use tfsdk_conventions::secret;
 
 pub const MASK: &str = "(sensitive)";
 
@@ -36,7 +36,7 @@ impl Secrets {
 
     fn is_secret_name(&self, name: &str) -> bool {
         let folded = normalised(name);
-self.names.contains(&folded) || folded.ends_with("key") || secret::is_masked(name)
+        self.names.contains(&folded) || folded.ends_with("key") || secret::is_masked(name)
     }
 
     /// Flags, empty values and settings such as `token_ttl` are worth showing.

@@ -243,6 +243,12 @@ impl Api {
         self.in_scheme(scheme, |node| mechanism(scheme, node))
     }
 
+    /// Whether `scheme` names an HTTP authentication scheme, implemented or not.
+    pub fn is_http_scheme(&self, scheme: &str) -> bool {
+        let text = |key| self.in_scheme(scheme, |node| Some(node.get(key)?.as_str()?.to_owned()));
+        text("type").as_deref() == Some("http") && text("scheme").is_some_and(|one| !one.is_empty())
+    }
+
     /// Whether other flows of `scheme` list `scope` and that of `way` does not.
     pub fn withholds_scope(&self, scheme: &str, way: Way, scope: &str) -> bool {
         let own = match way {

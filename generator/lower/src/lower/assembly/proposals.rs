@@ -104,7 +104,8 @@ fn add_read_only(subject: Subject<'_>, because: &str, provider: &mut Provider, s
         (false, _) => "neither resource nor data source",
     };
     // What the line of the call says is why, and all there is to say.
-    if !found && because == missing_create::NOTHING && context.uncalled.has(proposal.read) {
+    if !found && context.uncalled.has(proposal.read) && missing_create::is_absent(context, proposal)
+    {
         return;
     }
     provider.skipped.push(Skipped {

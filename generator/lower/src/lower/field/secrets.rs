@@ -1,7 +1,7 @@
 //! Which values are secrets: certainly, so that Terraform hides them, or likely, so that whoever
 //! makes the provider is asked.
 
-use crate::model::{Attribute, AttributeMap, Kind, Presence, Fact, Validator};
+use crate::model::{Attribute, AttributeMap, Fact, Kind, Presence, Validator};
 use crate::openapi::Schema;
 use crate::source::Tree;
 use tfsdk_conventions::secret::{self, CONTENTS};
@@ -34,7 +34,10 @@ fn is_suggested(name: &str, description: &str, kind: &Kind) -> bool {
         Kind::List(element) | Kind::Set(element) | Kind::Map(element) => {
             **element == Kind::String && secret::is_likely(name)
         }
-        _ => may_be_text(kind) && (secret::is_likely(name) || secret::is_described(name, description)),
+        _ => {
+            may_be_text(kind)
+                && (secret::is_likely(name) || secret::is_described(name, description))
+        }
     }
 }
 

@@ -5,9 +5,6 @@ use crate::lower::body::unsupported;
 use crate::lower::context::Context;
 use crate::openapi::{Api, Method, Operation, Schema, Shape};
 
-/// What is said where no operation even tries.
-pub const NOTHING: &str = "no operation creates it";
-
 /// Why no operation makes the object.
 pub fn create(context: Context<'_>, proposal: &Proposal) -> String {
     match candidate(context, proposal) {
@@ -18,8 +15,15 @@ pub fn create(context: Context<'_>, proposal: &Proposal) -> String {
                 unsupported::instead(&schema)
             )
         }
-        None => unsent(context, proposal).unwrap_or_else(|| NOTHING.to_owned()),
+        None => unsent(context, proposal).unwrap_or_else(|| "no operation creates it".to_owned()),
     }
+}
+
+/// Whether no operation even tries to create the object.
+pub fn is_absent(context: Context<'_>, proposal: &Proposal) -> bool {
+    proposal.create.is_none()
+        && candidate(context, proposal).is_none()
+        && unsent(context, proposal).is_none()
 }
 
 /// Why what would make it cannot be sent.

@@ -68,7 +68,7 @@ fn unsupported(
                 entry("NAME", "")
             ),
         ),
-        (_, SecurityScheme::Other(why)) if !why.is_empty() && !why.starts_with("it uses HTTP") => (
+        (_, SecurityScheme::Other(why)) if !why.is_empty() && !api.is_http_scheme(name) => (
             format!("is invalid: {why}"),
             format!(
                 "correct it in the document, with an overlay if the document is not yours; or, \
