@@ -295,6 +295,36 @@ pub struct Attribute {
     pub reasons: Reasons,
 }
 
+/// An optional string.
+impl Default for Attribute {
+    fn default() -> Self {
+        Self {
+            wire: String::new(),
+            kind: Kind::String,
+            presence: Presence::Optional,
+            plan: PlanRule::AsConfigured,
+            replaces: false,
+            sent: Sent::Always,
+            returned: Returned::Always,
+            sensitive: false,
+            write_only: false,
+            reset: None,
+            inline: false,
+            whole: false,
+            sent_at: String::new(),
+            replaces_when: Vec::new(),
+            clear: Clear::ByBody,
+            equality: Equality::Exact,
+            default: None,
+            validators: Vec::new(),
+            example: None,
+            description: String::new(),
+            deprecated: String::new(),
+            reasons: Default::default(),
+        }
+    }
+}
+
 impl Attribute {
     /// Whether a data source has it.
     pub fn is_readable(&self) -> bool {
@@ -353,6 +383,14 @@ impl Kind {
     /// Whether values are texts, also those that stand for other types, or for JSON.
     pub fn is_text(&self) -> bool {
         matches!(self, Kind::String | Kind::Scalar(_) | Kind::Json)
+    }
+
+    /// The kind of the values inside collections.
+    pub fn innermost(&self) -> &Kind {
+        match self {
+            Kind::List(element) | Kind::Set(element) | Kind::Map(element) => element.innermost(),
+            kind => kind,
+        }
     }
 
     /// The attributes of the object, or of the objects in a list, set or map.

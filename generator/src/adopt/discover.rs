@@ -248,12 +248,9 @@ fn obstacle(core: &Core, type_name: &str, resource: &Resource) -> Option<&'stati
 
 /// Whether the attribute at `path`, such as `metadata.name`, may be a secret.
 fn is_suspect(resource: &Resource, path: &str) -> bool {
-    let mut attributes = Some(&resource.attributes);
-    path.split('.').any(|name| {
-        let attribute = attributes.and_then(|all| all.get(name));
-        attributes = attribute.and_then(|one| one.kind.object());
-        attribute.is_some_and(|one| crate::lower::is_unmarked_secret(name, one))
-    })
+    let name = path.rsplit('.').next().unwrap_or(path);
+    let attribute = resource.attributes.find(path);
+    attribute.is_some_and(|one| crate::lower::is_unmarked_secret(name, one))
 }
 
 /// The display name if it says more than the ids do, otherwise the ids that are not the parents'.

@@ -139,18 +139,18 @@ fn single(place: &str, attribute: &Attribute, owner: Owner, findings: &mut Findi
     match &attribute.equality {
         Equality::Exact => {}
         // A text may hold JSON that the API writes in its own way.
-        Equality::Json if innermost(&attribute.kind).is_text() => {}
+        Equality::Json if attribute.kind.innermost().is_text() => {}
         Equality::JsonText | Equality::Subset
             if matches!(
-                innermost(&attribute.kind),
+                attribute.kind.innermost(),
                 Kind::Json | Kind::Dynamic | Kind::String
             ) => {}
-        Equality::CaseInsensitive if *innermost(&attribute.kind) == Kind::String => {}
+        Equality::CaseInsensitive if *attribute.kind.innermost() == Kind::String => {}
         Equality::Form(Form::Float32 | Form::Float64)
-            if *innermost(&attribute.kind) == Kind::Number => {}
+            if *attribute.kind.innermost() == Kind::Number => {}
         Equality::Form(form)
             if !matches!(form, Form::Float32 | Form::Float64)
-                && matches!(innermost(&attribute.kind), Kind::String | Kind::Scalar(_)) => {}
+                && matches!(attribute.kind.innermost(), Kind::String | Kind::Scalar(_)) => {}
         Equality::Unordered if list => {}
         Equality::KeyedBy(key) | Equality::MatchedBy(key) if list => {
             let found = attribute.kind.object().and_then(|nested| {
@@ -226,14 +226,6 @@ pub(super) fn check_reset(owner: &str, resource: &Resource, findings: &mut Findi
 pub(super) fn is_single(kind: &Kind) -> bool {
     let numbers = matches!(kind, Kind::Integer | Kind::Number | Kind::Boolean);
     numbers || kind.is_text() && *kind != Kind::Json
-}
-
-/// The kind of what is in collections.
-fn innermost(kind: &Kind) -> &Kind {
-    match kind {
-        Kind::List(element) | Kind::Set(element) | Kind::Map(element) => innermost(element),
-        kind => kind,
-    }
 }
 
 fn fits(default: &Literal, kind: &Kind) -> bool {

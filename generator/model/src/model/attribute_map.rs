@@ -18,6 +18,21 @@ impl AttributeMap {
         self.0 = LiteMap::from_sorted_store_unchecked(all);
     }
 
+    /// The attribute at a dotted `address`, also inside the elements of collections.
+    pub fn find(&self, address: &str) -> Option<&Attribute> {
+        match address.split_once('.') {
+            None => self.get(address),
+            Some((first, rest)) => self.get(first)?.kind.object()?.find(rest),
+        }
+    }
+
+    pub fn find_mut(&mut self, address: &str) -> Option<&mut Attribute> {
+        match address.split_once('.') {
+            None => self.get_mut(address),
+            Some((first, rest)) => self.get_mut(first)?.kind.object_mut()?.find_mut(rest),
+        }
+    }
+
     /// The attributes, to change them.
     pub fn values_mut(&mut self) -> impl Iterator<Item = &mut Attribute> {
         self.0.iter_mut().map(|(_, attribute)| attribute)

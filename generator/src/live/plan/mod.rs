@@ -115,7 +115,7 @@ impl Planner<'_> {
 
 impl Recipe {
     pub fn attribute(&self, path: &str) -> Option<&Attribute> {
-        attribute(&self.resource.attributes, path)
+        self.resource.attributes.find(path)
     }
 
     /// The properties that lead to the attribute in responses.
@@ -226,13 +226,6 @@ fn own_parameter(resource: &Resource) -> Option<&str> {
     let (_, last) = operation.path.trim_end_matches('/').rsplit_once('/')?;
     let name = last.rsplit_once('{')?.1.split(['}', '+']).next()?;
     operation.path_parameters.get(name).map(String::as_str)
-}
-
-fn attribute<'a>(attributes: &'a AttributeMap, path: &str) -> Option<&'a Attribute> {
-    match path.split_once('.') {
-        None => attributes.get(path),
-        Some((name, rest)) => attribute(attributes.get(name)?.kind.object()?, rest),
-    }
 }
 
 fn is_argument(attribute: &Attribute) -> bool {

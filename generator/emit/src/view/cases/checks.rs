@@ -189,7 +189,7 @@ fn live(type_name: &str, resource: &Resource, case: &Case, parents: &Parents) ->
         .filter(|name| Some(*name) != id && !in_path(name));
     live.names = (id.into_iter().chain(names))
         .filter(|path| attribute(&config, path).is_string() && !live.values.contains_key(*path))
-        .filter(|path| find(&resource.attributes, path).is_some_and(takes_prefix))
+        .filter(|path| resource.attributes.find(path).is_some_and(takes_prefix))
         .map(str::to_owned)
         .collect();
     // An element is written by replacing its parent.
@@ -199,13 +199,6 @@ fn live(type_name: &str, resource: &Resource, case: &Case, parents: &Parents) ->
     });
     let is_deleted = resource.on_destroy == OnDestroy::Delete && !resource.deletes_others();
     (is_deleted && (is_new || references.keys().any(|name| in_path(name)))).then_some(live)
-}
-
-fn find<'a>(attributes: &'a AttributeMap, path: &str) -> Option<&'a Attribute> {
-    match path.split_once('.') {
-        Some((name, rest)) => find(attributes.get(name)?.kind.object()?, rest),
-        None => attributes.get(path),
-    }
 }
 
 fn takes_prefix(attribute: &Attribute) -> bool {

@@ -153,28 +153,11 @@ fn warned(deprecated: &str, description: &str) -> String {
 fn found(source: &model::DataSource) -> model::Attribute {
     let element = model::Kind::Object(source.attributes.clone());
     model::Attribute {
-        wire: String::new(),
         kind: model::Kind::List(Box::new(element)),
         presence: model::Presence::Computed,
-        plan: model::PlanRule::AsConfigured,
-        replaces: false,
         sent: model::Sent::Never,
-        returned: model::Returned::Always,
-        sensitive: false,
-        write_only: false,
-        reset: None,
-        inline: false,
-        whole: false,
-        sent_at: String::new(),
-        replaces_when: Vec::new(),
-        clear: model::Clear::ByBody,
-        equality: model::Equality::Exact,
-        default: None,
-        validators: Vec::new(),
-        example: None,
         description: "The objects that the API returns.".to_owned(),
-        deprecated: String::new(),
-        reasons: Default::default(),
+        ..Default::default()
     }
 }
 

@@ -1,6 +1,6 @@
 //! `timeouts` and derived attributes, which pages show and the API does not have.
 
-use crate::model::{self, Attribute, Attributes, LifeStep};
+use crate::model::{self, Attribute, Attributes};
 
 const TIMEOUTS: &str = "Time limits, set as an attribute (`timeouts = { ... }`), not as a block.";
 
@@ -20,7 +20,7 @@ pub fn shown(resource: &model::Resource) -> Attributes {
         return all;
     }
     let members = limits.iter().map(|(step, seconds)| {
-        let name = step_name(step);
+        let name = step.as_str();
         let default = spelled(*seconds);
         let text = format!(
             "Time limit for the {name} operation, such as `1h30m`. Defaults to `{default}`."
@@ -34,15 +34,6 @@ pub fn shown(resource: &model::Resource) -> Attributes {
     };
     all.insert("timeouts".to_owned(), optional(members, text));
     all
-}
-
-pub fn step_name(step: &LifeStep) -> &'static str {
-    match step {
-        LifeStep::Create => "create",
-        LifeStep::Read => "read",
-        LifeStep::Update => "update",
-        LifeStep::Delete => "delete",
-    }
 }
 
 /// The arguments as the page of an action shows them.
@@ -70,27 +61,10 @@ fn spelled(seconds: u64) -> String {
 
 fn optional(kind: model::Kind, description: String) -> Attribute {
     Attribute {
-        wire: String::new(),
         kind,
-        presence: model::Presence::Optional,
-        plan: model::PlanRule::AsConfigured,
-        replaces: false,
         sent: model::Sent::Never,
         returned: model::Returned::Never,
-        sensitive: false,
-        write_only: false,
-        reset: None,
-        inline: false,
-        clear: model::Clear::ByBody,
-        whole: false,
-        sent_at: String::new(),
-        replaces_when: Vec::new(),
-        equality: model::Equality::Exact,
-        default: None,
-        validators: Vec::new(),
-        example: None,
         description,
-        deprecated: String::new(),
-        reasons: Default::default(),
+        ..Default::default()
     }
 }

@@ -1,7 +1,7 @@
 //! The note on a page that says what Terraform waits for.
 
 use super::prose::code;
-use super::timeouts::step_name;
+
 use crate::model::{Action, LifeStep, Sign, Wait, Waiting};
 
 const OPERATION: &str = "the API's asynchronous operation has finished";
@@ -19,8 +19,8 @@ pub fn resource(waiting: &Waiting) -> Option<String> {
         let until = conditions.join(" and ");
         match groups.last_mut() {
             _ if until.is_empty() => {}
-            Some((steps, same)) if *same == until => steps.push(step_name(&step)),
-            _ => groups.push((vec![step_name(&step)], until)),
+            Some((steps, same)) if *same == until => steps.push(step.as_str()),
+            _ => groups.push((vec![step.as_str()], until)),
         }
     }
     let sentences = groups.iter().map(|(steps, until)| {

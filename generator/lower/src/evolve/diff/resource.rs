@@ -4,7 +4,7 @@ use super::attribute::{self, Usage};
 use super::{Log, Rule, code, request};
 use crate::evolve::derive::{PARKED, derive};
 use crate::evolve::{pairs, simulate};
-use crate::model::{LifeStep, Migration, Nesting, OnDestroy, Predecessor, Resource, Upgrade};
+use crate::model::{Migration, Nesting, OnDestroy, Predecessor, Resource, Upgrade};
 use std::collections::BTreeSet;
 
 const AGAIN: &str = "Remove its objects from the state and import them again.";
@@ -200,13 +200,8 @@ fn steps<'a>(old: &'a Resource, new: &'a Resource) -> impl Iterator<Item = &'a M
 }
 
 fn timeouts(resource: &Resource) -> Vec<&'static str> {
-    let names = resource.waiting.timeouts.keys().map(|step| match step {
-        LifeStep::Create => "create",
-        LifeStep::Read => "read",
-        LifeStep::Update => "update",
-        LifeStep::Delete => "delete",
-    });
-    names.collect()
+    let steps = resource.waiting.timeouts.keys();
+    steps.map(|step| step.as_str()).collect()
 }
 
 fn imports(old: &[String], new: &[String], log: &mut Log) {

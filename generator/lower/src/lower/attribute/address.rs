@@ -2,14 +2,6 @@
 
 use crate::model::{Attribute, AttributeMap, Kind};
 
-/// The attribute at `address`, also inside the elements of collections.
-pub fn find<'a>(attributes: &'a AttributeMap, address: &str) -> Option<&'a Attribute> {
-    match address.split_once('.') {
-        None => attributes.get(address),
-        Some((first, rest)) => find(attributes.get(first)?.kind.object()?, rest),
-    }
-}
-
 /// The attribute `name`, which may lead into objects, if it has a single value.
 pub fn find_id<'a>(attributes: &'a AttributeMap, name: &str) -> Option<&'a Attribute> {
     match name.split_once('.') {

@@ -2,37 +2,9 @@
 
 use crate::lower::schema::description;
 use crate::model::{
-    Attribute, Clear, Equality, Kind, Literal, PlanRule, Presence, Reason, Returned, Sent,
+    Attribute, Equality, Kind, Literal, PlanRule, Presence, Reason, Returned, Sent,
 };
 use crate::{naming, openapi};
-
-/// An optional text, to be changed.
-pub fn plain() -> Attribute {
-    Attribute {
-        wire: String::new(),
-        kind: Kind::String,
-        presence: Presence::Optional,
-        plan: PlanRule::AsConfigured,
-        replaces: false,
-        sent: Sent::Always,
-        returned: Returned::Always,
-        sensitive: false,
-        write_only: false,
-        reset: None,
-        inline: false,
-        whole: false,
-        sent_at: String::new(),
-        replaces_when: Vec::new(),
-        clear: Clear::ByBody,
-        equality: Equality::Exact,
-        default: None,
-        validators: Vec::new(),
-        example: None,
-        description: String::new(),
-        deprecated: String::new(),
-        reasons: Default::default(),
-    }
-}
 
 /// An attribute that has one value and is not shown.
 pub fn constant(wire: &str, value: Literal, reason: Reason) -> Attribute {
@@ -51,7 +23,7 @@ pub fn constant(wire: &str, value: Literal, reason: Reason) -> Attribute {
         presence: Presence::Constant,
         default: Some(value),
         reasons: vec![reason].into(),
-        ..plain()
+        ..Attribute::default()
     }
 }
 
@@ -76,7 +48,7 @@ pub fn path_parameter(operation: &openapi::Operation, parameter: &str) -> Attrib
         sent: Sent::Never,
         returned: Returned::Never,
         description: description::clean(declared.map_or("", |one| &one.description)),
-        ..plain()
+        ..Attribute::default()
     }
 }
 

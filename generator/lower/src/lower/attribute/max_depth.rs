@@ -1,6 +1,5 @@
 //! `max_depth` of the mapping where no schema contains itself: it would have no effect.
 
-use super::address;
 use super::scope::Scope;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::mapping::ResourceMapping;
@@ -21,9 +20,7 @@ pub fn report(
             rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
         };
         // A name that there is not is told where all entries are applied.
-        if entry.max_depth.is_none()
-            || met.iter().any(inside)
-            || address::find(attributes, address).is_none()
+        if entry.max_depth.is_none() || met.iter().any(inside) || attributes.find(address).is_none()
         {
             continue;
         }

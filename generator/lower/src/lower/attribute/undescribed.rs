@@ -1,6 +1,5 @@
 //! What a request requires and no attribute can give: the API will refuse each such call.
 
-use super::construct;
 use crate::diagnostic::{Code, Diagnostic};
 use crate::infer::keywords::choice;
 use crate::lower::field::secrets;
@@ -78,7 +77,7 @@ pub fn add_undescribed(create: Option<&Schema>, noun: &str, attributes: &mut Att
                     Fact::Needed.because("the create request requires it without describing it"),
                 ]
                 .into(),
-                ..construct::plain()
+                ..Attribute::default()
             };
             attributes.insert(root.name, attribute);
         }

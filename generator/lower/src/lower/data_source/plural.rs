@@ -253,7 +253,7 @@ fn value(kind: Kind, noun: &str, schema: &openapi::Schema) -> AttributeMap {
         wire: "value".to_owned(),
         sent: Sent::Never,
         description: description::clean(&schema.description),
-        ..construct::plain()
+        ..Attribute::default()
     };
     [("value".to_owned(), value)].into_iter().collect()
 }

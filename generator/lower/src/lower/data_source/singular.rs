@@ -2,7 +2,7 @@
 
 use crate::diagnostic::Sink;
 use crate::infer::{self, keywords};
-use crate::lower::attribute::construct::{self, path_argument, unnamed};
+use crate::lower::attribute::construct::{path_argument, unnamed};
 use crate::lower::attribute::scope::Scope;
 use crate::lower::attribute::tree::{self, AttributeTree};
 use crate::lower::attribute::{kind, likely_secrets};
@@ -156,6 +156,6 @@ fn entries(api: &Api, schema: &Rc<Schema>, scope: &Scope) -> Option<Attribute> {
             "the response is a map: it declares a schema for its values and no properties",
         )]
         .into(),
-        ..construct::plain()
+        ..Attribute::default()
     })
 }

@@ -2,7 +2,6 @@
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, Form};
-use crate::lower::attribute::construct;
 use crate::lower::context::{Context, Subject};
 use crate::lower::operation::request;
 use crate::lower::overrides::renaming::renamed;
@@ -79,7 +78,7 @@ pub fn protect(
         .into(),
         wire: PROTECTION.to_owned(),
         kind: Kind::Boolean,
-        ..construct::plain()
+        ..Attribute::default()
     };
     attributes.insert(PROTECTION.to_owned(), attribute);
     PROTECTION.to_owned()

@@ -38,10 +38,10 @@ pub fn decide(subject: Subject<'_>, resource: &Resource, sink: &mut Sink) -> Vec
         let value = place.value.as_str();
         let known = match value.split_once('.') {
             None => points(subject.proposal, resource).any(|known| known == value),
-            Some((of, attribute)) if NESTED_HOOKS.contains(&of) => {
-                address::find(&resource.attributes, attribute)
-                    .is_some_and(|one| one.presence != Presence::Constant)
-            }
+            Some((of, attribute)) if NESTED_HOOKS.contains(&of) => resource
+                .attributes
+                .find(attribute)
+                .is_some_and(|one| one.presence != Presence::Constant),
             Some((of, attribute)) => {
                 OF_ATTRIBUTES.contains(&of) && resource.attributes.contains_key(attribute)
             }

@@ -3,7 +3,6 @@
 use super::then::Followed;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, json_pointer};
-use crate::lower::attribute::construct;
 use crate::lower::body::list_response;
 use crate::lower::operation::further_reads::{self, Part, Place, refuse};
 use crate::lower::operation::request;
@@ -267,7 +266,7 @@ fn attribute(known: Option<&Attribute>, wire: String, element: Kind) -> Attribut
         returned: Returned::Always,
         description: known.map(|one| one.description.clone()).unwrap_or_default(),
         reasons: vec![infer::reason("mapping.members", because)].into(),
-        ..construct::plain()
+        ..Attribute::default()
     }
 }
 

@@ -133,13 +133,19 @@ fn timeouts(
             let message = format!(
                 "`{}` has no `{}` operation to set a timeout for",
                 facts.name,
-                word(*step)
+                step.as_str()
             );
             let known = all
                 .into_iter()
                 .filter(|step| has(*step))
-                .map(|step| word(step).to_owned());
-            unmatched(sink, &limit.position, message, word(*step), known.collect());
+                .map(|step| step.as_str().to_owned());
+            unmatched(
+                sink,
+                &limit.position,
+                message,
+                step.as_str(),
+                known.collect(),
+            );
         }
     }
     if facts.attributes.contains_key("timeouts") && !timeouts.is_empty() {
@@ -161,15 +167,6 @@ fn timeouts(
         ));
     }
     timeouts
-}
-
-fn word(step: LifeStep) -> &'static str {
-    match step {
-        LifeStep::Create => "create",
-        LifeStep::Read => "read",
-        LifeStep::Update => "update",
-        LifeStep::Delete => "delete",
-    }
 }
 
 /// Attributes that a wait names exist, and have the states that it names.

@@ -2,7 +2,7 @@
 
 use crate::diagnostic::{Code, Diagnostic};
 use crate::lower::attribute::scope::Scope;
-use crate::lower::attribute::{address, construct, kind};
+use crate::lower::attribute::{address, kind};
 use crate::lower::field::per_body::Shapes;
 use crate::lower::field::secrets;
 use crate::lower::schema::{description, validators, values};
@@ -152,7 +152,7 @@ pub fn attribute(
         deprecated: description::deprecation(schema.as_ref().is_some_and(|one| one.deprecated)),
         reasons: reason.into_iter().collect(),
         kind,
-        ..construct::plain()
+        ..Attribute::default()
     }
 }
 

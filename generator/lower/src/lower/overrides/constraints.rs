@@ -9,17 +9,9 @@ use crate::mapping::{AttributeMapping, Related, RelationMapping};
 use crate::model::{Attribute, AttributeMap, Kind, Presence, Validator};
 use std::mem::discriminant;
 
-/// The kind of the values inside collections.
-pub fn innermost(kind: &Kind) -> &Kind {
-    match kind {
-        Kind::List(element) | Kind::Set(element) | Kind::Map(element) => innermost(element),
-        kind => kind,
-    }
-}
-
 /// Why the attribute cannot have these checks.
 pub fn misfit(attribute: &Attribute, checks: &[Validator]) -> Option<&'static str> {
-    let single = innermost(&attribute.kind);
+    let single = attribute.kind.innermost();
     let is_number = matches!(single, Kind::Integer | Kind::Number);
     checks.iter().find_map(|check| match check {
         _ if attribute.presence == Presence::Computed => Some("it is read-only"),
@@ -63,13 +55,6 @@ pub fn validate(attribute: &mut Attribute, entry: &AttributeMapping) {
     }
 }
 
-fn find<'a>(attributes: &'a mut AttributeMap, address: &str) -> Option<&'a mut Attribute> {
-    match address.split_once('.') {
-        Some((outer, rest)) => find(attributes.get_mut(outer)?.kind.object_mut()?, rest),
-        None => attributes.get_mut(address),
-    }
-}
-
 /// Adds the validators of one relation.
 pub fn relate(
     attributes: &mut AttributeMap,
@@ -79,7 +64,7 @@ pub fn relate(
 ) {
     for (index, name) in relation.names.iter().enumerate() {
         let address = &name.value;
-        let Some(attribute) = find(attributes, address) else {
+        let Some(attribute) = attributes.find_mut(address) else {
             let message = format!("`{resource}` has no attribute `{address}`");
             unmatched(
                 sink,

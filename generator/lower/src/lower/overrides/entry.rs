@@ -487,7 +487,8 @@ pub fn warn_if_required(
     sink: &mut Sink,
 ) {
     // Parameters are reported elsewhere.
-    if address::find(attributes, address)
+    if attributes
+        .find(address)
         .is_some_and(|one| one.presence == Presence::Required && one.sent != Sent::Never)
     {
         let message = format!("`{address}` of `{resource}` is ignored, but requests require it");

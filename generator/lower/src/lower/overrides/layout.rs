@@ -2,9 +2,7 @@
 
 use super::renaming::followed;
 use crate::mapping::{AttributeMapping, LayoutMapping, ResourceMapping};
-use crate::model::{
-    Attribute, AttributeMap, Equality, Kind, Nesting, PlanRule, Presence, Resource,
-};
+use crate::model::{Attribute, Equality, Kind, Nesting, PlanRule, Presence, Resource};
 
 /// Needs the final names, and the timeouts.
 pub fn decide(own: Option<&ResourceMapping>, defaults: &LayoutMapping, resource: &mut Resource) {
@@ -30,17 +28,10 @@ pub fn decide(own: Option<&ResourceMapping>, defaults: &LayoutMapping, resource:
         };
         let address = followed(address, own);
         // An ignored attribute has no block, and an unknown one has been reported.
-        if let Some(attribute) = find(&mut resource.attributes, &address) {
+        if let Some(attribute) = resource.attributes.find_mut(&address) {
             make_block(attribute, nesting, entry);
             state.blocks.insert(address, nesting);
         }
-    }
-}
-
-fn find<'a>(attributes: &'a mut AttributeMap, address: &str) -> Option<&'a mut Attribute> {
-    match address.split_once('.') {
-        None => attributes.get_mut(address),
-        Some((first, rest)) => find(attributes.get_mut(first)?.kind.object_mut()?, rest),
     }
 }
 

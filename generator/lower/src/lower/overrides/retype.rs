@@ -1,7 +1,6 @@
 //! `type` of the mapping: another type than the document gives.
 
 use super::constraints;
-use crate::lower::attribute::construct;
 use crate::mapping::{Container, Primitive, Typed};
 use crate::model::{
     Attribute, Equality, Fact, Kind, Literal, Presence, Reset, Returned, Scalar, Sent, Validator,
@@ -135,7 +134,7 @@ pub fn extra(name: &str, of: Option<Typed>) -> Attribute {
         },
         sent: Sent::Never,
         returned: Returned::Never,
-        ..construct::plain()
+        ..Attribute::default()
     }
 }
 
@@ -214,7 +213,7 @@ fn contains(kind: &Kind, test: fn(&Attribute) -> bool) -> bool {
 
 /// Sets the kind, and drops what made sense only for the old one.
 fn narrow(attribute: &mut Attribute, kind: Kind) {
-    if constraints::innermost(&attribute.kind) != constraints::innermost(&kind) {
+    if attribute.kind.innermost() != kind.innermost() {
         attribute.sensitive |= contains(&attribute.kind, |one| one.sensitive);
         attribute.equality = Equality::Exact;
         attribute.example = None;

@@ -3,7 +3,6 @@
 use super::renaming;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer;
-use crate::lower::attribute::construct;
 use crate::mapping::ResourceMapping;
 use crate::model::{Attribute, AttributeMap, Kind, PlanRule, Presence, Returned, Sent};
 use std::collections::BTreeMap;
@@ -101,7 +100,7 @@ fn beside(attributes: &mut AttributeMap, steps: &[String], version: &str) -> Res
         reasons: vec![infer::reason("mapping.version", "the mapping sets it")].into(),
         wire: version.to_owned(),
         kind: Kind::Integer,
-        ..construct::plain()
+        ..Attribute::default()
     };
     attributes.insert(version.to_owned(), number);
     Ok(())

@@ -141,16 +141,9 @@ fn visit<'a>(
 /// `found` has addresses, each with its reason.
 fn mark(attributes: &mut AttributeMap, found: Vec<(String, String)>, rule: &str) {
     for (address, because) in found {
-        if let Some(attribute) = find_mut(attributes, &address).filter(|one| !one.sensitive) {
+        if let Some(attribute) = attributes.find_mut(&address).filter(|one| !one.sensitive) {
             (attribute.sensitive, attribute.example) = (true, None);
             attribute.reasons.push(infer::reason(rule, because));
         }
-    }
-}
-
-fn find_mut<'a>(attributes: &'a mut AttributeMap, address: &str) -> Option<&'a mut Attribute> {
-    match address.split_once('.') {
-        None => attributes.get_mut(address),
-        Some((first, rest)) => find_mut(attributes.get_mut(first)?.kind.object_mut()?, rest),
     }
 }

@@ -1,6 +1,5 @@
 //! What the tables of presence are asked with, and what they answer.
 
-use crate::lower::attribute::construct;
 use crate::lower::attribute::scope::{Scope, Updatable};
 use crate::lower::field::nested_secrets;
 use crate::lower::field::per_body::Shapes;
@@ -101,7 +100,7 @@ impl Decided {
             sensitive: self.sensitive,
             default: self.default,
             reasons: self.reasons.into_iter().chain(more).collect(),
-            ..construct::plain()
+            ..Attribute::default()
         }
     }
 }

@@ -3,7 +3,7 @@
 
 use super::Owner;
 use crate::lower::attribute::relocated;
-use crate::lower::overrides::constraints::{self, innermost};
+use crate::lower::overrides::constraints::{self};
 use crate::lower::overrides::retype::{self, Around};
 use crate::mapping::{AttributeMapping, Container, Order, Typed};
 use crate::model::{Attribute, Clear, Equality, Fact, Form, Kind, Presence, Sent};
@@ -141,7 +141,7 @@ fn fits_in_plans(key: &str, rule: &AttributeMapping, attribute: &Attribute) -> b
                     _ => true,
                 }
         }
-        _ => match (&rule.equality, innermost(kind)) {
+        _ => match (&rule.equality, kind.innermost()) {
             (Some(Equality::Exact), _) => true,
             (Some(Equality::Json), kind) => kind.is_text(),
             (Some(Equality::JsonText | Equality::Subset), Kind::Json | Kind::Dynamic) => true,

@@ -76,8 +76,8 @@ impl Settings<'_> {
             let is_free = |address: &&String| {
                 let outer = address
                     .rsplit_once('.')
-                    .map(|(outer, _)| address::find(attributes, outer));
-                address::find(attributes, address).is_none()
+                    .map(|(outer, _)| attributes.find(outer));
+                attributes.find(address).is_none()
                     && outer
                         .is_none_or(|outer| outer.is_some_and(|one| one.kind.object().is_some()))
             };

@@ -2,7 +2,6 @@
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, json_pointer};
-use crate::lower::attribute::construct;
 use crate::lower::reference::lookup::unmatched;
 use crate::mapping::ElementMapping;
 use crate::model::{Attribute, AttributeMap, Kind, PlanRule, Presence, Sent};
@@ -92,7 +91,7 @@ pub fn add_key(
         presence: Presence::Required,
         sent: Sent::Never,
         description: "The key of the entry.".to_owned(),
-        ..construct::plain()
+        ..Attribute::default()
     };
     attributes.insert(name, key);
     Ok(())
