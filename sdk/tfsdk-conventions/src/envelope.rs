@@ -10,11 +10,7 @@ pub fn is_generic(name: &str) -> bool {
 
 /// Whether a property of a response may hold the object's own id or links. Others, such as `owner`, hold other objects.
 pub fn may_hold_id(name: &str) -> bool {
-    is_generic(name)
-        || [
-            "object", "entity", "created", "metadata", "meta", "links", "self",
-        ]
-        .contains(&name)
+    is_generic(name) || crate::is_listed(name, "object entity created metadata meta links self")
 }
 
 #[cfg(test)]

@@ -47,8 +47,8 @@ pub fn is_name(word: &str) -> bool {
 
 /// Whether a property of this [folded](crate::fold) name may hold the object's own URL.
 pub fn is_self_link(name: &str) -> bool {
-    ["self", "selflink", "href", "url", "uri", "location", "id"].contains(&name)
-        || matches!(name, "resourcelocation" | "targetlink")
+    const LINKS: &str = "self selflink href url uri location id resourcelocation targetlink";
+    crate::is_listed(name, LINKS)
 }
 
 #[cfg(test)]

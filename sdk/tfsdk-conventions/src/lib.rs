@@ -8,6 +8,11 @@ pub mod id;
 pub mod secret;
 pub mod status;
 
+/// Whether `word` is in a space-separated list.
+fn is_listed(word: &str, list: &str) -> bool {
+    list.split(' ').any(|listed| listed == word)
+}
+
 /// A spelling without case and separators, to compare names that mean the same.
 pub fn fold(text: &str) -> String {
     let letters = text.chars().filter(|character| character.is_alphanumeric());

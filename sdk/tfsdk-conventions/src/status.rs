@@ -2,7 +2,7 @@
 //!
 //! An unknown value counts as settled: ending early shows a stale status, but waiting forever breaks the apply.
 
-use crate::fold;
+use crate::{fold, is_listed};
 
 /// What APIs call a task.
 pub const TASK_NOUNS: &[&str] = &["action", "operation", "task", "job"];
@@ -18,39 +18,26 @@ pub const FAILURES: &[&str] = &[
     "aborted",
 ];
 
-fn is_among(status: &str, words: &[&str]) -> bool {
-    words.contains(&fold(status).as_str())
-}
+const QUEUED: &str = "accepted enqueued new pending queued submitted";
+const RUNNING: &str =
+    "notstarted scheduled waiting started executing inprogress processing running";
+const SUCCEEDED: &str = "success succeeded successful done complete completed finished";
+const WORKING: &str = "building creating deploying inprogress initializing processing provisioning \
+    starting updating";
 
 /// Whether work has been accepted and has not begun.
 pub fn is_queued(status: &str) -> bool {
-    is_among(
-        status,
-        &[
-            "accepted",
-            "enqueued",
-            "new",
-            "pending",
-            "queued",
-            "submitted",
-        ],
-    )
+    is_listed(&fold(status), QUEUED)
 }
 
 /// Whether a task is queued or running.
 pub fn is_pending(status: &str) -> bool {
-    is_queued(status)
-        || is_among(status, &["notstarted", "scheduled", "waiting", "started"])
-        || is_among(
-            status,
-            &["executing", "inprogress", "processing", "running"],
-        )
+    is_queued(status) || is_listed(&fold(status), RUNNING)
 }
 
 /// Whether a task has succeeded.
 pub fn is_succeeded(status: &str) -> bool {
-    is_among(status, &["success", "succeeded", "successful"])
-        || is_among(status, &["done", "complete", "completed", "finished"])
+    is_listed(&fold(status), SUCCEEDED)
 }
 
 /// Whether a task has failed.
@@ -60,24 +47,12 @@ pub fn is_failed(status: &str) -> bool {
 
 /// The subset of [`is_failed`] that the generator takes from an enum.
 pub fn is_documented_failure(status: &str) -> bool {
-    is_among(status, FAILURES) || fold(status) == "errored"
+    FAILURES.contains(&fold(status).as_str()) || fold(status) == "errored"
 }
 
 /// Whether the status of an object is certain to end without anybody's help.
 pub fn is_working(status: &str) -> bool {
-    is_among(
-        status,
-        &["creating", "deploying", "initializing", "provisioning"],
-    ) || is_among(
-        status,
-        &[
-            "building",
-            "inprogress",
-            "processing",
-            "starting",
-            "updating",
-        ],
-    )
+    is_listed(&fold(status), WORKING)
 }
 
 /// The meaning of an object's status.
@@ -96,81 +71,34 @@ pub enum State {
     Settled,
 }
 
+const DELETED: &str = "deleted terminated destroyed removed archived deletesucceeded \
+    deletecomplete";
+const DELETING: &str = "deleting terminating destroying removing deprovisioning";
+const CREATING: &str = "creating provisioning initializing initialising deploying installing \
+    bootstrapping launching spawning allocating comingup beingcreated createinprogress \
+    creationinprogress";
+const CHANGING: &str = "queued inprogress processing preparing starting building configuring \
+    updating modifying resizing upgrading restarting rebooting restoring forking cloning copying \
+    rebuilding repairing migrating scaling stopping pausing resuming reinstalling poweringon \
+    poweringoff updateinprogress";
+
 /// Classifies the status of an object.
 pub fn of_object(state: &str) -> State {
     let folded = fold(state);
-    let is = |words: &[&str]| words.iter().any(|word| folded == *word);
-    let begins = |words: &[&str]| words.iter().any(|word| folded.starts_with(word));
-    let ends = |words: &[&str]| words.iter().any(|word| folded.ends_with(word));
-    if ends(&["failed", "failure", "error", "errored"]) || begins(&["failed", "error"]) {
+    let is = |list| is_listed(&folded, list);
+    let begins = |list: &str| list.split(' ').any(|word| folded.starts_with(word));
+    let ends = |list: &str| list.split(' ').any(|word| folded.ends_with(word));
+    if ends("failed failure error errored") || begins("failed error") {
         State::Failed
-    } else if is(&[
-        "deleted",
-        "terminated",
-        "destroyed",
-        "removed",
-        "archived",
-        "deletesucceeded",
-        "deletecomplete",
-    ]) {
+    } else if is(DELETED) {
         State::Deleted
-    } else if begins(&[
-        "deleting",
-        "terminating",
-        "destroying",
-        "removing",
-        "deprovisioning",
-    ]) {
+    } else if begins(DELETING) {
         State::Deleting
-    } else if is(&[
-        "creating",
-        "provisioning",
-        "initializing",
-        "initialising",
-        "deploying",
-        "installing",
-        "bootstrapping",
-        "launching",
-        "spawning",
-        "allocating",
-        "comingup",
-        "beingcreated",
-        "createinprogress",
-        "creationinprogress",
-    ]) {
+    } else if is(CREATING) {
         State::Creating
-    } else if is(&[
-        "queued",
-        "inprogress",
-        "processing",
-        "preparing",
-        "starting",
-        "building",
-        "configuring",
-        "updating",
-        "modifying",
-        "resizing",
-        "upgrading",
-        "restarting",
-        "rebooting",
-        "restoring",
-        "forking",
-        "cloning",
-        "copying",
-        "rebuilding",
-        "repairing",
-        "migrating",
-        "scaling",
-        "stopping",
-        "pausing",
-        "resuming",
-        "reinstalling",
-        "poweringon",
-        "poweringoff",
-        "updateinprogress",
-    ]) {
+    } else if is(CHANGING) {
         State::Changing
-    } else if is(&["pending", "accepted", "requested", "scheduled"]) {
+    } else if is("pending accepted requested scheduled") {
         State::Open
     } else {
         State::Settled

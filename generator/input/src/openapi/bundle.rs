@@ -12,6 +12,7 @@ use super::{
 use crate::source::{Position, Tree};
 use serde_json::{Map, Value, json};
 use std::collections::BTreeMap;
+use tfsdk_conventions::secret;
 
 /// Keywords that are copied as they are. Prose and examples, which may hold secrets, are not among them.
 const COPIED: &str = "type format enum const default nullable x-nullable readOnly writeOnly pattern \
@@ -253,17 +254,9 @@ impl Bundler<'_> {
 /// Generous, because the mock loses little with a default, and does not ask the model.
 fn may_be_secret(position: &Position, node: &Tree) -> bool {
     let text = |key| node.get(key).and_then(Tree::as_str);
-    let words = [
-        Some(position.pointer.last().as_str()),
-        text("name"),
-        text("format"),
-    ]
-    .map(Option::unwrap_or_default)
-    .join(" ")
-    .to_lowercase();
-    let is_named = ["pass", "pwd", "secret", "token", "key", "credential"]
-        .iter()
-        .any(|word| words.contains(word));
+    let key = position.pointer.last();
+    let words = [Some(key.as_str()), text("name"), text("format")];
+    let is_named = words.into_iter().flatten().any(secret::is_hinted_at);
     let is_free_text =
         text("default").is_some_and(|text| !text.is_empty()) && node.get("enum").is_none();
     is_free_text && (is_named || node.get("writeOnly") == Some(&Tree::Boolean(true)))

@@ -2,14 +2,11 @@
 
 use crate::model::Kind;
 use crate::openapi::Schema;
+use tfsdk_conventions::id;
 
 /// Names of what a server sets once.
 pub fn is_stable(name: &str) -> bool {
-    const STABLE: [&str; 16] = [
-        "id",
-        "uuid",
-        "guid",
-        "uid",
+    const STABLE: [&str; 12] = [
         "created",
         "created_at",
         "created_on",
@@ -23,7 +20,7 @@ pub fn is_stable(name: &str) -> bool {
         "arn",
         "metadata",
     ];
-    STABLE.contains(&name)
+    STABLE.contains(&name) || id::ASSIGNED.contains(&name) || name == "guid"
 }
 
 /// Names of what a server sets with each change. Where other things are called so as well, the value has

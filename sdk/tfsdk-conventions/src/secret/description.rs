@@ -1,92 +1,37 @@
 //! Descriptions that call a value a secret: by a phrase, or because the first thing that they name is one.
 
+use crate::is_listed;
+
 /// What authors write of secrets.
-const PHRASES: [&str; 7] = [
-    "keep it secret",
-    "kept secret",
-    "is sensitive",
-    "sensitive data",
-    "sensitive information",
-    "sensitive value",
-    "confidential",
-];
+const PHRASES: &str = "keep it secret, kept secret, is sensitive, sensitive data, \
+    sensitive information, sensitive value, confidential";
 
 /// Ends of what names a secret.
-const NOUNS: [&str; 17] = [
-    "access key",
-    "access token",
-    "api key",
-    "api token",
-    "auth token",
-    "bearer token",
-    "credential",
-    "credentials",
-    "encryption key",
-    "passcode",
-    "passphrase",
-    "password",
-    "private key",
-    "secret",
-    "secret key",
-    "shared key",
-    "signing key",
-];
+const NOUNS: &str = "access key, access token, api key, api token, auth token, bearer token, \
+    credential, credentials, encryption key, passcode, passphrase, password, private key, \
+    secret, secret key, shared key, signing key";
 
 /// What follows the first thing that is named.
-const AFTER: [&str; 26] = [
-    "as",
-    "at",
-    "by",
-    "can",
-    "chosen",
-    "for",
-    "from",
-    "generated",
-    "given",
-    "if",
-    "in",
-    "is",
-    "must",
-    "needed",
-    "of",
-    "on",
-    "or",
-    "required",
-    "sent",
-    "that",
-    "to",
-    "used",
-    "when",
-    "which",
-    "will",
-    "with",
-];
+const AFTER: &str = "as at by can chosen for from generated given if in is must needed of on or \
+    required sent that to used when which will with";
 
 /// Beginnings of what asks or does something.
-const NO_NAMES: [&str; 8] = [
-    "disable",
-    "enable",
-    "if",
-    "indicates",
-    "reset",
-    "validate",
-    "when",
-    "whether",
-];
+const NO_NAMES: &str = "disable enable if indicates reset validate when whether";
 
 /// Ends of names of what only leads to a secret.
-const POINTERS: [&str; 9] = [
-    "arn", "hint", "id", "name", "path", "policy", "ref", "type", "version",
-];
+const POINTERS: &str = "arn hint id name path policy ref type version";
 
 /// Whether the `description` of the attribute `name` calls it a secret.
 pub fn is_described(name: &str, description: &str) -> bool {
     let description = description.to_lowercase();
-    if PHRASES.iter().any(|phrase| description.contains(phrase)) {
+    if PHRASES
+        .split(", ")
+        .any(|phrase| description.contains(phrase))
+    {
         return true;
     }
     let last = name.rsplit('_').next().unwrap_or_default();
-    if POINTERS.contains(&last) {
+    if is_listed(last, POINTERS) {
         return false;
     }
     let ends = |c: char| matches!(c, '.' | ',' | ';' | ':' | '(' | '\n' | '!' | '?');
@@ -97,14 +42,17 @@ pub fn is_described(name: &str, description: &str) -> bool {
         .unwrap_or_default();
     let words: Vec<&str> = sentence
         .split_whitespace()
-        .take_while(|word| !AFTER.contains(word))
+        .take_while(|word| !is_listed(word, AFTER))
         .collect();
-    if words.first().is_some_and(|first| NO_NAMES.contains(first)) {
+    if words
+        .first()
+        .is_some_and(|first| is_listed(first, NO_NAMES))
+    {
         return false;
     }
     let thing = words.join(" ");
     let thing = thing.trim_matches(|c: char| !c.is_alphanumeric());
-    NOUNS.iter().any(|noun| {
+    NOUNS.split(", ").any(|noun| {
         let rest = thing.strip_suffix(noun);
         rest.is_some_and(|rest| rest.is_empty() || rest.ends_with([' ', '-', '/']))
     })

@@ -4,119 +4,33 @@ mod description;
 
 pub use description::is_described;
 
-use crate::fold;
+use crate::{fold, is_listed};
 
 /// Names, or last words of names, that always hold a secret.
-const CERTAIN: &[&str] = &[
-    "pre_shared_key",
-    "psk",
-    "pwd",
-    "secret_access_key",
-    "token",
-    "secret_key",
-    "credentials",
-    "password",
-    "passwd",
-    "secret",
-    "private_key",
-    "privatekey",
-    "api_key",
-    "access_token",
-    "client_secret",
-    "passphrase",
-];
+const CERTAIN: &str = "pre_shared_key psk pwd secret_access_key token secret_key credentials \
+    password passwd secret private_key privatekey api_key access_token client_secret passphrase";
 
 /// Names, or last words of names, that often hold one.
-const LIKELY: &[&str] = &[
-    "access_key",
-    "account_key",
-    "apikey",
-    "auth_key",
-    "auth_string",
-    "authorization",
-    "basic_auth",
-    "bearer",
-    "connection_string",
-    "connection_uri",
-    "connection_url",
-    "cookie",
-    "credential",
-    "dsn",
-    "encryption_key",
-    "integration_key",
-    "kubeconfig",
-    "license_key",
-    "master_key",
-    "otp",
-    "pass",
-    "passcode",
-    "passwords",
-    "pin",
-    "recovery_codes",
-    "recovery_key",
-    "routing_key",
-    "seed",
-    "secrets",
-    "signing_key",
-    "shared_key",
-    "tokens",
-    "webhook_url",
-];
+const LIKELY: &str = "access_key account_key apikey auth_key auth_string authorization \
+    basic_auth bearer connection_string connection_uri connection_url cookie credential dsn \
+    encryption_key integration_key kubeconfig license_key master_key otp pass passcode passwords \
+    pin recovery_codes recovery_key routing_key seed secrets signing_key shared_key tokens \
+    webhook_url";
 
 /// Parts of folded names.
-const CREDENTIALS: &[&str] = &[
-    "apikey",
-    "accesskey",
-    "authorization",
-    "cookie",
-    "credential",
-    "passphrase",
-    "passwd",
-    "password",
-    "privatekey",
-    "secret",
-    "signature",
-    "token",
-];
+const CREDENTIALS: &str = "apikey accesskey authorization cookie credential passphrase passwd \
+    password privatekey secret signature token";
 
 /// Words that may follow the name of a secret, as in `private_key_pem`.
-const QUALIFIERS: &[&str] = &[
-    "base",
-    "confirm",
-    "confirmation",
-    "hash",
-    "json",
-    "pem",
-    "repeat",
-    "value",
-];
+const QUALIFIERS: &str = "base confirm confirmation hash json pem repeat value";
 
 /// Resources that represent a secret.
-const OWNERS: &[&str] = &[
-    "access_key",
-    "api_key",
-    "apikey",
-    "auth_key",
-    "credential",
-    "license_key",
-    "password",
-    "secret",
-    "secret_version",
-    "token",
-];
+const OWNERS: &str = "access_key api_key apikey auth_key credential license_key password secret \
+    secret_version token";
 
 /// The attributes in which they hold it.
-pub const CONTENTS: &[&str] = &[
-    "content",
-    "data",
-    "encrypted_value",
-    "payload",
-    "plaintext",
-    "secret_data",
-    "secret_string",
-    "string_data",
-    "value",
-];
+const CONTENTS: &str = "content data encrypted_value payload plaintext secret_data secret_string \
+    string_data value";
 
 /// Whether an attribute of this snake-case name is sensitive.
 pub fn is_certain(name: &str) -> bool {
@@ -133,17 +47,18 @@ pub fn is_owner(name: &str) -> bool {
     ends_with(name, OWNERS)
 }
 
+/// Whether such a resource holds the secret in an attribute of this name.
+pub fn is_content(name: &str) -> bool {
+    is_listed(name, CONTENTS)
+}
+
 /// Whether a property, header or query parameter of this name, in any spelling, is masked in logs and reports.
 pub fn is_masked(name: &str) -> bool {
     let name = snake_case(name);
     // Without separators, because `signingkey` and `TOKENs` divide into other words.
-    let is_listed = |end: &str| {
-        CERTAIN
-            .iter()
-            .chain(LIKELY)
-            .any(|word| letters(word).eq(letters(end)))
-    };
-    mentions_credential(&name) || endings(stem(&name)).any(is_listed)
+    let words = || CERTAIN.split(' ').chain(LIKELY.split(' '));
+    let is_secret = |end: &str| words().any(|word| letters(word).eq(letters(end)));
+    mentions_credential(&name) || endings(stem(&name)).any(is_secret)
 }
 
 /// Whether the value of an attribute is masked although it is not sensitive. This includes every likely secret that
@@ -154,40 +69,49 @@ pub fn is_masked_attribute(name: &str, description: &str) -> bool {
 
 /// The subset of [`is_masked`] with a word such as `password` anywhere in the name. Servers rarely return such values.
 pub fn mentions_credential(name: &str) -> bool {
-    let name = fold(name);
-    CREDENTIALS.iter().any(|part| name.contains(part))
+    mentions(&fold(name), CREDENTIALS)
 }
 
 /// Whether a server may have generated a secret of this snake-case name, which it shows only once.
 pub fn may_be_generated(name: &str) -> bool {
     let noun = name.rsplit('_').next().unwrap_or_default();
-    ["key", "token", "secret", "password", "credentials", "codes"].contains(&noun)
+    is_listed(noun, "key token secret password credentials codes")
 }
 
-/// The widest test, for a URL or a default in a message, where a false alarm costs nothing.
+/// Whether a parameter of this name is masked in the URLs of diagnostics, where a false alarm costs nothing.
 pub fn is_conceivable(name: &str) -> bool {
-    let folded = fold(name);
-    let parts = ["auth", "cred", "key", "pass", "pwd", "sig"];
-    is_masked(name) || parts.iter().any(|part| folded.contains(part))
+    is_masked(name) || is_hinted_at(name) || mentions(&fold(name), "auth cred sig")
+}
+
+/// Whether a name or a format hints at a secret, so that its default stays out of a generated crate.
+pub fn is_hinted_at(text: &str) -> bool {
+    mentions(&text.to_lowercase(), "pass pwd secret token key credential")
 }
 
 /// Whether a query parameter of this name makes a URL a credential.
 pub fn signs_url(name: &str) -> bool {
-    ["auth", "code", "key", "sig", "signature", "xamzsignature"].contains(&fold(name).as_str())
+    is_listed(&fold(name), "auth code key sig signature xamzsignature")
 }
 
-fn ends_with(name: &str, words: &[&str]) -> bool {
+fn mentions(text: &str, parts: &str) -> bool {
+    parts.split(' ').any(|part| text.contains(part))
+}
+
+fn ends_with(name: &str, list: &str) -> bool {
     let name = stem(name);
     // No other word ends as `bindpassword` does.
-    endings(name).any(|end| words.contains(&end))
-        || name.ends_with("password") && words.contains(&"password")
+    let glued = name.ends_with("password").then_some("password");
+    // `contains` rejects most names faster.
+    endings(name)
+        .chain(glued)
+        .any(|end| list.contains(end) && is_listed(end, list))
 }
 
 /// `password2` and `password_value` are `password`.
 fn stem(name: &str) -> &str {
     let name = name.trim_end_matches(|last: char| last.is_ascii_digit() || last == '_');
     match name.rsplit_once('_') {
-        Some((start, last)) if QUALIFIERS.contains(&last) => start,
+        Some((start, last)) if is_listed(last, QUALIFIERS) => start,
         _ => name,
     }
 }
@@ -243,7 +167,7 @@ mod tests {
     #[test]
     fn every_likely_secret_is_masked_in_any_spelling() {
         let capital = |word: &str| word[..1].to_uppercase() + &word[1..];
-        for word in CERTAIN.iter().chain(LIKELY) {
+        for word in CERTAIN.split(' ').chain(LIKELY.split(' ')) {
             for name in
                 ["@", "db_@", "@2", "smtp_@_value", "@_base64"].map(|one| one.replace('@', word))
             {

@@ -4,7 +4,7 @@
 use crate::model::{Attribute, AttributeMap, Fact, Kind, Presence, Validator};
 use crate::openapi::Schema;
 use crate::source::Tree;
-use tfsdk_conventions::secret::{self, CONTENTS};
+use tfsdk_conventions::secret;
 
 /// Whether the name says that values are secrets. A `token` with listed values, or a limit named
 /// `max_token`, is none.
@@ -58,15 +58,11 @@ pub fn is_secret_of(
         "authorization_header" | "auth_header" => true,
         // Beside a value, or chosen by the user, a key is a name.
         "key" | "raw_key" | "full_key" => {
-            let has_content = || {
-                CONTENTS
-                    .iter()
-                    .any(|content| siblings.contains_key(*content))
-            };
+            let has_content = || siblings.keys().any(|name| secret::is_content(name));
             let is_key = secret::is_owner(owner) && (is_generated || owner.ends_with("key"));
             (is_key || owner == "key" && is_generated) && !has_content()
         }
-        _ => CONTENTS.contains(&name) && secret::is_owner(owner),
+        _ => secret::is_content(name) && secret::is_owner(owner),
     };
     is_secret && attribute.presence != Presence::Constant && may_hold_secret(&attribute.kind)
 }
