@@ -35,6 +35,16 @@ pub fn alternatives() -> impl Iterator<Item = &'static str> {
     NATURAL.iter().copied().chain(["label"])
 }
 
+/// Attributes that carry the prefix by which a sweeper recognises test objects.
+pub fn swept<'a>() -> impl Iterator<Item = &'a str> {
+    "name display_name title label slug username code".split(' ')
+}
+
+/// Arguments that the live test gives a unique value.
+pub fn marked() -> impl Iterator<Item = &'static str> {
+    "name metadata.name username slug key title display_name label alias email".split(' ')
+}
+
 /// Whether a member of a reference names its target.
 pub fn names_target(name: &str) -> bool {
     PLAIN.contains(&name) || is_name(name) || matches!(name, "url" | "href")

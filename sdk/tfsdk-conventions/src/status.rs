@@ -55,6 +55,13 @@ pub fn is_working(status: &str) -> bool {
     is_listed(&fold(status), WORKING)
 }
 
+/// Whether a lower-case status, or a folded name such as `isarchived`, marks an object as deleted.
+pub fn marks_deletion(word: &str) -> bool {
+    let mut marks =
+        "deleted archived removed trashed revoked expired destroyed terminated".split(' ');
+    marks.any(|mark| word.trim_start_matches("is").starts_with(mark))
+}
+
 /// The meaning of an object's status.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]

@@ -4,50 +4,8 @@ use super::{Proposal, json_pointer};
 use crate::naming::fold;
 use crate::openapi::{Api, Envelope, Object, Property, Shape};
 use crate::source::{Pointer, Position, Tree};
-use tfsdk_conventions::{envelope::is_generic, id};
-
-/// Names that stand beside the object in an answer.
-const BESIDE: [&str; 13] = [
-    "cursor",
-    "_links",
-    "links",
-    "meta",
-    "metadata",
-    "actions",
-    "errors",
-    "messages",
-    "success",
-    "included",
-    "pagination",
-    "warnings",
-    "jsonapi",
-];
-/// Words of a report about the call. They stand beside a thing that is called `result`, and are
-/// nothing of it.
-const REPORTED: [&str; 11] = [
-    "status",
-    "time",
-    "took",
-    "usage",
-    "code",
-    "message",
-    "request_id",
-    "requestId",
-    "result_info",
-    "timestamp",
-    "error",
-];
-const SHORT: [&str; 9] = [
-    "msg",
-    "ok",
-    "errno",
-    "errcode",
-    "errmsg",
-    "errorcode",
-    "errormessage",
-    "errormsg",
-    "traceid",
-];
+use tfsdk_conventions::envelope::{is_generic, is_metadata, is_report, is_short_report};
+use tfsdk_conventions::id;
 
 /// What the object inside an envelope is known by: its noun, and the schemas that calls name without
 /// an envelope.
@@ -169,9 +127,8 @@ fn envelope(
     {
         return Some((payload.name.clone(), payload.schema.clone()));
     }
-    let is_short = |name: &str| api.has_short_reports && SHORT.contains(&fold(name).as_str());
-    let reports =
-        |name: &str| beside == Beside::Reports && (REPORTED.contains(&name) || is_short(name));
+    let is_short = |name: &str| api.has_short_reports && is_short_report(name);
+    let reports = |name: &str| beside == Beside::Reports && (is_report(name) || is_short(name));
     let is_the_object = |one: &Property| {
         fold(&one.name) == fold(noun) && object.kinds.contains(&api.schema(&one.schema).position)
     };
@@ -197,7 +154,7 @@ fn envelope(
             }
             _ => {}
         }
-        !BESIDE.contains(&name) && !is_mask(name) && (!reports(name) || fold(name) == fold(noun))
+        !is_metadata(name) && !is_mask(name) && (!reports(name) || fold(name) == fold(noun))
     });
     let (only, None) = (main.next()?, main.next()) else {
         return None;
@@ -237,7 +194,7 @@ fn beside_status_code<'a>(api: &Api, properties: &'a [Property]) -> Option<&'a P
     let is_code = |property: &Property| fold(&property.name) == "statuscode";
     let mut others = properties.iter().filter(|property| {
         let name = property.name.as_str();
-        !is_code(property) && name != "type" && !REPORTED.contains(&name)
+        !is_code(property) && name != "type" && !is_report(name)
     });
     let (only, None) = (others.next()?, others.next()) else {
         return None;
@@ -261,7 +218,7 @@ pub fn possible(api: &Api, schema: &Position, noun: &str) -> Option<Property> {
             _ => None,
         };
     let named = |name: &str| fold(name) == fold(noun) || is_generic(name);
-    let beside = |name: &str| BESIDE.contains(&name) || REPORTED.contains(&name);
+    let beside = |name: &str| is_metadata(name) || is_report(name);
     only(Box::new(objects().filter(|one| named(&one.name))))
         .or_else(|| only(Box::new(objects().filter(|one| !beside(&one.name)))))
 }
@@ -288,9 +245,7 @@ pub fn elements_of_part(api: &Api, schema: &Position) -> Option<(String, Positio
             let pointer = |(name, element): &(&String, Position)| {
                 Some((json_pointer::of(&[name]), element.clone()))
             };
-            let main = arrays
-                .iter()
-                .filter(|(name, _)| !BESIDE.contains(&name.as_str()));
+            let main = arrays.iter().filter(|(name, _)| !is_metadata(name));
             match main.collect::<Vec<_>>().as_slice() {
                 [only] => pointer(only),
                 [] if is_lone(object, &arrays) => pointer(&arrays[0]),
@@ -330,7 +285,7 @@ pub fn elements_of_part(api: &Api, schema: &Position) -> Option<(String, Positio
 fn is_lone(object: &Object, arrays: &[(&String, Position)]) -> bool {
     const LISTED: [&str; 3] = ["actions", "links", "messages"];
     let [(name, _)] = arrays else { return false };
-    let known = |name: &str| BESIDE.contains(&name) || REPORTED.contains(&name);
+    let known = |name: &str| is_metadata(name) || is_report(name);
     let reports = |name: &str| ["success", "errors", "error"].contains(&name);
     let mut names = object.properties.iter().map(|one| one.name.as_str());
     LISTED.contains(&name.as_str()) && names.all(|name| known(name) && !reports(name))

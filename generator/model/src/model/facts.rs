@@ -111,6 +111,7 @@ impl Topic {
     pub const DELETE: Self = Self("delete");
     pub const LIST: Self = Self("list");
     pub const DATA_SOURCE: Self = Self("data_source");
+    pub const FORMAT: Self = Self("format");
     pub const IDENTITY: Self = Self("identity");
     pub const NAME: Self = Self("name");
     pub const PARAMETERS: Self = Self("parameters");

@@ -5,19 +5,7 @@ use super::{Reference, arguments, own_parameter};
 use crate::model::{Attribute, Kind, Presence, Resource, Sent, Validator};
 use std::collections::BTreeMap;
 use std::hash::{BuildHasher, RandomState};
-
-const NAMES: [&str; 10] = [
-    "name",
-    "metadata.name",
-    "username",
-    "slug",
-    "key",
-    "title",
-    "display_name",
-    "label",
-    "alias",
-    "email",
-];
+use tfsdk_conventions::id;
 
 /// The spellings of a name, tried in turn while the server rejects it.
 pub const STYLES: [&str; 7] = [
@@ -70,12 +58,13 @@ pub fn attribute(resource: &Resource, references: &BTreeMap<String, Reference>) 
     let rank = |(path, one): &(String, &Attribute)| {
         let is_required = one.presence == Presence::Required && !path.contains('.');
         let is_assigned = !is_required && (path.ends_with("id") || path == "key");
-        match NAMES.iter().position(|name| name == path) {
+        let count = id::marked().count();
+        match id::marked().position(|name| name == path) {
             _ if is_assigned => None,
             _ if Some(path.as_str()) == own => Some(0),
-            Some(index) => Some(1 + index + if is_required { 0 } else { NAMES.len() }),
+            Some(index) => Some(1 + index + if is_required { 0 } else { count }),
             None => (is_required && (path.ends_with("_name") || resource.import.contains(path)))
-                .then_some(NAMES.len()),
+                .then_some(count),
         }
     };
     all.into_iter()

@@ -5,18 +5,9 @@ use super::{Lookup, Object, Server, Stage};
 use crate::live::body::{self, Member, members};
 use serde_json::Value as Json;
 use std::time::Duration;
+use tfsdk_conventions::status::marks_deletion;
 use tokio::time::{Instant, sleep};
 
-const DELETED: [&str; 8] = [
-    "deleted",
-    "archived",
-    "removed",
-    "trashed",
-    "revoked",
-    "expired",
-    "destroyed",
-    "terminated",
-];
 const POLL: Duration = Duration::from_millis(200);
 const LONGEST_POLL: Duration = Duration::from_secs(2);
 /// How long an object whose create was not confirmed may take to appear.
@@ -24,20 +15,15 @@ const APPEARANCE: Duration = Duration::from_secs(10);
 
 /// The property that marks an object as deleted although it can still be read.
 pub fn deletion_mark(object: &Json) -> Option<Member<'_>> {
-    let is_deleted = |word: &str| {
-        DELETED
-            .iter()
-            .any(|one| word.trim_start_matches("is").starts_with(one))
-    };
     members(object)
         .into_iter()
         .filter(|one| one.keys.len() <= 2)
         .find(|one| {
             let is_status = one.key().ends_with("status") || one.key().ends_with("state");
             match one.value.as_str().filter(|_| is_status) {
-                Some(status) => is_deleted(&status.to_lowercase()),
+                Some(status) => marks_deletion(&status.to_lowercase()),
                 None => {
-                    is_deleted(&one.key())
+                    marks_deletion(&one.key())
                         && !body::is_empty(one.value)
                         && !one.value.as_str().is_some_and(|time| {
                             time.starts_with("0001-") || time.starts_with("1970-")

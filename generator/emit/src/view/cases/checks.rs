@@ -1,6 +1,5 @@
 //! What the test of each resource adds to its case: a removal, data sources, and its values on a real server.
 
-use super::sweep::NAMES;
 use super::{add_nulls, present};
 use crate::infer::{key, parameters};
 use crate::model::{
@@ -12,6 +11,7 @@ use crate::view::examples::sample;
 use serde_json::Value as Json;
 use std::collections::BTreeMap;
 use tfsdk_cases::{Case, Cases, Checks, Live, Lookup, ResourceChecks, Values, attribute};
+use tfsdk_conventions::id;
 
 /// The checks of the resources that have one of `cases`.
 pub fn checks(provider: &Provider, cases: &Cases) -> Checks {
@@ -184,9 +184,7 @@ fn live(type_name: &str, resource: &Resource, case: &Case, parents: &Parents) ->
         .last()
         .map(String::as_str)
         .filter(|_| has_own_key);
-    let names = NAMES
-        .into_iter()
-        .filter(|name| Some(*name) != id && !in_path(name));
+    let names = id::swept().filter(|name| Some(*name) != id && !in_path(name));
     live.names = (id.into_iter().chain(names))
         .filter(|path| attribute(&config, path).is_string() && !live.values.contains_key(*path))
         .filter(|path| resource.attributes.find(path).is_some_and(takes_prefix))

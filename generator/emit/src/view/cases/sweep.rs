@@ -4,16 +4,7 @@ use crate::infer::{key, parameters};
 use crate::model::{Kind, OnDestroy, Operation, Presence, Provider, Resource, Returned};
 use std::collections::BTreeMap;
 use tfsdk_cases::Listing;
-
-pub const NAMES: [&str; 7] = [
-    "name",
-    "display_name",
-    "title",
-    "label",
-    "slug",
-    "username",
-    "code",
-];
+use tfsdk_conventions::id;
 
 /// Type names and read operations of the resources that can be listed, by the key of their path.
 pub struct Parents<'a>(BTreeMap<String, (&'a String, &'a Operation)>);
@@ -58,9 +49,7 @@ impl<'a> Parents<'a> {
 /// A name that the object's creator chooses, and that is not the name of its parent.
 fn name(resource: &Resource) -> Option<String> {
     let parents = &resource.operations.list.as_ref()?.path_parameters;
-    let mut own = NAMES
-        .into_iter()
-        .filter(|name| parents.values().all(|parent| parent != name));
+    let mut own = id::swept().filter(|name| parents.values().all(|parent| parent != name));
     let name = own.find(|name| {
         resource.attributes.get(*name).is_some_and(|one| {
             one.kind == Kind::String

@@ -69,11 +69,7 @@ pub fn is_secret_of(
 
 /// Whether it is a string, a free-form value or a collection of those.
 pub fn may_hold_secret(kind: &Kind) -> bool {
-    match kind {
-        Kind::List(element) | Kind::Set(element) | Kind::Map(element) => may_hold_secret(element),
-        Kind::Json | Kind::Dynamic => true,
-        _ => kind.is_text(),
-    }
+    kind.innermost().is_text() || *kind.innermost() == Kind::Dynamic
 }
 
 fn may_be_text(kind: &Kind) -> bool {

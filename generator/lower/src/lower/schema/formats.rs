@@ -5,7 +5,7 @@
 //! the same are taken for the same (`LENIENT`). Where the document's own example, default or listed
 //! values contradict the format, it counts for nothing, and a note says so.
 
-use crate::model::{Equality, Form, Kind, Reason};
+use crate::model::{Equality, Form, Kind, Reason, Topic};
 use crate::openapi::Schema;
 use crate::source::Tree;
 
@@ -169,12 +169,7 @@ pub fn meaning(schema: &Schema, kind: &Kind) -> Meaning {
     if !schema.values.is_empty() || contrary(schema, kind).is_some() {
         return Meaning::default();
     }
-    let reason = |because: &str| {
-        Some(Reason {
-            rule: format!("format.{}", schema.format),
-            because: because.to_owned(),
-        })
-    };
+    let reason = |because: &str| Some(Topic::FORMAT.because(&schema.format, because.to_owned()));
     match kind {
         Kind::String if schema.format == "json" => Meaning {
             equality: Equality::Json,
