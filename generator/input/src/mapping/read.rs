@@ -168,15 +168,10 @@ impl Reader<'_> {
                     let wanted = "a list of `update` and `delete`";
                     let elements = self.elements_of(value, &place, wanted);
                     for (index, element) in elements.iter().enumerate() {
-                        match element.as_str() {
-                            Some("update") => resource.skip.push(Step::Update),
-                            Some("delete") => resource.skip.push(Step::Delete),
-                            _ => self.wrong(
-                                &place.child(&index.to_string()),
-                                element,
-                                "`update` or `delete`",
-                            ),
-                        }
+                        let place = place.child(&index.to_string());
+                        let all = [Step::Update, Step::Delete];
+                        let step = self.keyword(element, &place, ["update", "delete"], all);
+                        resource.skip.extend(step);
                     }
                 }
                 "attributes" => resource.attributes = self.attributes(value, &place),

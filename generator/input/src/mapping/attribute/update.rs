@@ -33,16 +33,8 @@ impl Reader<'_> {
     }
 
     pub(crate) fn clear(&mut self, tree: &Tree, at: &Position) -> Option<Clear> {
-        let clear = match tree.as_str() {
-            Some("send_null") => Some(Clear::Null),
-            Some("send_empty") => Some(Clear::Empty),
-            Some("omit") => Some(Clear::Omit),
-            _ => None,
-        };
-        if clear.is_none() {
-            self.wrong(at, tree, "`send_null`, `send_empty` or `omit`");
-        }
-        clear
+        let all = [Clear::Null, Clear::Empty, Clear::Omit];
+        self.keyword(tree, at, ["send_null", "send_empty", "omit"], all)
     }
 
     /// Says that only what is constant can be hidden.

@@ -6,14 +6,7 @@ use crate::source::{Position, Tree};
 impl Reader<'_> {
     /// Whether Terraform has the configured elements only, and not all.
     pub(crate) fn own_listed(&mut self, tree: &Tree, at: &Position) -> bool {
-        match tree.as_str() {
-            Some("listed") => true,
-            Some("all") => false,
-            _ => {
-                self.wrong(at, tree, "`all` or `listed`");
-                false
-            }
-        }
+        self.keyword(tree, at, ["all", "listed"], [false, true]) == Some(true)
     }
 
     /// The name of an attribute that there is not yet.

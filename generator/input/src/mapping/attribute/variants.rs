@@ -8,14 +8,8 @@ use std::collections::BTreeMap;
 impl Reader<'_> {
     /// `nested` or `flat`.
     pub(crate) fn variants_of_attribute(&mut self, tree: &Tree, at: &Position) -> Option<Variants> {
-        match tree.as_str() {
-            Some("nested") => Some(Variants::Nested),
-            Some("flat") => Some(Variants::Flat),
-            _ => {
-                self.wrong(at, tree, "`nested` or `flat`");
-                None
-            }
-        }
+        let all = [Variants::Nested, Variants::Flat];
+        self.keyword(tree, at, ["nested", "flat"], all)
     }
 
     /// `nested`, `flat`, `split`, or `split` with names by form.

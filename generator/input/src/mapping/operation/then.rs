@@ -24,23 +24,13 @@ impl Reader<'_> {
         }
         for (index, element) in tree.elements().iter().enumerate() {
             let place = at.child(&index.to_string());
+            let words = ["create", "update", "before_delete", "delete"];
+            let all = [When::Create, When::Update, When::BeforeDelete, When::Delete];
             let when = match element.get("when") {
-                None => When::Either,
-                Some(value) => match value.as_str() {
-                    Some("create") => When::Create,
-                    Some("update") => When::Update,
-                    Some("before_delete") => When::BeforeDelete,
-                    Some("delete") => When::Delete,
-                    _ => {
-                        self.wrong(
-                            &place.child("when"),
-                            value,
-                            "`create`, `update`, `before_delete` or `delete`",
-                        );
-                        continue;
-                    }
-                },
+                None => Some(When::Either),
+                Some(value) => self.keyword(value, &place.child("when"), words, all),
             };
+            let Some(when) = when else { continue };
             let operation = match element {
                 Tree::Object(_) => {
                     self.members(element, &place, &keys::THEN);

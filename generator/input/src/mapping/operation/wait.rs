@@ -209,14 +209,9 @@ impl Reader<'_> {
             self.wrong(at, tree, wanted);
         }
         for (index, element) in tree.elements().iter().enumerate() {
-            match element.as_str().and_then(step) {
-                Some(step) if step != LifeStep::Read => steps.push(step),
-                _ => self.wrong(
-                    &at.child(&index.to_string()),
-                    element,
-                    "`create`, `update` or `delete`",
-                ),
-            }
+            let place = at.child(&index.to_string());
+            let all = [LifeStep::Create, LifeStep::Update, LifeStep::Delete];
+            steps.extend(self.keyword(element, &place, all.map(LifeStep::as_str), all));
         }
         steps.sort();
         steps.dedup();

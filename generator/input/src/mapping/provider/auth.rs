@@ -93,12 +93,8 @@ impl Reader<'_> {
             match key {
                 "scheme" => entry.scheme = self.placed(value, place),
                 "flow" => {
-                    let flow = FLOWS.iter().find(|(name, _)| value.as_str() == Some(*name));
-                    entry.flow = flow.map(|(_, flow)| *flow);
-                    if flow.is_none() {
-                        let wanted = "`client_credentials`, `password` or `refresh_token`";
-                        self.wrong(&place, value, wanted);
-                    }
+                    let (words, all) = (FLOWS.map(|one| one.0), FLOWS.map(|one| one.1));
+                    entry.flow = self.keyword(value, &place, words, all);
                 }
                 "env" => entry.environment = self.variables(value, &place),
                 "scopes" => {

@@ -67,12 +67,9 @@ impl Reader<'_> {
                 "arrays" => &mut collections.arrays,
                 _ => &mut collections.unique,
             };
-            match value.as_str() {
-                Some("list") => *slot = Collection::List,
-                Some("set") => *slot = Collection::Set,
-                Some("ignore") => *slot = Collection::Unordered,
-                _ => self.wrong(&place, value, "`list`, `set` or `ignore`"),
-            }
+            let all = [Collection::List, Collection::Set, Collection::Unordered];
+            let found = self.keyword(value, &place, ["list", "set", "ignore"], all);
+            *slot = found.unwrap_or(*slot);
         }
         collections
     }
@@ -91,19 +88,13 @@ impl Reader<'_> {
                 "unwrap" | "undocumented" => {}
                 "order" => defaults.collections = self.collections(value, &place),
                 "gone" => defaults.gone = self.gone(value, &place),
-                _ => match value.as_str() {
-                    Some("never") => defaults.server_defaults = ServerDefaults::Never,
-                    Some("optional_in_response") => {
-                        defaults.server_defaults = ServerDefaults::OptionalInResponse;
-                    }
-                    Some("all_optional") => {
-                        defaults.server_defaults = ServerDefaults::AllOptional;
-                    }
-                    _ => {
-                        let wanted = "`never`, `optional_in_response` or `all_optional`";
-                        self.wrong(&place, value, wanted);
-                    }
-                },
+                _ => {
+                    use ServerDefaults::{AllOptional, Never, OptionalInResponse};
+                    let words = ["never", "optional_in_response", "all_optional"];
+                    let all = [Never, OptionalInResponse, AllOptional];
+                    let found = self.keyword(value, &place, words, all);
+                    defaults.server_defaults = found.unwrap_or(defaults.server_defaults);
+                }
             }
         }
     }

@@ -12,12 +12,9 @@ impl Reader<'_> {
             let generate = &mut mapping.generate;
             match key {
                 "confidence" => {
-                    let mut levels =
-                        [Confidence::High, Confidence::Medium, Confidence::Low].into_iter();
-                    match levels.find(|level| value.as_str() == Some(level.as_str())) {
-                        Some(level) => generate.confidence = level,
-                        None => self.wrong(&place, value, "`high`, `medium` or `low`"),
-                    }
+                    let all = [Confidence::High, Confidence::Medium, Confidence::Low];
+                    let level = self.keyword(value, &place, all.map(Confidence::as_str), all);
+                    generate.confidence = level.unwrap_or(generate.confidence);
                 }
                 "resources" => generate.resources = self.extent(value, &place),
                 "data_sources" => generate.data_sources = self.extent(value, &place),
@@ -35,14 +32,8 @@ impl Reader<'_> {
     }
 
     fn extent(&mut self, tree: &Tree, at: &Position) -> Extent {
-        match tree.as_str() {
-            Some("auto") => Extent::Auto,
-            Some("listed") => Extent::Listed,
-            Some("none") => Extent::None,
-            _ => {
-                self.wrong(at, tree, "`auto`, `listed` or `none`");
-                Extent::Auto
-            }
-        }
+        let all = [Extent::Auto, Extent::Listed, Extent::None];
+        let extent = self.keyword(tree, at, ["auto", "listed", "none"], all);
+        extent.unwrap_or(Extent::Auto)
     }
 }

@@ -32,12 +32,9 @@ impl Reader<'_> {
                 "unmarked_secrets" => &mut lint.unmarked_secrets,
                 _ => &mut lint.low_confidence,
             };
-            match value.as_str() {
-                Some("allow") => *slot = None,
-                Some("warn") => *slot = Some(Severity::Warning),
-                Some("error") => *slot = Some(Severity::Error),
-                _ => self.wrong(&place, value, "`allow`, `warn` or `error`"),
-            }
+            let all = [None, Some(Severity::Warning), Some(Severity::Error)];
+            let level = self.keyword(value, &place, ["allow", "warn", "error"], all);
+            *slot = level.flatten();
         }
         lint
     }

@@ -42,6 +42,22 @@ impl Reader<'_> {
         tree.elements()
     }
 
+    /// The meaning of one of several keywords.
+    pub(crate) fn keyword<T, const N: usize>(
+        &mut self,
+        tree: &Tree,
+        at: &Position,
+        words: [&str; N],
+        meanings: [T; N],
+    ) -> Option<T> {
+        let index = words.iter().position(|word| tree.as_str() == Some(word));
+        if index.is_none() {
+            let (others, last) = (words[..N - 1].join("`, `"), words[N - 1]);
+            self.wrong(at, tree, &format!("`{others}` or `{last}`"));
+        }
+        meanings.into_iter().nth(index?)
+    }
+
     /// Texts of a list, each with its place.
     pub(crate) fn places(
         &mut self,

@@ -44,15 +44,10 @@ impl Reader<'_> {
             }
             "find" => identity.find = Some(self.operation(tree, at)),
             _ => {
-                let value = match tree.as_str() {
-                    Some("adopt") => OnConflict::Adopt,
-                    Some("error") => OnConflict::Error,
-                    _ => return self.wrong(at, tree, "`adopt` or `error`"),
-                };
-                identity.on_conflict = Some(Placed {
-                    value,
-                    position: at.clone(),
-                });
+                let all = [OnConflict::Adopt, OnConflict::Error];
+                let (value, position) =
+                    (self.keyword(tree, at, ["adopt", "error"], all), at.clone());
+                identity.on_conflict = value.map(|value| Placed { value, position });
             }
         }
     }

@@ -51,14 +51,7 @@ impl Reader<'_> {
     }
 
     pub(crate) fn nesting(&mut self, tree: &Tree, at: &Position) -> Option<Nesting> {
-        match tree.as_str() {
-            Some("single") => Some(Nesting::Single),
-            Some("list") => Some(Nesting::List),
-            Some("set") => Some(Nesting::Set),
-            _ => {
-                self.wrong(at, tree, "`single`, `list` or `set`");
-                None
-            }
-        }
+        let all = [Nesting::Single, Nesting::List, Nesting::Set];
+        self.keyword(tree, at, ["single", "list", "set"], all)
     }
 }
