@@ -5,6 +5,7 @@ mod coverage;
 mod explain;
 mod import;
 mod init;
+mod likely_secrets;
 mod mismatches;
 mod preview;
 mod speakeasy;

@@ -130,6 +130,32 @@ fn what_cannot_be_deleted_is_listed_without_secrets() {
     assert!(refusal.contains("--cleanup"), "{refusal}");
 }
 
+#[test]
+fn likely_secrets_are_not_shown() {
+    let shop = Shop::start(|call| {
+        let (status, mut body) = call.usual();
+        if body.is_object() {
+            body["connectionString"] = "hunter two".into();
+            body["material"] = "hunter three".into();
+            body["door"] = json!({"PIN": "hunter"});
+        }
+        (if call.method == "PATCH" { 422 } else { status }, body)
+    });
+    let properties = "admin: {type: boolean}
+        connectionString: {type: string, readOnly: true}
+        material: {type: string, readOnly: true, description: The private key in PEM.}
+        door: {type: object, readOnly: true, properties: {PIN: {type: string}}}";
+    let document = include_str!("shop.yaml").replace("admin: {type: boolean}", properties);
+    shop.project.write("openapi.yaml", &document);
+    let words = "van --yes --verbose --junit junit.xml --html page.html";
+    let text = printed(&shop.project.output(words, 1));
+    assert!(text.contains(r#""material":"(sensitive)""#), "{text}");
+    let files = ["junit.xml", "page.html"].map(|file| shop.project.read(file).expect(file));
+    for text in files.iter().chain([&text]) {
+        assert!(!text.contains("hunter"), "{text}");
+    }
+}
+
 /// Starts a run, and holds back the response to the first request that `is_moment` accepts.
 fn held(is_moment: fn(&Call) -> bool) -> (Shop, Child, Sender<()>) {
     let ((arrived, arrival), (release, released)) = (mpsc::channel(), mpsc::channel());

@@ -182,3 +182,14 @@ proptest! {
         prop_assert_eq!(singular(&one), one);
     }
 }
+
+proptest::proptest! {
+    #[test]
+    fn logs_mask_every_spelling_of_a_likely_secret(
+        wire in "([a-zA-Z2_.é -]{0,3}|OAuth|IPv4|IDs)(?i-u:pin|otp|seed|signing[_ -]?key|recovery_?codes)[_-]?((?i-u:value|pem)|Base64|2)?",
+    ) {
+        use tfsdk_conventions::secret::{is_likely, is_masked};
+        let is_reported = super::attribute(&wire).is_ok_and(|name| is_likely(&name));
+        proptest::prop_assert!(!is_reported || is_masked(&wire));
+    }
+}
