@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 mod layers;
 mod licences;
 mod links;
+mod reasons;
 mod skips;
 mod traces;
 

@@ -487,10 +487,8 @@ pub fn warn_if_required(
     sink: &mut Sink,
 ) {
     // Parameters are reported elsewhere.
-    if attributes
-        .find(address)
-        .is_some_and(|one| one.presence == Presence::Required && one.sent != Sent::Never)
-    {
+    let found = attributes.find(address);
+    if found.is_some_and(|one| one.presence == Presence::Required && one.sent != Sent::Never) {
         let message = format!("`{address}` of `{resource}` is ignored, but requests require it");
         sink.push(
             Diagnostic::warning(Code::MappingContradiction, message)
