@@ -17,6 +17,7 @@ mod data_source;
 mod destroy;
 mod element;
 mod extensions;
+mod facts;
 mod format;
 mod identity;
 mod layout;
@@ -56,6 +57,7 @@ pub use data_source::{DataSource, Lookup};
 pub use destroy::{Gone, OnDestroy, SoftDelete};
 pub use element::Element;
 pub use extensions::{BEFORE_REQUEST, Discovery, Extensions, HookArgument, SchemeExtension};
+pub use facts::{Fact, Topic};
 pub use format::{FORMAT_KEY, FORMAT_VERSION};
 pub use identity::{OnConflict, Told};
 pub use layout::{NESTED_HOOKS, Nesting, Predecessor};
@@ -293,6 +295,36 @@ pub struct Attribute {
     pub reasons: Reasons,
 }
 
+/// An optional string.
+impl Default for Attribute {
+    fn default() -> Self {
+        Self {
+            wire: String::new(),
+            kind: Kind::String,
+            presence: Presence::Optional,
+            plan: PlanRule::AsConfigured,
+            replaces: false,
+            sent: Sent::Always,
+            returned: Returned::Always,
+            sensitive: false,
+            write_only: false,
+            reset: None,
+            inline: false,
+            whole: false,
+            sent_at: String::new(),
+            replaces_when: Vec::new(),
+            clear: Clear::ByBody,
+            equality: Equality::Exact,
+            default: None,
+            validators: Vec::new(),
+            example: None,
+            description: String::new(),
+            deprecated: String::new(),
+            reasons: Default::default(),
+        }
+    }
+}
+
 impl Attribute {
     /// Whether a data source has it.
     pub fn is_readable(&self) -> bool {
@@ -351,6 +383,14 @@ impl Kind {
     /// Whether values are texts, also those that stand for other types, or for JSON.
     pub fn is_text(&self) -> bool {
         matches!(self, Kind::String | Kind::Scalar(_) | Kind::Json)
+    }
+
+    /// The kind of the values inside collections.
+    pub fn innermost(&self) -> &Kind {
+        match self {
+            Kind::List(element) | Kind::Set(element) | Kind::Map(element) => element.innermost(),
+            kind => kind,
+        }
     }
 
     /// The attributes of the object, or of the objects in a list, set or map.

@@ -6,6 +6,7 @@ use crate::model::{Literal, Resource, Validator};
 use serde_json::json;
 use std::collections::BTreeMap;
 use tfsdk::address::Address;
+use tfsdk_conventions::id;
 use tfsdk_testing::{Core, Listed, Objects, Value};
 
 const TOO_LONG: &str = "so this type and its children are not imported; raise `--limit`, or correct \
@@ -235,16 +236,29 @@ fn obstacle(core: &Core, type_name: &str, resource: &Resource) -> Option<&'stati
         )
     } else if !resource.import.is_empty() && !core.schemas().identities.contains_key(type_name) {
         Some("its ID is a secret or not a scalar")
+    } else if resource.import.iter().any(|id| is_suspect(resource, id)) {
+        Some(
+            "its ID looks like a secret; if it is none, set `sensitive: false` for that attribute in \
+             the mapping",
+        )
     } else {
         None
     }
+}
+
+/// Whether the attribute at `path`, such as `metadata.name`, may be a secret.
+fn is_suspect(resource: &Resource, path: &str) -> bool {
+    let name = path.rsplit('.').next().unwrap_or(path);
+    let attribute = resource.attributes.find(path);
+    attribute.is_some_and(|one| crate::lower::is_unmarked_secret(name, one))
 }
 
 /// The display name if it says more than the ids do, otherwise the ids that are not the parents'.
 fn own_name(resource: &Resource, keys: &Keys, label: String) -> String {
     let words = |text| str::split(text, |one: char| !one.is_ascii_alphanumeric());
     let known: Vec<_> = keys.values().map(String::as_str).flat_map(words).collect();
-    if words(label.as_str()).any(|word| !word.is_empty() && !known.contains(&word)) {
+    let is_secret = id::DISPLAYED.iter().any(|name| is_suspect(resource, name));
+    if !is_secret && words(label.as_str()).any(|word| !word.is_empty() && !known.contains(&word)) {
         return label;
     }
     let parents = route::scope(resource);

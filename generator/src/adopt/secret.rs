@@ -2,6 +2,7 @@
 
 use super::expression::decoded;
 use crate::lower::is_secret_key;
+use tfsdk_conventions::secret::signs_url;
 use tfsdk_testing::Value;
 
 /// Whether the entry `key` of a free-form `object` is a secret.
@@ -13,6 +14,14 @@ pub fn is_entry(object: &Value, key: &str) -> bool {
 pub fn is_labelled(object: &Value, key: &str) -> bool {
     let names = |label| matches!(object.member(label), Value::String(name) if is_named(name, object.member(key)));
     key.eq_ignore_ascii_case("value") && ["name", "key", "Name", "Key"].into_iter().any(names)
+}
+
+/// Whether there is nothing to hide.
+pub fn is_empty(value: &Value) -> bool {
+    match value {
+        Value::String(text) => text.is_empty(),
+        value => value.children().is_empty(),
+    }
 }
 
 fn is_named(key: &str, value: &Value) -> bool {
@@ -95,7 +104,6 @@ fn takes_secret(option: &str, value: &str) -> bool {
 
 /// A token in place of the user (`https://TOKEN@host`), or a key or signature in the query.
 fn has_key_in_url(text: &str) -> bool {
-    const PARAMETERS: [&str; 6] = ["auth", "code", "key", "sig", "signature", "x-amz-signature"];
     /// Names of users are shorter.
     const SHORTEST_TOKEN: usize = 16;
     let mut urls = text
@@ -110,9 +118,7 @@ fn has_key_in_url(text: &str) -> bool {
         let query = url.split_once('?').map_or("", |(_, query)| query);
         let mut pairs = query.split('&').filter_map(|pair| pair.split_once('='));
         user.is_some_and(|(user, _)| user.len() >= SHORTEST_TOKEN)
-            || pairs.any(|(name, value)| {
-                !value.is_empty() && PARAMETERS.contains(&name.to_lowercase().as_str())
-            })
+            || pairs.any(|(name, value)| !value.is_empty() && signs_url(name))
     })
 }
 

@@ -14,7 +14,7 @@ use super::{
     AttributeMapping, Mapping, OperationMapping, Order, Placed, ResourceMapping, Step, Typed, keys,
 };
 use crate::diagnostic::{Code, Diagnostic, Sink, nearest};
-use crate::model::{Presence, Reason};
+use crate::model::{Fact, Presence};
 use crate::source::{Position, Tree};
 use contradiction::Words;
 use std::collections::BTreeMap;
@@ -168,15 +168,10 @@ impl Reader<'_> {
                     let wanted = "a list of `update` and `delete`";
                     let elements = self.elements_of(value, &place, wanted);
                     for (index, element) in elements.iter().enumerate() {
-                        match element.as_str() {
-                            Some("update") => resource.skip.push(Step::Update),
-                            Some("delete") => resource.skip.push(Step::Delete),
-                            _ => self.wrong(
-                                &place.child(&index.to_string()),
-                                element,
-                                "`update` or `delete`",
-                            ),
-                        }
+                        let place = place.child(&index.to_string());
+                        let all = [Step::Update, Step::Delete];
+                        let step = self.keyword(element, &place, ["update", "delete"], all);
+                        resource.skip.extend(step);
                     }
                 }
                 "attributes" => resource.attributes = self.attributes(value, &place),
@@ -243,10 +238,7 @@ impl Reader<'_> {
         let mut attribute = AttributeMapping {
             position: at.clone(),
             written: tree.members().to_vec(),
-            reasons: vec![Reason {
-                rule: "mapping.attribute".to_owned(),
-                because: keys_set(tree),
-            }],
+            reasons: vec![Fact::MappedEntry.because(keys_set(tree))],
             ..Default::default()
         };
         self.contradictions(Words::Attribute, tree, at);

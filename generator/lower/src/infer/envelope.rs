@@ -4,50 +4,8 @@ use super::{Proposal, json_pointer};
 use crate::naming::fold;
 use crate::openapi::{Api, Envelope, Object, Property, Shape};
 use crate::source::{Pointer, Position, Tree};
-
-/// Names that stand beside the object in an answer.
-const BESIDE: [&str; 13] = [
-    "cursor",
-    "_links",
-    "links",
-    "meta",
-    "metadata",
-    "actions",
-    "errors",
-    "messages",
-    "success",
-    "included",
-    "pagination",
-    "warnings",
-    "jsonapi",
-];
-/// Words of a report about the call. They stand beside a thing that is called `result`, and are
-/// nothing of it.
-const REPORTED: [&str; 11] = [
-    "status",
-    "time",
-    "took",
-    "usage",
-    "code",
-    "message",
-    "request_id",
-    "requestId",
-    "result_info",
-    "timestamp",
-    "error",
-];
-const SHORT: [&str; 9] = [
-    "msg",
-    "ok",
-    "errno",
-    "errcode",
-    "errmsg",
-    "errorcode",
-    "errormessage",
-    "errormsg",
-    "traceid",
-];
-const GENERIC: [&str; 5] = ["data", "result", "item", "resource", "response"];
+use tfsdk_conventions::envelope::{is_generic, is_metadata, is_report, is_short_report};
+use tfsdk_conventions::id;
 
 /// What the object inside an envelope is known by: its noun, and the schemas that calls name without
 /// an envelope.
@@ -156,7 +114,7 @@ fn envelope(
         let inner = api.schema(&property.schema);
         let mark = inner.extensions.get("x-speakeasy-entity");
         let name = mark.and_then(Tree::as_str).map(fold);
-        name.is_some_and(|name| name == fold(noun) || GENERIC.contains(&property.name.as_str()))
+        name.is_some_and(|name| name == fold(noun) || is_generic(&property.name))
             && matches!(inner.shape, Shape::Object(_))
     };
     if api.reads_extensions()
@@ -169,9 +127,8 @@ fn envelope(
     {
         return Some((payload.name.clone(), payload.schema.clone()));
     }
-    let is_short = |name: &str| api.has_short_reports && SHORT.contains(&fold(name).as_str());
-    let reports =
-        |name: &str| beside == Beside::Reports && (REPORTED.contains(&name) || is_short(name));
+    let is_short = |name: &str| api.has_short_reports && is_short_report(name);
+    let reports = |name: &str| beside == Beside::Reports && (is_report(name) || is_short(name));
     let is_the_object = |one: &Property| {
         fold(&one.name) == fold(noun) && object.kinds.contains(&api.schema(&one.schema).position)
     };
@@ -197,12 +154,12 @@ fn envelope(
             }
             _ => {}
         }
-        !BESIDE.contains(&name) && !is_mask(name) && (!reports(name) || fold(name) == fold(noun))
+        !is_metadata(name) && !is_mask(name) && (!reports(name) || fold(name) == fold(noun))
     });
     let (only, None) = (main.next()?, main.next()) else {
         return None;
     };
-    let named = fold(&only.name) == fold(noun) || GENERIC.contains(&only.name.as_str());
+    let named = fold(&only.name) == fold(noun) || is_generic(&only.name);
     let inner = api.schema(&only.schema);
     let known = object.kinds.contains(&inner.position);
     // What a request takes may be a map or anything: a field then, that is called like the object.
@@ -220,7 +177,7 @@ fn envelope(
 /// Whether `property` is an object with an id, under the last word of the noun: the `model` of a `custom_model`.
 pub fn is_short_noun(api: &Api, property: &Property, noun: &str) -> bool {
     let has_id = || {
-        ["id", "uuid"]
+        id::PLAIN
             .iter()
             .any(|id| api.schema(&property.schema).property(id).is_some())
     };
@@ -237,12 +194,12 @@ fn beside_status_code<'a>(api: &Api, properties: &'a [Property]) -> Option<&'a P
     let is_code = |property: &Property| fold(&property.name) == "statuscode";
     let mut others = properties.iter().filter(|property| {
         let name = property.name.as_str();
-        !is_code(property) && name != "type" && !REPORTED.contains(&name)
+        !is_code(property) && name != "type" && !is_report(name)
     });
     let (only, None) = (others.next()?, others.next()) else {
         return None;
     };
-    let is_named = only.name == "metadata" || GENERIC.contains(&only.name.as_str());
+    let is_named = only.name == "metadata" || is_generic(&only.name);
     let is_object = || !api.schema(&only.schema).properties().is_empty();
     (is_named && properties.iter().any(is_code) && is_object()).then_some(only)
 }
@@ -260,8 +217,8 @@ pub fn possible(api: &Api, schema: &Position, noun: &str) -> Option<Property> {
             (Some(only), None) => Some(only.clone()),
             _ => None,
         };
-    let named = |name: &str| fold(name) == fold(noun) || GENERIC.contains(&name);
-    let beside = |name: &str| BESIDE.contains(&name) || REPORTED.contains(&name);
+    let named = |name: &str| fold(name) == fold(noun) || is_generic(name);
+    let beside = |name: &str| is_metadata(name) || is_report(name);
     only(Box::new(objects().filter(|one| named(&one.name))))
         .or_else(|| only(Box::new(objects().filter(|one| !beside(&one.name)))))
 }
@@ -288,9 +245,7 @@ pub fn elements_of_part(api: &Api, schema: &Position) -> Option<(String, Positio
             let pointer = |(name, element): &(&String, Position)| {
                 Some((json_pointer::of(&[name]), element.clone()))
             };
-            let main = arrays
-                .iter()
-                .filter(|(name, _)| !BESIDE.contains(&name.as_str()));
+            let main = arrays.iter().filter(|(name, _)| !is_metadata(name));
             match main.collect::<Vec<_>>().as_slice() {
                 [only] => pointer(only),
                 [] if is_lone(object, &arrays) => pointer(&arrays[0]),
@@ -330,7 +285,7 @@ pub fn elements_of_part(api: &Api, schema: &Position) -> Option<(String, Positio
 fn is_lone(object: &Object, arrays: &[(&String, Position)]) -> bool {
     const LISTED: [&str; 3] = ["actions", "links", "messages"];
     let [(name, _)] = arrays else { return false };
-    let known = |name: &str| BESIDE.contains(&name) || REPORTED.contains(&name);
+    let known = |name: &str| is_metadata(name) || is_report(name);
     let reports = |name: &str| ["success", "errors", "error"].contains(&name);
     let mut names = object.properties.iter().map(|one| one.name.as_str());
     LISTED.contains(&name.as_str()) && names.all(|name| known(name) && !reports(name))

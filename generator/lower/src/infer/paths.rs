@@ -1,11 +1,12 @@
 //! The operations of a document by path, and what stands around the path of an item.
 
 use super::operations::{self, Around, Group};
-use super::path_template::{self, KEY_SEGMENTS, fragment, without_format};
+use super::path_template::{self, fragment, without_format};
 use super::{key, names};
 use crate::naming;
 use crate::openapi::{Api, Method, Operation};
 use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::id;
 
 /// More strays of one noun than this say nothing about any item.
 const MOST_STRAYS: usize = 8;
@@ -149,7 +150,7 @@ impl<'a> Paths<'a> {
             siblings.filter(|(_, group)| collection_of(group).as_ref() == Some(&collection));
         let rank = |other: &&String| {
             let segment = naming::fold(&other[prefix.len()..]);
-            KEY_SEGMENTS
+            id::IN_PATHS
                 .iter()
                 .position(|one| *one == segment.trim_start_matches("by"))
         };

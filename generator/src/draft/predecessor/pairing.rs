@@ -4,6 +4,7 @@ use super::shape::{self, Shape};
 use super::words::{self, Likeness, Name};
 use crate::model::{Attribute, AttributeMap, Kind, Presence};
 use crate::provider_schema::{self, Member, Members};
+use tfsdk_conventions::id;
 
 /// How deep inside other objects a flattened attribute is looked for.
 const FLATTENED_DEPTH: usize = 2;
@@ -167,7 +168,7 @@ impl<'a> Pairing<'a> {
             .collect();
         self.assign(&targets, |(at, old), (_, target)| {
             let (own, theirs) = (&names[at], words::words(target.path[0]));
-            let is_generic = |word: &str| ["id", "name", "key", "slug"].contains(&word);
+            let is_generic = |word: &str| word == "id" || id::is_name(word);
             let mentions = |text: &str, name: &[String]| {
                 let said = words::words(text);
                 name.iter().all(|word| said.contains(word))

@@ -1,6 +1,5 @@
 //! What the test of each resource adds to its case: a removal, data sources, and its values on a real server.
 
-use super::sweep::NAMES;
 use super::{add_nulls, present};
 use crate::infer::{key, parameters};
 use crate::model::{
@@ -12,6 +11,7 @@ use crate::view::examples::sample;
 use serde_json::Value as Json;
 use std::collections::BTreeMap;
 use tfsdk_cases::{Case, Cases, Checks, Live, Lookup, ResourceChecks, Values, attribute};
+use tfsdk_conventions::id;
 
 /// The checks of the resources that have one of `cases`.
 pub fn checks(provider: &Provider, cases: &Cases) -> Checks {
@@ -184,12 +184,10 @@ fn live(type_name: &str, resource: &Resource, case: &Case, parents: &Parents) ->
         .last()
         .map(String::as_str)
         .filter(|_| has_own_key);
-    let names = NAMES
-        .into_iter()
-        .filter(|name| Some(*name) != id && !in_path(name));
+    let names = id::swept().filter(|name| Some(*name) != id && !in_path(name));
     live.names = (id.into_iter().chain(names))
         .filter(|path| attribute(&config, path).is_string() && !live.values.contains_key(*path))
-        .filter(|path| find(&resource.attributes, path).is_some_and(takes_prefix))
+        .filter(|path| resource.attributes.find(path).is_some_and(takes_prefix))
         .map(str::to_owned)
         .collect();
     // An element is written by replacing its parent.
@@ -199,13 +197,6 @@ fn live(type_name: &str, resource: &Resource, case: &Case, parents: &Parents) ->
     });
     let is_deleted = resource.on_destroy == OnDestroy::Delete && !resource.deletes_others();
     (is_deleted && (is_new || references.keys().any(|name| in_path(name)))).then_some(live)
-}
-
-fn find<'a>(attributes: &'a AttributeMap, path: &str) -> Option<&'a Attribute> {
-    match path.split_once('.') {
-        Some((name, rest)) => find(attributes.get(name)?.kind.object()?, rest),
-        None => attributes.get(path),
-    }
 }
 
 fn takes_prefix(attribute: &Attribute) -> bool {

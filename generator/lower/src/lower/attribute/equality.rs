@@ -7,9 +7,10 @@ use crate::infer;
 use crate::lower::field::per_body::Shapes;
 use crate::lower::schema::formats::Meaning;
 use crate::mapping::{Collection, Collections};
-use crate::model::{Attributes, Equality, Kind, Presence, Reason};
+use crate::model::{Attributes, Equality, Fact, Kind, Presence, Reason};
 use crate::openapi::{LIST_KEY, Schema, Shape};
 use crate::source::Tree;
+use tfsdk_conventions::id;
 
 /// What the order of an array's elements means.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -64,14 +65,14 @@ pub fn of_array(schema: &Schema, element: &Kind, wanted: Collections) -> (Order,
         // Terraform finds an element of a set by all of it, also by what the API decides.
         Kind::Object(members) if members.values().any(is_set_by_api) => (
             key.map_or(Order::Ignored, Order::Keyed),
-            "collection.computed_members",
+            Fact::ComputedMembers.rule(),
             "it has no duplicates, but its elements have computed values, which a set does not \
              allow",
         ),
         _ if wanted != usual => mapped(Order::Set),
         _ => (
             Order::Set,
-            "collection.set",
+            Fact::Set.rule(),
             "the document forbids duplicates",
         ),
     };
@@ -81,7 +82,6 @@ pub fn of_array(schema: &Schema, element: &Kind, wanted: Collections) -> (Order,
 
 /// The property that tells the elements of an array apart: one that everybody must set.
 fn key(schema: &Schema, members: &Attributes) -> Option<String> {
-    const KEYS: [&str; 6] = ["id", "key", "name", "uuid", "slug", "code"];
     let stated = schema.extensions.get(LIST_KEY).and_then(Tree::as_str);
     if let Some(stated) = stated {
         let mut members = members.values();
@@ -89,7 +89,7 @@ fn key(schema: &Schema, members: &Attributes) -> Option<String> {
         // At the depth limit the key is JSON text, which identifies nothing.
         return super::address::is_scalar(&known.kind).then(|| known.wire.clone());
     }
-    let found = KEYS.iter().find(|name| {
+    let found = id::KEYS.iter().find(|name| {
         members.get(**name).is_some_and(|member| {
             let plain = matches!(member.kind, Kind::String | Kind::Integer);
             plain && member.presence == Presence::Required && !member.sensitive

@@ -1,11 +1,9 @@
 //! What a request requires and no attribute can give: the API will refuse each such call.
 
-use super::construct;
 use crate::diagnostic::{Code, Diagnostic};
 use crate::infer::keywords::choice;
-use crate::infer::reason;
 use crate::lower::field::secrets;
-use crate::model::{Attribute, AttributeMap, Equality, Kind, NEEDED, Returned, Sent};
+use crate::model::{Attribute, AttributeMap, Equality, Fact, Kind, Returned, Sent};
 use crate::naming;
 use crate::openapi::{Additional, Api, Location, Parameter, Schema, Shape};
 
@@ -75,12 +73,11 @@ pub fn add_undescribed(create: Option<&Schema>, noun: &str, attributes: &mut Att
                 returned: Returned::Never,
                 description: "The API's document requires this property but does not describe it."
                     .to_owned(),
-                reasons: vec![reason(
-                    NEEDED,
-                    "the create request requires it without describing it",
-                )]
+                reasons: vec![
+                    Fact::Needed.because("the create request requires it without describing it"),
+                ]
                 .into(),
-                ..construct::plain()
+                ..Attribute::default()
             };
             attributes.insert(root.name, attribute);
         }

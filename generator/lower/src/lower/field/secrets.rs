@@ -1,90 +1,49 @@
 //! Which values are secrets: certainly, so that Terraform hides them, or likely, so that whoever
 //! makes the provider is asked.
 
-use crate::infer::secret_description::is_called_secret;
-use crate::model::{Attribute, AttributeMap, Kind, Presence};
+use crate::model::{Attribute, AttributeMap, Fact, Kind, Presence, Validator};
 use crate::openapi::Schema;
 use crate::source::Tree;
-
-/// Names, or ends of names, of what is always a secret.
-const CERTAIN: [&str; 16] = [
-    "pre_shared_key",
-    "psk",
-    "pwd",
-    "secret_access_key",
-    "token",
-    "secret_key",
-    "credentials",
-    "password",
-    "passwd",
-    "secret",
-    "private_key",
-    "privatekey",
-    "api_key",
-    "access_token",
-    "client_secret",
-    "passphrase",
-];
-
-/// Names, or ends of names, of what often is one.
-const LIKELY: [&str; 33] = [
-    "access_key",
-    "account_key",
-    "apikey",
-    "auth_key",
-    "auth_string",
-    "authorization",
-    "basic_auth",
-    "bearer",
-    "connection_string",
-    "connection_uri",
-    "connection_url",
-    "cookie",
-    "credential",
-    "dsn",
-    "encryption_key",
-    "integration_key",
-    "kubeconfig",
-    "license_key",
-    "master_key",
-    "otp",
-    "pass",
-    "passcode",
-    "passwords",
-    "pin",
-    "recovery_codes",
-    "recovery_key",
-    "routing_key",
-    "seed",
-    "secrets",
-    "signing_key",
-    "shared_key",
-    "tokens",
-    "webhook_url",
-];
+use tfsdk_conventions::secret;
 
 /// Whether the name says that values are secrets. A `token` with listed values, or a limit named
 /// `max_token`, is none.
 pub fn is_certain(name: &str, schema: &Schema, kind: &Kind) -> bool {
-    schema.values.is_empty() && may_be_text(kind) && is_named(name, &CERTAIN)
+    schema.values.is_empty() && may_be_text(kind) && secret::is_certain(name)
 }
 
 /// Whether name or description suggest it.
 pub fn is_likely(name: &str, schema: &Schema, kind: &Kind) -> bool {
-    let named = || is_named(name, &CERTAIN) || is_named(name, &LIKELY);
+    schema.values.is_empty() && is_suggested(name, &schema.description, kind)
+}
+
+/// The same for a finished attribute, under either of its names, unless it is hidden anyway or the mapping decides.
+pub fn is_unmarked_secret(name: &str, attribute: &Attribute) -> bool {
+    let is_enum = |one: &Validator| matches!(one, Validator::OneOf(_));
+    let wire = attribute.wire.rsplit('/').next().unwrap_or_default();
+    let original = crate::naming::property(wire).unwrap_or_default();
+    let is_suspect = |name| is_suggested(name, &attribute.description, &attribute.kind);
+    (is_suspect(name) || is_suspect(&original))
+        && !(attribute.sensitive || attribute.write_only || attribute.is_sensitivity_mapped())
+        && !attribute.is(Fact::PathParameter)
+        && !attribute.validators.iter().any(is_enum)
+}
+
+fn is_suggested(name: &str, description: &str, kind: &Kind) -> bool {
     match kind {
-        _ if !schema.values.is_empty() => false,
         Kind::List(element) | Kind::Set(element) | Kind::Map(element) => {
-            **element == Kind::String && named()
+            **element == Kind::String && secret::is_likely(name)
         }
-        _ => may_be_text(kind) && (named() || is_called_secret(name, &schema.description)),
+        _ => {
+            may_be_text(kind)
+                && (secret::is_likely(name) || secret::is_described(name, description))
+        }
     }
 }
 
 /// Whether a key in a free-form value, in any spelling, suggests a secret.
 pub fn is_secret_key(key: &str) -> bool {
-    crate::naming::attribute(key)
-        .is_ok_and(|name| is_named(&name, &CERTAIN) || is_named(&name, &LIKELY))
+    crate::naming::attribute(key).is_ok_and(|name| secret::is_likely(&name))
 }
 
 /// Whether the attribute `name` of an object called `owner` is the secret that the object stands for.
@@ -94,54 +53,23 @@ pub fn is_secret_of(
     attribute: &Attribute,
     siblings: &AttributeMap,
 ) -> bool {
-    const CONTENTS: [&str; 9] = [
-        "content",
-        "data",
-        "encrypted_value",
-        "payload",
-        "plaintext",
-        "secret_data",
-        "secret_string",
-        "string_data",
-        "value",
-    ];
-    const OWNERS: [&str; 10] = [
-        "access_key",
-        "api_key",
-        "apikey",
-        "auth_key",
-        "credential",
-        "license_key",
-        "password",
-        "secret",
-        "secret_version",
-        "token",
-    ];
     let is_generated = attribute.presence == Presence::Computed;
     let is_secret = match name {
         "authorization_header" | "auth_header" => true,
         // Beside a value, or chosen by the user, a key is a name.
         "key" | "raw_key" | "full_key" => {
-            let has_content = || {
-                CONTENTS
-                    .iter()
-                    .any(|content| siblings.contains_key(*content))
-            };
-            let is_key = is_named(owner, &OWNERS) && (is_generated || owner.ends_with("key"));
+            let has_content = || siblings.keys().any(|name| secret::is_content(name));
+            let is_key = secret::is_owner(owner) && (is_generated || owner.ends_with("key"));
             (is_key || owner == "key" && is_generated) && !has_content()
         }
-        _ => CONTENTS.contains(&name) && is_named(owner, &OWNERS),
+        _ => secret::is_content(name) && secret::is_owner(owner),
     };
     is_secret && attribute.presence != Presence::Constant && may_hold_secret(&attribute.kind)
 }
 
 /// Whether it is a string, a free-form value or a collection of those.
 pub fn may_hold_secret(kind: &Kind) -> bool {
-    match kind {
-        Kind::List(element) | Kind::Set(element) | Kind::Map(element) => may_hold_secret(element),
-        Kind::Json | Kind::Dynamic => true,
-        _ => kind.is_text(),
-    }
+    kind.innermost().is_text() || *kind.innermost() == Kind::Dynamic
 }
 
 fn may_be_text(kind: &Kind) -> bool {
@@ -163,24 +91,8 @@ pub fn hides_write_only(name: &str, schema: &Schema, kind: &Kind) -> bool {
     match kind {
         Kind::Map(element) if element.is_text() => true,
         Kind::Dynamic => true,
-        _ => kind.is_text() || is_named(name, &CERTAIN) || is_named(name, &LIKELY),
+        _ => kind.is_text() || secret::is_likely(name),
     }
-}
-
-fn is_named(name: &str, words: &[&str]) -> bool {
-    // `password2`, `private_key_pem` and `secret_value` are what they begin with.
-    let name = name.trim_end_matches(|last: char| last.is_ascii_digit() || last == '_');
-    let name = match name.rsplit_once('_') {
-        Some((
-            start,
-            "base" | "confirm" | "confirmation" | "hash" | "json" | "pem" | "repeat" | "value",
-        )) => start,
-        _ => name,
-    };
-    let mut ends = std::iter::successors(Some(name), |end| Some(end.split_once('_')?.1));
-    // No other word ends as `bindpassword` does.
-    ends.any(|end| words.contains(&end))
-        || name.ends_with("password") && words.contains(&"password")
 }
 
 /// Whether answers show a mask where the value was, as the document's own words have it.

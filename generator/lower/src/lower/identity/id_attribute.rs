@@ -7,6 +7,7 @@ use crate::model::{Attribute, AttributeMap, Kind, Presence, Returned, Sent, Told
 use crate::naming;
 use crate::openapi::{Api, Operation, Shape};
 use std::collections::BTreeMap;
+use tfsdk_conventions::id;
 
 /// The best attribute for `parameter`, which the create's path does not have.
 pub fn pick(
@@ -59,11 +60,12 @@ fn preferred(paths: &Paths<'_>, parameter: &str, attributes: &AttributeMap) -> O
             .find(is_assigned),
         None if id_evidence::accepts_id(paths, parameter) => {
             let is_created = |name: &&str| {
-                let field = paths.fields.get(&attributes[*name].wire);
-                field.is_some_and(|field| field.bodies.created.is_some())
+                let field = paths.declared(&attributes[*name].wire);
+                field.bodies.created.is_some()
             };
-            let mut ids = ["id", "uuid", "uid"]
-                .into_iter()
+            let mut ids = id::ASSIGNED
+                .iter()
+                .copied()
                 .filter(is_assigned)
                 .filter(is_created);
             ids.find(|name| id_evidence::fits(paths, parameter, name, &attributes[*name]))
@@ -99,7 +101,7 @@ fn by_convention(paths: &Paths<'_>, parameter: &str, attributes: &AttributeMap) 
     found.extend(
         described
             .map(|pair| pair[0])
-            .filter(|word| ["name", "slug", "key"].contains(word)),
+            .filter(|word| id::is_name(word)),
     );
     found.into_iter().map(str::to_owned).collect()
 }
@@ -122,10 +124,7 @@ fn only_name(attributes: &AttributeMap) -> Option<&str> {
 
 /// Whether `/repos/{repo}` takes the name: the parameter is a string, and the `id` is a number.
 fn is_by_name(paths: &Paths<'_>, parameter: &str, attributes: &AttributeMap) -> bool {
-    let schema = paths
-        .fields
-        .get(parameter)
-        .and_then(|field| field.parameter.as_ref());
+    let schema = paths.parameter(parameter);
     parameter == paths.subject.proposal.noun
         && !path_parameters::scalar(attributes, parameter)
         && path_parameters::scalar(attributes, "name")

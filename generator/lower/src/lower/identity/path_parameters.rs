@@ -5,17 +5,22 @@ use crate::diagnostic::Sink;
 use crate::infer::{self, Form};
 use crate::lower::attribute::{address, construct, extensions};
 use crate::lower::context::Subject;
-use crate::lower::field::Fields;
+use crate::lower::field::Field;
+use crate::lower::field::per_body::Shapes;
 use crate::mapping::version::Rule;
-use crate::model::{Attribute, AttributeMap, Clear, Operations, PlanRule, Presence, Sent};
+use crate::model::{
+    Attribute, AttributeMap, Clear, Fact, Operations, PlanRule, Presence, Sent, Topic,
+};
 use crate::naming;
 use crate::openapi::{Api, Method, Operation};
+use crate::source::Position;
 use std::collections::BTreeMap;
+use tfsdk_conventions::id;
 
 /// The operations whose path parameters are bound.
 pub struct Paths<'a> {
     pub subject: Subject<'a>,
-    pub fields: &'a Fields,
+    pub shapes: &'a Shapes,
     pub create: &'a Operation,
     /// The operation whose path addresses the object.
     pub item: &'a Operation,
@@ -34,6 +39,17 @@ struct Slot<'a> {
 }
 
 impl Paths<'_> {
+    /// A property as the document declares it. Released providers chose their ids without the fields' conventions.
+    pub fn declared(&self, wire: &str) -> Field {
+        Field::named(self.shapes, wire)
+    }
+
+    /// The schema of a parameter of the operation that addresses the object.
+    pub fn parameter(&self, name: &str) -> Option<&Position> {
+        let mut parameters = self.item.parameters.iter();
+        parameters.find(|one| one.name == name)?.schema.as_ref()
+    }
+
     /// Binds every path parameter to an attribute, adding those that no body has.
     pub fn bind(&self, attributes: &mut AttributeMap, sink: &mut Sink) -> Identity {
         let (api, proposal) = (self.subject.context.api, self.subject.proposal);
@@ -204,10 +220,8 @@ impl Paths<'_> {
         }
         // In the body of a PATCH it would be a rename.
         let update = self.others[0].filter(|update| update.method == Method::Patch);
-        let field = self.fields.get(&attribute.wire);
-        let is_demanded = field
-            .and_then(|field| field.bodies.update.as_ref())
-            .is_some_and(|one| one.required);
+        let sent = self.declared(&attribute.wire).bodies.update;
+        let is_demanded = sent.is_some_and(|one| one.required);
         if self.is_conventional()
             && slot.is_id
             && slot.in_create
@@ -285,15 +299,12 @@ fn leave_to_server(attribute: &mut Attribute) {
     (attribute.sent, attribute.replaces, attribute.example) = (Sent::Never, false, None);
     attribute.clear = Clear::ByBody;
     attribute.validators.clear();
-    attribute.reasons.retain(|one| {
-        !["presence", "sent", "removal", "replace"]
-            .iter()
-            .any(|family| one.rule.starts_with(family))
-    });
+    let topics = [Topic::PRESENCE, Topic::SENT, Topic::REMOVAL, Topic::REPLACE];
+    Topic::retract(&topics, &mut attribute.reasons);
     let because = "the server assigns it, and requests only repeat it";
     attribute
         .reasons
-        .push(infer::reason(id_evidence::SERVER_ASSIGNED, because));
+        .push(Fact::ServerAssignedId.because(because));
 }
 
 /// What stands in the path must be configured, and no request to that path can change it.
@@ -364,8 +375,7 @@ pub fn scalar(attributes: &AttributeMap, name: &str) -> bool {
 
 /// The parameter as an attribute is called: a parent's bare `id` says whose it is.
 fn spelled(read: &Operation, position: usize, parameter: &str, last: bool) -> String {
-    const BARE: [&str; 6] = ["id", "name", "key", "slug", "uuid", "code"];
-    if last || !BARE.contains(&naming::fold(parameter).as_str()) {
+    if last || !id::KEYS.contains(&naming::fold(parameter).as_str()) {
         return parameter.to_owned();
     }
     after_collection(read, position, parameter)
@@ -399,9 +409,7 @@ fn made(read: &Operation, parameter: &str, by_server: bool) -> Attribute {
     }
     attribute.replaces = !by_server;
     let because = "it is a path parameter and appears in no body";
-    attribute
-        .reasons
-        .push(infer::reason("attribute.path_parameter", because));
+    attribute.reasons.push(Fact::PathParameter.because(because));
     attribute
 }
 

@@ -2,14 +2,13 @@
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, Form};
-use crate::lower::attribute::construct;
 use crate::lower::context::{Context, Subject};
 use crate::lower::operation::request;
 use crate::lower::overrides::renaming::renamed;
 use crate::mapping::ResourceMapping;
 use crate::model::{
-    Attribute, AttributeMap, Body, Kind, Literal, OnDestroy, PlanRule, Presence, Reason, Resource,
-    Returned, Sent,
+    Attribute, AttributeMap, Body, Fact, Kind, Literal, OnDestroy, PlanRule, Presence, Reason,
+    Resource, Returned, Sent,
 };
 use crate::openapi::{Api, Method, Operation};
 
@@ -33,7 +32,7 @@ pub fn decide(
     if delete.is_some() {
         return OnDestroy::Delete;
     }
-    reasons.push(infer::reason("destroy.forget", "no operation deletes it"));
+    reasons.push(Fact::NoDelete.because("no operation deletes it"));
     if proposal.form != Form::Singleton {
         context.undeleted.note(&proposal.name, &create.position);
     }
@@ -79,7 +78,7 @@ pub fn protect(
         .into(),
         wire: PROTECTION.to_owned(),
         kind: Kind::Boolean,
-        ..construct::plain()
+        ..Attribute::default()
     };
     attributes.insert(PROTECTION.to_owned(), attribute);
     PROTECTION.to_owned()

@@ -3,17 +3,17 @@
 use super::polling::Begun;
 use super::{lock, then};
 use crate::diagnostic::{Code, Diagnostic, Sink};
-use crate::infer::status::{self, State};
 use crate::infer::{self, keywords, long_running, receipt};
 use crate::lower::attribute::{address, collision};
 use crate::lower::reference::lookup::unmatched;
 use crate::mapping::version::Rule;
 use crate::mapping::{Mapping, Placed, ResourceMapping};
 use crate::model::{
-    AttributeMap, Kind, LifeStep, Operations, Presence, Reason, Sign, Wait, Waiting,
+    AttributeMap, Fact, Kind, LifeStep, Operations, Presence, Reason, Sign, Wait, Waiting,
 };
 use crate::openapi::{Api, Operation, Schema};
 use std::collections::BTreeMap;
+use tfsdk_conventions::status::{self, State};
 
 /// What is known of a resource.
 #[derive(Clone, Copy)]
@@ -33,8 +33,6 @@ pub struct Facts<'a> {
 
 /// Twenty minutes, as providers by hand have it.
 const LIMIT: u64 = 20 * 60;
-
-const RECEIPT: &str = "wait.receipt";
 
 /// What is waited for, and how long.
 pub fn decide(
@@ -56,7 +54,10 @@ pub fn decide(
         }
         None => inferred(facts, reasons),
     };
-    let receipts = reasons.iter().filter(|one| one.rule == RECEIPT).count();
+    let receipts = reasons
+        .iter()
+        .filter(|one| one.is(Fact::WaitsForReceipt))
+        .count();
     let untimed = if mapping.follows(Rule::ReceiptTimeouts) {
         0
     } else {
@@ -132,13 +133,19 @@ fn timeouts(
             let message = format!(
                 "`{}` has no `{}` operation to set a timeout for",
                 facts.name,
-                word(*step)
+                step.as_str()
             );
             let known = all
                 .into_iter()
                 .filter(|step| has(*step))
-                .map(|step| word(step).to_owned());
-            unmatched(sink, &limit.position, message, word(*step), known.collect());
+                .map(|step| step.as_str().to_owned());
+            unmatched(
+                sink,
+                &limit.position,
+                message,
+                step.as_str(),
+                known.collect(),
+            );
         }
     }
     if facts.attributes.contains_key("timeouts") && !timeouts.is_empty() {
@@ -160,15 +167,6 @@ fn timeouts(
         ));
     }
     timeouts
-}
-
-fn word(step: LifeStep) -> &'static str {
-    match step {
-        LifeStep::Create => "create",
-        LifeStep::Read => "read",
-        LifeStep::Update => "update",
-        LifeStep::Delete => "delete",
-    }
 }
 
 /// Attributes that a wait names exist, and have the states that it names.
@@ -248,17 +246,17 @@ fn inferred(facts: Facts<'_>, reasons: &mut Vec<Reason>) -> Vec<Wait> {
         let of = |kind: State| -> Vec<String> {
             let some = states
                 .iter()
-                .filter(|state| status::classified(state) == kind);
+                .filter(|state| status::of_object(state) == kind);
             some.cloned().collect()
         };
         let (making, mut pending, mut done) =
-            (of(State::Making), of(State::Passing), of(State::Settled));
+            (of(State::Creating), of(State::Changing), of(State::Settled));
         match accepted(facts.create) {
             true => pending.extend(of(State::Open)),
             false => done.extend(of(State::Open)),
         }
         let is_certain = !making.is_empty() || accepted(facts.create) && !pending.is_empty();
-        going = of(State::Going)
+        going = of(State::Deleting)
             .pop()
             .map(|state| format!("`{name}` may be `{state}`, so a deletion takes time"));
         ends = of(State::Deleted).is_empty();
@@ -300,8 +298,7 @@ fn inferred(facts: Facts<'_>, reasons: &mut Vec<Reason>) -> Vec<Wait> {
             .iter()
             .any(|wait| wait.after.contains(&LifeStep::Create))
     {
-        reasons.push(infer::reason(
-            "wait.undecided",
+        reasons.push(Fact::WaitUndecided.because(
             "the create returns 202, and its completion cannot be detected: set `wait` in the \
              mapping",
         ));
@@ -329,7 +326,10 @@ fn of_operations(facts: Facts<'_>, reasons: &mut Vec<Reason>) -> Vec<Wait> {
         };
         let (rule, (wait, because)) = match long_running::wait(api, call, blank()) {
             Some(found) => ("wait.operation", found),
-            None => (RECEIPT, receipt::wait(api, call, facts.answer, blank())?),
+            None => (
+                Fact::WaitsForReceipt.rule(),
+                receipt::wait(api, call, facts.answer, blank())?,
+            ),
         };
         reasons.push(infer::reason(rule, because));
         Some(wait)

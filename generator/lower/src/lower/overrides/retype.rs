@@ -1,10 +1,9 @@
 //! `type` of the mapping: another type than the document gives.
 
 use super::constraints;
-use crate::lower::attribute::{construct, kind};
 use crate::mapping::{Container, Primitive, Typed};
 use crate::model::{
-    Attribute, Equality, Kind, Literal, Presence, Reset, Returned, Scalar, Sent, Validator,
+    Attribute, Equality, Fact, Kind, Literal, Presence, Reset, Returned, Scalar, Sent, Validator,
 };
 
 /// What an attribute is part of.
@@ -43,7 +42,7 @@ pub fn retype(attribute: &mut Attribute, of: Typed, around: Around) -> Result<()
             }
             attribute.default = attribute.default.take().map(as_json);
         }
-        Typed::Text if attribute.kind == Kind::Json && is_anything(attribute) => {
+        Typed::Text if attribute.kind == Kind::Json && attribute.is(Fact::AnyValue) => {
             attribute.kind = Kind::String;
             attribute.equality = Equality::JsonText;
         }
@@ -108,12 +107,6 @@ fn as_json(default: Literal) -> Literal {
     })
 }
 
-/// Whether the document allows any value, and so any text.
-fn is_anything(attribute: &Attribute) -> bool {
-    let mut reasons = attribute.reasons.iter();
-    reasons.any(|reason| reason.because == kind::ANYTHING)
-}
-
 /// Lets text that may stand for other types be text. Whether there was any.
 fn texts(kind: &mut Kind) -> bool {
     match kind {
@@ -141,7 +134,7 @@ pub fn extra(name: &str, of: Option<Typed>) -> Attribute {
         },
         sent: Sent::Never,
         returned: Returned::Never,
-        ..construct::plain()
+        ..Attribute::default()
     }
 }
 
@@ -220,13 +213,11 @@ fn contains(kind: &Kind, test: fn(&Attribute) -> bool) -> bool {
 
 /// Sets the kind, and drops what made sense only for the old one.
 fn narrow(attribute: &mut Attribute, kind: Kind) {
-    if constraints::innermost(&attribute.kind) != constraints::innermost(&kind) {
+    if attribute.kind.innermost() != kind.innermost() {
         attribute.sensitive |= contains(&attribute.kind, |one| one.sensitive);
         attribute.equality = Equality::Exact;
         attribute.example = None;
-        attribute
-            .reasons
-            .retain(|reason| reason.rule != "kind.json");
+        attribute.reasons.retain(|reason| !reason.is(Fact::Json));
     }
     if matches!(kind, Kind::Set(_)) {
         attribute

@@ -8,6 +8,7 @@ use crate::naming;
 use crate::openapi::{Additional, Api, Schema, Shape};
 use crate::source::Tree;
 use std::rc::Rc;
+use tfsdk_conventions::id;
 
 #[derive(Clone, Copy, PartialEq)]
 pub enum Style {
@@ -66,8 +67,8 @@ pub fn id_steps(api: &Api, response: &Rc<Schema>) -> Option<(Vec<String>, bool)>
 }
 
 fn id_property(api: &Api, object: &Schema) -> Option<String> {
-    let mut found = ["id", "Id", "ID", "_id", "uuid", "pk"]
-        .into_iter()
+    let mut found = id::OF_REFERENCES
+        .iter()
         .filter_map(|name| object.property(name));
     let key = found.find(|one| row::is_key(&api.schema(&one.schema)))?;
     Some(key.name.clone())
