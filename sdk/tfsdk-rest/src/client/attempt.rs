@@ -35,7 +35,7 @@ impl Sender<'_> {
 
     fn prepare(&self, url: &Url) -> Result<reqwest::Request, SendError> {
         let (request, settings) = (self.request, &self.client.settings);
-        let mut built = (self.http.request(request.http_method(), url.clone()))
+        let mut built = (self.http.request(request.method.http(), url.clone()))
             .header(USER_AGENT, &settings.user_agent)
             .headers(self.headers.clone());
         if let Some(body) = &request.body {

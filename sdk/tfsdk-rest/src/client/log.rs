@@ -23,7 +23,7 @@ impl Log<'_> {
     fn entry(&self, level: Level) -> tfsdk::log::Entry<'_> {
         self.logger
             .at(level)
-            .field_with("http_method", || self.request.http_method().as_str().into())
+            .field_with("http_method", || self.request.method.http().as_str().into())
             .field_with("http_path", || self.secrets.mask(&self.request.path).into())
     }
 

@@ -10,7 +10,6 @@ mod limit;
 mod log;
 mod next;
 pub mod observe;
-mod observed;
 pub(crate) mod parameters;
 mod receive;
 mod redirect;

@@ -121,7 +121,7 @@ impl Client {
             .filter(|rest| rest.starts_with('/'))
     }
 
-    pub(crate) async fn send_observed(
+    async fn send_observed(
         &self,
         observer: &dyn Observer,
         context: &Context,
@@ -165,5 +165,41 @@ impl Client {
             server: request.server.to_owned(),
             signing: request.signing,
         }
+    }
+
+    pub(crate) fn observed_by(mut self, observer: Option<Arc<dyn Observer>>) -> Arc<Self> {
+        self.observer = observer;
+        let client = Arc::new(self);
+        if let Some(observer) = &client.observer {
+            observer.configured(&client);
+        }
+        client
+    }
+
+    /// Sends `request` and returns the response, whatever its status.
+    pub(crate) async fn send(
+        &self,
+        context: &Context,
+        request: &Request,
+        secrets: &Secrets,
+    ) -> Result<Response, Failure> {
+        match self.observer.as_deref() {
+            Some(observer) => {
+                Box::pin(self.send_observed(observer, context, request, secrets)).await
+            }
+            None => self.send_with_retries(context, request, secrets).await,
+        }
+    }
+
+    /// The declared spelling of a server's attribute; empty for `endpoint`.
+    fn server_named(&self, name: &str) -> &'static str {
+        let server = self.settings.servers.get_key_value(name);
+        server.map_or("", |(name, _)| name)
+    }
+
+    /// The endpoint's path without its final slash.
+    fn base_path(&self) -> Option<String> {
+        let url = self.settings.endpoint.as_ref().ok()?.join("/");
+        Some(url.path().trim_end_matches('/').to_owned())
     }
 }

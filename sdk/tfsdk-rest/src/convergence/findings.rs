@@ -78,15 +78,7 @@ fn chain(mut attributes: &'static [Attribute], steps: &[Step]) -> Vec<&'static A
             return None;
         };
         let attribute = attributes.iter().find(|one| one.name == name.as_str())?;
-        let mut kind = &attribute.kind;
-        while let Kind::List(element) | Kind::Set(element) | Kind::Map(element) = kind {
-            kind = element;
-        }
-        attributes = if let Kind::Object(members) = kind {
-            members
-        } else {
-            &[]
-        };
+        attributes = attribute.kind.members();
         Some(attribute)
     });
     found.collect()

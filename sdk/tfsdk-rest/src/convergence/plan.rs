@@ -2,7 +2,7 @@
 
 use super::is_respelled;
 use super::memory::{Fact, Memory};
-use super::visit::{Beside, any_attribute, visit};
+use super::visit::{Beside, visit};
 use crate::declaration::{Attribute, Clear, Kind, Presence, Resource};
 use crate::value::{changed, is_zero, look_up, member};
 use crate::wire::identity;
@@ -17,7 +17,7 @@ pub(crate) fn reset_removed(
     [config, prior]: [&Value; 2],
     plan: &mut Value,
 ) {
-    if !any_attribute(&Kind::Object(attributes), Attribute::is_reset) {
+    if !Kind::Object(attributes).has(Attribute::is_reset) {
         return;
     }
     let mut create_only: Vec<String> = Vec::new();
@@ -61,7 +61,7 @@ fn reset_value(attribute: &Attribute, memory: &Memory, beside: &Beside<'_>) -> O
     ) {
         (Some(default), prior) if !changed(attribute, &default, prior) => None,
         (Some(default), prior) if !was_configured && is_respelled(&default, prior) => None,
-        (Some(default), _) if !any_attribute(&attribute.kind, |_| true) => Some(default),
+        (Some(default), _) if attribute.kind.members().is_empty() => Some(default),
         (_, Value::Bool(true)) if attribute.clear != Clear::Null => Some(Value::Bool(false)),
         _ => was_configured.then(Value::unknown),
     }

@@ -113,16 +113,3 @@ fn inside(kind: &Kind, value: &mut Value, beside: &Beside<'_>, visitor: &mut Vis
         _ => {}
     }
 }
-
-/// Whether `test` holds for an attribute at any depth. It spares most objects a walk.
-pub(super) fn any_attribute(kind: &Kind, test: fn(&Attribute) -> bool) -> bool {
-    match kind {
-        Kind::List(element) | Kind::Set(element) | Kind::Map(element) => {
-            any_attribute(element, test)
-        }
-        Kind::Object(attributes) => attributes
-            .iter()
-            .any(|one| test(one) || any_attribute(&one.kind, test)),
-        _ => false,
-    }
-}

@@ -80,3 +80,28 @@ pub const fn map_of(element: &'static Kind) -> Kind {
 pub const fn object_of(attributes: &'static [Attribute]) -> Kind {
     Kind::Object(attributes)
 }
+
+impl Kind {
+    /// The type of a collection's elements.
+    pub(crate) fn element(&self) -> Option<&'static Kind> {
+        match self {
+            Self::List(element) | Self::Set(element) | Self::Map(element) => Some(element),
+            _ => None,
+        }
+    }
+
+    /// The attributes of an object, or of the objects in a collection.
+    pub(crate) fn members(&self) -> &'static [Attribute] {
+        match self {
+            Self::Object(members) => members,
+            _ => self.element().map_or(&[], Self::members),
+        }
+    }
+
+    /// Whether `test` holds for an attribute at any depth.
+    pub(crate) fn has(&self, test: fn(&Attribute) -> bool) -> bool {
+        self.members()
+            .iter()
+            .any(|one| test(one) || one.kind.has(test))
+    }
+}

@@ -2,17 +2,9 @@
 
 use super::Outcome;
 use crate::declaration::Source;
+use crate::wire::request::TRANSPORT_HEADERS;
 use http::header::{self, HeaderName, HeaderValue};
 use reqwest::Url;
-
-/// Headers that the HTTP client derives from the URL, the body and the connection.
-const DERIVED: [HeaderName; 5] = [
-    header::CONNECTION,
-    header::CONTENT_LENGTH,
-    header::HOST,
-    header::TRANSFER_ENCODING,
-    header::UPGRADE,
-];
 
 /// A request that is about to be sent, with its credentials and its encoded body.
 ///
@@ -129,7 +121,7 @@ impl<'a> Attempt<'a> {
     /// The headers, with lower-case names. The client adds `Host`, `Content-Length` and `Accept-Encoding` later.
     pub fn headers(&self) -> impl Iterator<Item = (&str, &str)> {
         let headers = self.request.headers().iter();
-        let headers = headers.filter(|(name, _)| !DERIVED.contains(name));
+        let headers = headers.filter(|(name, _)| !TRANSPORT_HEADERS.contains(name));
         headers.filter_map(|(name, value)| {
             Some((name.as_str(), str::from_utf8(value.as_bytes()).ok()?))
         })
@@ -148,7 +140,7 @@ impl<'a> Attempt<'a> {
     /// `Upgrade`.
     pub fn set_header(&mut self, name: &str, value: &str) -> Outcome {
         let header = HeaderName::try_from(name).ok();
-        let header = header.filter(|header| !DERIVED.contains(header));
+        let header = header.filter(|header| !TRANSPORT_HEADERS.contains(header));
         let Some((header, mut value)) = header.zip(HeaderValue::try_from(value).ok()) else {
             return Err(bug(&format!(
                 "the header {name:?}, whose name or value is not allowed"

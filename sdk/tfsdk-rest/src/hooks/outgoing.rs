@@ -1,19 +1,10 @@
 //! A request as a hook sees it.
 
 use super::Json;
-use crate::declaration::{Method, Operation};
+use crate::declaration::Operation;
 use crate::failure::Failure;
-use crate::wire::request::Request;
+use crate::wire::request::{Request, TRANSPORT_HEADERS};
 use http::header::{HeaderName, HeaderValue};
-
-/// Headers that say how a request travels; none of them is a hook's to set.
-const OF_TRANSPORT: [&str; 5] = [
-    "connection",
-    "content-length",
-    "host",
-    "transfer-encoding",
-    "upgrade",
-];
 
 /// A request before it is sent.
 #[derive(Debug)]
@@ -27,15 +18,8 @@ pub struct Outgoing {
 impl Outgoing {
     /// A request for `operation`; `body` is what it has so far.
     pub(super) fn new(operation: &Operation, body: Option<Json>) -> Self {
-        let method = match operation.method {
-            Method::Get => "GET",
-            Method::Post => "POST",
-            Method::Put => "PUT",
-            Method::Patch => "PATCH",
-            Method::Delete => "DELETE",
-        };
         Self {
-            call: format!("{method} {}", operation.path),
+            call: format!("{} {}", operation.method.http(), operation.path),
             body,
             query: Vec::new(),
             headers: Vec::new(),
@@ -77,7 +61,7 @@ impl Outgoing {
         }
         for (name, value) in &self.headers {
             let header = HeaderName::try_from(name.as_str()).ok();
-            let header = header.filter(|one| !OF_TRANSPORT.contains(&one.as_str()));
+            let header = header.filter(|one| !TRANSPORT_HEADERS.contains(one));
             let Some((header, value)) = header.zip(HeaderValue::try_from(value.as_str()).ok())
             else {
                 return Err(Failure::new(format!(

@@ -144,9 +144,9 @@ impl RestResource {
             // A proxy has one 404 for all paths; an API distinguishes objects from routes.
             let paths = format!(
                 "{} {} {} {}",
-                request.http_method(),
+                request.method.http(),
                 request.path,
-                probe.http_method(),
+                probe.method.http(),
                 probe.path
             );
             let differs = other.status == 404

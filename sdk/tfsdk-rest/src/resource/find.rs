@@ -6,10 +6,10 @@ use crate::declaration::{Attribute, Equality, Kind, Operation};
 use crate::exchange::Exchange;
 use crate::exchange::elements::{Element, Elements, Found};
 use crate::failure::Failure;
-use crate::value::{View, declared, decode_value, equal, look_up, pointer};
+use crate::value::{View, declared, decode_exactly, equal, look_up, pointer};
 use crate::wire::response::{self, Decoded};
+use tfsdk::Value;
 use tfsdk::value::json::Json;
-use tfsdk::{AttributePath, Value};
 
 /// How many elements a message names.
 const NAMED: usize = 5;
@@ -30,10 +30,8 @@ impl Wanted<'_> {
         };
         let kind = self.attribute.map_or(&Kind::String, |one| &one.kind);
         let equality = self.attribute.map_or(Equality::Exact, Attribute::sameness);
-        let root = AttributePath::root();
-        let mut misfits = Vec::new();
-        let found = decode_value(kind, found, &root, "", &mut misfits);
-        misfits.is_empty() && equal(kind, equality, &found, self.value, View::Whole)
+        decode_exactly(kind, found)
+            .is_some_and(|found| equal(kind, equality, &found, self.value, View::Whole))
     }
 }
 

@@ -11,7 +11,7 @@ use crate::exchange::{Exchange, fitting};
 use crate::failure::Failure;
 use crate::hooks::Known;
 use crate::schema::{self, Sets, timeouts};
-use crate::value::{fill, look_up};
+use crate::value::{fill, look_up, nothing};
 use crate::wire::identity;
 use crate::wire::request::{argument, parameter_attribute, path};
 use crate::wire::response::decode;
@@ -263,8 +263,7 @@ fn named(attributes: &'static [Attribute], name: &str) -> Option<&'static Attrib
 
 /// What a read would store of `answer` where nothing but the identity was known.
 fn stored(attributes: &'static [Attribute], names: &[&'static str], answer: &Value) -> Value {
-    let shown = attributes.iter().filter(|attribute| attribute.is_shown());
-    let mut known = Value::object(shown.map(|attribute| (attribute.name, Value::Null)));
+    let mut known = nothing(attributes);
     fill(&mut known, names, answer);
     compare(attributes, &known, answer, Against::State).value
 }

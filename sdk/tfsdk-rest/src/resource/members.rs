@@ -6,7 +6,7 @@ use crate::declaration::{Attribute, Body, Kind, Operation, Resource, Step};
 use crate::exchange::poll::WaitFailure;
 use crate::exchange::{Exchange, Refusal, Reply, fitting};
 use crate::failure::Failure;
-use crate::value::{changed, identifying, member, put};
+use crate::value::{changed, collection, elements, identifying, member, put};
 use crate::wire::request::{Content, Phase, parameter_attribute, path};
 use std::collections::BTreeSet;
 use tfsdk::Value;
@@ -63,20 +63,6 @@ fn performs(resource: &Resource, operation: &Operation, attribute: &Attribute, e
     let in_query = operation.query.iter().filter_map(|(_, one)| one.source());
     in_path.chain(in_query).any(|name| name == placeholder)
         || matches!(operation.body, Body::Fixed(text) if text.contains(&format!("\"{{{placeholder}}}\"")))
-}
-
-fn elements(value: &Value) -> &[Value] {
-    match value {
-        Value::Set(elements) | Value::List(elements) => elements,
-        _ => &[],
-    }
-}
-
-fn collection(attribute: &Attribute, elements: Vec<Value>) -> Value {
-    match attribute.kind {
-        Kind::List(_) => Value::list(elements),
-        _ => Value::set(elements),
-    }
 }
 
 /// The elements of `all` that `others` has, and those that it lacks, by the attribute's equality.
@@ -173,7 +159,7 @@ impl RestResource {
             };
             let mut present = partition(attribute, stored, &[planned, &removable].concat()).0;
             for (edit, element) in edits_between(attribute, [stored, planned, &removable]) {
-                *applied = collection(attribute, present.clone());
+                *applied = collection(&attribute.kind, present.clone());
                 self.edit_member(exchange, content, known, (attribute, edit, &element))
                     .await?;
                 match edit {
@@ -203,7 +189,7 @@ impl RestResource {
         let (mut arguments, mut plan) = (known.clone(), known.clone());
         let one = Value::object([(edit.placeholder(), element.clone())]);
         put(&mut arguments, attribute.name, one);
-        let one = collection(attribute, vec![element.clone()]);
+        let one = collection(&attribute.kind, vec![element.clone()]);
         put(&mut plan, attribute.name, one);
         let content = Content {
             phase: Phase::Update,

@@ -7,7 +7,7 @@ use crate::convergence::{
     keep_secrets,
 };
 use crate::exchange::Exchange;
-use crate::value::{fill, member};
+use crate::value::{fill, member, put};
 use crate::wire::request::{Content, Phase, Sending};
 use std::sync::Arc;
 use tfsdk::{Diagnostics, Value};
@@ -36,6 +36,20 @@ impl RestResource {
     /// The memory of the last write that has settled.
     pub(super) fn memory(&self) -> Arc<Memory> {
         self.private.get().memory.clone()
+    }
+
+    /// The plan, with the values of `known` for the unknown attributes that no read returns.
+    pub(super) fn with_known_unreturned(&self, plan: &Value, known: &Value) -> Value {
+        let mut plan = plan.clone();
+        for attribute in self.declaration.attributes.iter().filter(|a| !a.returned) {
+            let is_unknown = plan
+                .attribute(attribute.name)
+                .is_some_and(Value::is_unknown);
+            if let Some(value) = known.attribute(attribute.name).filter(|_| is_unknown) {
+                put(&mut plan, attribute.name, value.clone());
+            }
+        }
+        plan
     }
 
     /// The state after a read.

@@ -1,14 +1,14 @@
 //! Calls that go with the making, changing or deleting of an object: fields with an endpoint of their
 //! own, steps that complete it.
 
-use super::update::{is_silent, settled};
+use super::update::settled;
 use super::{RestResource, members};
 use crate::declaration::{Attribute, Step, Then, When};
 use crate::exchange::poll::WaitFailure;
 use crate::exchange::{Exchange, Reply, further_reads};
 use crate::failure::Failure;
-use crate::value::{changed, configured, put};
-use crate::wire::request::{Content, Phase, carries};
+use crate::value::{changed, configured, member, put};
+use crate::wire::request::{Content, Phase, carries, is_silent};
 use tfsdk::Value;
 
 /// Whether the main call was made.
@@ -225,7 +225,7 @@ impl RestResource {
             let secret = attribute.write_only && !configured(attribute, content.config).is_null();
             secret
                 || changed(attribute, plan, prior.unwrap_or(&Value::Null))
-                    && !is_silent(attribute, content.plan)
+                    && !is_silent(attribute, member(content.plan, attribute.name))
         });
         changing.map(|attribute| attribute.name).collect()
     }

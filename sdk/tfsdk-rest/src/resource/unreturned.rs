@@ -1,7 +1,7 @@
 //! Attributes that answers never have. Null in the state means "not set" of an object that Terraform has
 //! created, and "nobody knows" of one that it has imported.
 
-use crate::declaration::{Kind, Resource};
+use crate::declaration::Resource;
 use tfsdk::Value;
 
 /// Whether the private state must record that what the configuration of a new object leaves out is not set.
@@ -9,18 +9,8 @@ pub(super) fn needs_record(resource: &Resource, config: &Value) -> bool {
     let is_nested = resource
         .attributes
         .iter()
-        .any(|one| has_unreturned(&one.kind));
+        .any(|one| one.kind.has(|inner| !inner.returned));
     is_nested || unset(resource, config).next().is_some()
-}
-
-fn has_unreturned(kind: &Kind) -> bool {
-    match kind {
-        Kind::List(element) | Kind::Set(element) | Kind::Map(element) => has_unreturned(element),
-        Kind::Object(members) => members
-            .iter()
-            .any(|one| !one.returned || has_unreturned(&one.kind)),
-        _ => false,
-    }
 }
 
 fn unset(resource: &Resource, object: &Value) -> impl Iterator<Item = &'static str> {

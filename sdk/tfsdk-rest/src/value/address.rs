@@ -30,6 +30,16 @@ pub(crate) fn at<'a>(object: &'a Value, address: &str) -> &'a Value {
     look_up(object, address).unwrap_or(&Value::Null)
 }
 
+/// Like [`at`], but the members of an unknown object are unknown.
+pub(crate) fn planned_at<'a>(object: &'a Value, address: &str) -> &'a Value {
+    address
+        .split('.')
+        .fold(object, |value, name| match value.is_unknown() {
+            true => value,
+            false => member(value, name),
+        })
+}
+
 /// The member of an object or a map; null if there is none.
 pub(crate) fn member<'a>(value: &'a Value, name: &str) -> &'a Value {
     match value.undynamic() {

@@ -94,6 +94,13 @@ pub(crate) fn decode_quietly(kind: &Kind, json: &Json) -> Value {
     value(kind, json, &AttributePath::root(), "", &mut Vec::new())
 }
 
+/// `None` unless all of `json` fits.
+pub(crate) fn decode_exactly(kind: &Kind, json: &Json) -> Option<Value> {
+    let mut misfits = Vec::new();
+    let value = value(kind, json, &AttributePath::root(), "", &mut misfits);
+    misfits.is_empty().then_some(value)
+}
+
 /// A value of a union. An unknown variant becomes null and is reported: the
 /// API may have got another variant since the provider was made.
 fn variant(

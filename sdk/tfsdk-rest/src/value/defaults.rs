@@ -1,10 +1,10 @@
 //! Default values: the literals of declarations, and a configuration completed with them.
 
-use super::decode_value;
+use super::decode_exactly;
 use crate::declaration::{Attribute, Kind, Literal};
 use std::borrow::Cow;
 use tfsdk::value::json::Json;
-use tfsdk::{AttributePath, Number, Value};
+use tfsdk::{Number, Value};
 
 /// The value of `literal` for an attribute of `kind`; `None` when it does not fit, which a
 /// generated declaration never has.
@@ -22,9 +22,7 @@ pub(crate) fn literal_value(kind: &Kind, literal: &Literal) -> Option<Value> {
         (Kind::Json, Literal::Json(_)) => return Some(Value::string(json.to_string())),
         _ => {}
     }
-    let mut misfits = Vec::new();
-    let value = decode_value(kind, &json, &AttributePath::root(), "", &mut misfits);
-    misfits.is_empty().then_some(value)
+    decode_exactly(kind, &json)
 }
 
 /// What the user has decided about `attribute`: the configuration, or the default.

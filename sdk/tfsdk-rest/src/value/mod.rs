@@ -20,11 +20,13 @@ pub(crate) mod untyped;
 pub(crate) mod variant;
 
 pub(crate) use address::{
-    at, collection, declared, elements, fill, look_up, member, nothing, put, put_into,
+    at, collection, declared, elements, fill, look_up, member, nothing, planned_at, put, put_into,
 };
 pub(crate) use changes::changed;
 pub(crate) use computed::computed_object;
-pub(crate) use decode::{Misfit, Weight, decode_quietly, from_text, value as decode_value};
+pub(crate) use decode::{
+    Misfit, Weight, decode_exactly, decode_quietly, from_text, value as decode_value,
+};
 pub(crate) use defaults::{configured, literal_value, with_defaults};
 pub(crate) use equality::{
     View, canonical, enum_members, equal, identifying, is_empty, is_zero, of_elements,

@@ -1,6 +1,6 @@
 //! Decides which variant of a union (`oneOf`) a response has.
 
-use super::{decode_value, pointer};
+use super::{decode_exactly, decode_quietly, pointer};
 use crate::declaration::{Attribute, Kind, Presence};
 use std::borrow::Cow;
 use std::collections::BTreeSet;
@@ -25,7 +25,6 @@ pub(crate) fn matching(attributes: &[Attribute], json: &Json) -> Vec<&'static st
 
 /// Whether all of `json` can be a value of `kind`, which is not text that stands for another type.
 fn takes(kind: &Kind, json: &Json) -> bool {
-    let mut misfits = Vec::new();
     let typed = match (kind, json) {
         (Kind::String, Json::String(_))
         | (Kind::Integer | Kind::Number, Json::Number(_))
@@ -33,9 +32,7 @@ fn takes(kind: &Kind, json: &Json) -> bool {
         (Kind::String | Kind::Integer | Kind::Number | Kind::Boolean, _) => false,
         _ => true,
     };
-    let path = tfsdk::AttributePath::root();
-    decode_value(kind, json, &path, "", &mut misfits);
-    typed && misfits.is_empty()
+    typed && decode_exactly(kind, json).is_some()
 }
 
 fn fits(members: &[Attribute], json: &Json) -> bool {
@@ -57,9 +54,7 @@ pub(crate) fn has_value(constant: &Attribute, json: &Json) -> bool {
     let wanted = constant
         .default
         .and_then(|literal| crate::value::literal_value(&constant.kind, literal));
-    let mut misfits = Vec::new();
-    let path = tfsdk::AttributePath::root();
-    let found = found.map(|json| decode_value(&constant.kind, json, &path, "", &mut misfits));
+    let found = found.map(|json| decode_quietly(&constant.kind, json));
     found.is_some() && found == wanted
 }
 

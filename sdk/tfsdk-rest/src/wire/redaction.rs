@@ -89,17 +89,7 @@ fn hidden(attributes: &[Attribute], names: &mut BTreeSet<String>) {
                 names.insert(pointer::unescape(last));
             }
         }
-        hidden_inside(&attribute.kind, names);
-    }
-}
-
-fn hidden_inside(kind: &Kind, names: &mut BTreeSet<String>) {
-    match kind {
-        Kind::Object(attributes) => hidden(attributes, names),
-        Kind::List(element) | Kind::Set(element) | Kind::Map(element) => {
-            hidden_inside(element, names);
-        }
-        _ => {}
+        hidden(attribute.kind.members(), names);
     }
 }
 

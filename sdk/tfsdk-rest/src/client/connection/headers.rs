@@ -4,14 +4,10 @@ use super::Given;
 use crate::declaration::Source;
 use crate::failure::Failure;
 use crate::value::secrets::Secrets;
+use crate::wire::request::TRANSPORT_HEADERS;
 use http::HeaderMap;
-use http::header::{
-    CONNECTION, CONTENT_LENGTH, HOST, HeaderName, HeaderValue, TRANSFER_ENCODING, UPGRADE,
-};
+use http::header::{HeaderName, HeaderValue};
 use tfsdk::Value;
-
-/// Headers that say how a request is sent.
-const OURS: [HeaderName; 5] = [CONNECTION, CONTENT_LENGTH, HOST, TRANSFER_ENCODING, UPGRADE];
 
 pub(super) fn read(
     source: Source,
@@ -47,7 +43,7 @@ pub(super) fn read(
             )
         };
         let known: HeaderName = name.parse().map_err(|_| wrong("has an invalid name"))?;
-        if OURS.contains(&known) {
+        if TRANSPORT_HEADERS.contains(&known) {
             return Err(wrong("is managed by the HTTP client and cannot be set"));
         }
         let mut text = HeaderValue::from_str(&value)

@@ -1,6 +1,6 @@
 //! Walks lists and sets: pairs each expected element with a stored one, and compares the pairs.
 
-use super::node::{Node, UNKNOWN, element_of};
+use super::node::{Node, UNKNOWN};
 use super::rules::{configures_objects, has_keyed_parts};
 use super::walk::known;
 use super::{Against, Comparison};
@@ -45,7 +45,7 @@ impl Comparison<'_> {
         for (index, (own, partner)) in expected.iter().zip(partners).enumerate() {
             let Some(at) = *partner else {
                 if self.against == Against::Plan {
-                    let kind = element_of(node.kind).unwrap_or(node.kind);
+                    let kind = node.kind.element().unwrap_or(node.kind);
                     compared.push((index, known(kind, own, &Value::Null)));
                 }
                 continue;
@@ -96,7 +96,7 @@ impl Comparison<'_> {
         origins: Option<&Origins<'_>>,
     ) -> (Pairing<'a>, Vec<bool>) {
         let (expected, stored) = (elements(node.expected), elements(node.stored));
-        let kind = element_of(node.kind).unwrap_or(node.kind);
+        let kind = node.kind.element().unwrap_or(node.kind);
         let mut pairing = Pairing::new(kind, node.equality, expected, stored);
         let is_tracked = origins.is_some();
         match (node.kind, node.equality) {

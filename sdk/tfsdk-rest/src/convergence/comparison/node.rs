@@ -81,7 +81,7 @@ impl<'a> Node<'a> {
 
     /// The member of an object, whose chosen variant is in `stored`.
     pub(super) fn member(&'a self, attribute: &'static Attribute, stored: &'a Value) -> Self {
-        let is_nested = element_of(&attribute.kind).and_then(element_of).is_some();
+        let is_nested = attribute.kind.element().and_then(Kind::element).is_some();
         let is_plain = is_nested && attribute.presence != Presence::Computed;
         let keys = self.keys.as_ref().filter(|_| attribute.is_argument());
         Self {
@@ -178,7 +178,7 @@ impl<'a> Node<'a> {
 
     fn inside(mut self, collection: &'a Self, step: Step<'a>) -> Self {
         self.attribute = collection.attribute;
-        self.kind = element_of(collection.kind).unwrap_or(collection.kind);
+        self.kind = collection.kind.element().unwrap_or(collection.kind);
         self.equality = of_elements(collection.equality);
         self.within.collection = true;
         self.parent = Some((collection, step));
@@ -200,12 +200,5 @@ impl Keys {
             old: before.map_or_else(|| NEW.to_owned(), |at| format!("{}/{at}", self.old)),
             new: format!("{}/{position}", self.new),
         }
-    }
-}
-
-pub(super) fn element_of(kind: &Kind) -> Option<&Kind> {
-    match kind {
-        Kind::List(element) | Kind::Set(element) | Kind::Map(element) => Some(element),
-        _ => None,
     }
 }

@@ -1,6 +1,6 @@
 //! Walks objects and maps, and turns the verdict on each value into state and differences.
 
-use super::node::{Node, element_of};
+use super::node::Node;
 use super::rules::Verdict;
 use super::{Against, Comparison};
 use crate::convergence::findings::{Difference, Mismatch};
@@ -159,7 +159,7 @@ fn first_read(attribute: &Attribute, found: Value) -> Value {
     let is_variant = attribute.inline && !is_rest;
     match (attribute.presence, &attribute.kind) {
         (Presence::Required, Kind::Map(_)) if found.is_null() => Value::Map(BTreeMap::new()),
-        (Presence::Required, kind) if found.is_null() && element_of(kind).is_some() => {
+        (Presence::Required, kind) if found.is_null() && kind.element().is_some() => {
             collection(kind, Vec::new())
         }
         (Presence::Optional, _)

@@ -5,7 +5,9 @@ use crate::exchange::{Accepted, Exchange};
 use crate::failure::Failure;
 use crate::resource::RestResource;
 use crate::value::plain_text::one_line;
-use crate::value::{View, declared, equal, from_text, look_up, nothing, pointer, put, put_into};
+use crate::value::{
+    View, declared, equal, from_text, look_up, nothing, planned_at, pointer, put, put_into,
+};
 use crate::wire::location::{self, last_segment};
 use crate::wire::request::parameter_attribute;
 use crate::wire::response::{self, Decoded};
@@ -176,15 +178,7 @@ impl RestResource {
 }
 
 pub(super) fn is_open(plan: &Value, name: &str) -> bool {
-    let mut object = plan;
-    for step in name.split('.') {
-        match object.attribute(step) {
-            Some(value) => object = value,
-            // An object that is not known yet leaves its members open.
-            None => return object.is_unknown(),
-        }
-    }
-    object.is_unknown()
+    planned_at(plan, name).is_unknown()
 }
 
 /// A body that is one word.

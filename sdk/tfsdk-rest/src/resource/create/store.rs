@@ -3,7 +3,6 @@
 use super::Creation;
 use crate::resource::RestResource;
 use crate::resource::settle::Written;
-use crate::value::put;
 use crate::wire::request::{Content, Phase, Sending};
 use tfsdk::Value;
 use tfsdk::resource::CreateResponse;
@@ -20,7 +19,7 @@ impl RestResource {
         response: &mut CreateResponse,
     ) {
         let (binding, content) = (self.declaration.binding, creation.content);
-        let plan = self.with_shown_once(content.plan, first);
+        let plan = self.with_known_unreturned(content.plan, first);
         let attributes = self.declaration.attributes;
         let sending = |operation, phase| Sending {
             operation,
@@ -45,19 +44,5 @@ impl RestResource {
         };
         let state = self.settle(written, last, &mut response.diagnostics).await;
         response.created(state);
-    }
-
-    /// The plan with what the answer to the create alone has shown, so that reading does not lose it.
-    fn with_shown_once(&self, plan: &Value, created: &Value) -> Value {
-        let mut plan = plan.clone();
-        for attribute in self.declaration.attributes.iter().filter(|a| !a.returned) {
-            let is_unknown = plan
-                .attribute(attribute.name)
-                .is_some_and(Value::is_unknown);
-            if let Some(value) = created.attribute(attribute.name).filter(|_| is_unknown) {
-                put(&mut plan, attribute.name, value.clone());
-            }
-        }
-        plan
     }
 }

@@ -34,7 +34,7 @@ impl Blocks {
         let attribute = attributes.iter().find(|one| one.name == name);
         let node = self.0.entry(name).or_default();
         if !rest.is_empty() {
-            let members = attribute.map_or(&[][..], |one| members(&one.kind));
+            let members = attribute.map_or(&[][..], |one| one.kind.members());
             return node.inside.insert(members, rest, nesting);
         }
         node.nesting = Some(nesting);
@@ -155,15 +155,6 @@ impl Node {
     }
 }
 
-/// The attributes of an object, or of the objects in a collection.
-fn members(kind: &Kind) -> &'static [Attribute] {
-    match kind {
-        Kind::Object(members) => members,
-        Kind::List(element) | Kind::Set(element) | Kind::Map(element) => members(element),
-        _ => &[],
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -175,7 +166,7 @@ mod tests {
     fn objects(prefix: &str, attributes: &[Attribute], all: &mut Vec<(&'static str, Nesting)>) {
         for attribute in attributes {
             let address = format!("{prefix}{}", attribute.name);
-            objects(&format!("{address}."), members(&attribute.kind), all);
+            objects(&format!("{address}."), attribute.kind.members(), all);
             if matches!(attribute.kind, Kind::Object(_)) {
                 all.push((address.leak(), Nesting::List));
             }

@@ -3,7 +3,7 @@
 use super::Translator;
 use crate::failure::Failure;
 use crate::resource::parse_template;
-use crate::value::{member, put_into};
+use crate::value::{member, planned_at, put_into};
 use crate::wire::identity;
 use crate::wire::request::argument;
 use crate::wire::request::path::{next_parameter, parameters};
@@ -53,7 +53,7 @@ impl Translator {
     fn missing(&self, template: &'static str, object: &Value) -> Vec<&'static str> {
         let identity = identity(self.resource);
         let is_missing = |source: &&str| {
-            let value = value_at(object, source);
+            let value = planned_at(object, source);
             identity.contains(source) && (value.is_null() || value.as_str() == Some(""))
         };
         parameters(template).filter(is_missing).collect()
@@ -68,7 +68,8 @@ impl Translator {
         for (name, template) in self.layout.derived {
             let stored = member(known, name);
             let stays = stored.as_str().is_some()
-                && parameters(template).all(|one| value_at(object, one) == value_at(&before, one));
+                && parameters(template)
+                    .all(|one| planned_at(object, one) == planned_at(&before, one));
             let value = match stays {
                 true => stored.clone(),
                 false => joined(template, object),
@@ -82,26 +83,16 @@ impl Translator {
 
 /// Unknown if a source is unknown, and otherwise null if one is null.
 fn joined(template: &str, object: &Value) -> Value {
-    if parameters(template).any(|source| value_at(object, source).is_unknown()) {
+    if parameters(template).any(|source| planned_at(object, source).is_unknown()) {
         return Value::unknown();
     }
     let (mut text, mut rest) = (String::new(), template);
     while let Some((before, source, after)) = next_parameter(rest) {
-        let Some(part) = argument(value_at(object, source)) else {
+        let Some(part) = argument(planned_at(object, source)) else {
             return Value::Null;
         };
         text.extend([before, &part]);
         rest = after;
     }
     Value::String(text + rest)
-}
-
-/// The members of an unknown object are unknown.
-fn value_at<'a>(object: &'a Value, address: &str) -> &'a Value {
-    address
-        .split('.')
-        .fold(object, |value, name| match value.is_unknown() {
-            true => value,
-            false => member(value, name),
-        })
 }

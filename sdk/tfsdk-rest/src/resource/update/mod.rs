@@ -9,12 +9,12 @@ use super::settle::Written;
 use super::then::Main;
 use super::{RestResource, versions};
 use crate::convergence::{Against, compare, keep_secrets};
-use crate::declaration::{Argument, Attribute, Clear, Operation, Presence, Sent, Step, When};
+use crate::declaration::{Argument, Attribute, Operation, Presence, Sent, Step, When};
 use crate::exchange::{Accepted, Exchange, fitting, other_forms};
 use crate::failure::Failure;
 use crate::hooks::Known;
 use crate::value::{changed, configured, fill, look_up, member, put};
-use crate::wire::request::{Content, Phase, Sending, carries};
+use crate::wire::request::{Content, Phase, Sending, carries, is_silent};
 use crate::wire::response::Decoded;
 use tfsdk::Value;
 use tfsdk::resource::{UpdateRequest, UpdateResponse};
@@ -296,8 +296,8 @@ impl RestResource {
     ) -> Result<Option<&'static Operation>, Failure> {
         let binding = self.declaration.binding;
         let differs = |attribute: &&Attribute| {
-            let plan = content.plan.attribute(attribute.name);
-            let prior = content.prior.attribute(attribute.name);
+            let [plan, prior] =
+                [content.plan, content.prior].map(|one| member(one, attribute.name));
             let is_adopted = attribute.replaces
                 && super::replacement::fits_import(
                     self.declaration,
@@ -305,12 +305,7 @@ impl RestResource {
                     attribute.name,
                     [content.plan, content.prior],
                 );
-            !is_adopted
-                && changed(
-                    attribute,
-                    plan.unwrap_or(&Value::Null),
-                    prior.unwrap_or(&Value::Null),
-                )
+            !is_adopted && changed(attribute, plan, prior)
         };
         let attributes = self.declaration.attributes;
         let Some(update) = &binding.update else {
@@ -345,7 +340,10 @@ impl RestResource {
         let mut sent = attributes.iter().filter(|attribute| {
             let is_sendable = carries(update, attribute, Phase::Update) || is_argument(attribute);
             let secret = attribute.write_only && !configured(attribute, content.config).is_null();
-            is_sendable && (secret || differs(attribute) && !is_silent(attribute, content.plan))
+            is_sendable
+                && (secret
+                    || differs(attribute)
+                        && !is_silent(attribute, member(content.plan, attribute.name)))
         });
         Ok(sent.next().is_some().then_some(update))
     }
@@ -372,26 +370,6 @@ impl RestResource {
         let names = told.map(|attribute| attribute.name);
         names.filter(|name| !identity.contains(name)).collect()
     }
-
-    /// What the API never returns and the plan leaves open stays as it was.
-    fn with_known_unreturned(&self, plan: &Value, prior: &Value) -> Value {
-        let mut plan = plan.clone();
-        for attribute in self.declaration.attributes.iter().filter(|a| !a.returned) {
-            let is_unknown = plan
-                .attribute(attribute.name)
-                .is_some_and(Value::is_unknown);
-            if let Some(value) = prior.attribute(attribute.name).filter(|_| is_unknown) {
-                put(&mut plan, attribute.name, value.clone());
-            }
-        }
-        plan
-    }
-}
-
-/// Whether removing the attribute tells the API nothing.
-pub(super) fn is_silent(attribute: &Attribute, plan: &Value) -> bool {
-    let removed = plan.attribute(attribute.name).is_none_or(Value::is_null);
-    removed && attribute.clear == Clear::Omit
 }
 
 /// The plan, with the prior state where it leaves something open.

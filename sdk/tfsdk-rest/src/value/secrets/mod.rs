@@ -28,7 +28,7 @@ pub(crate) const MASK: &str = "(sensitive)";
 pub(crate) const SPACE: usize = 64 << 10;
 
 /// What RFC 3986 leaves as it is.
-const UNRESERVED: &AsciiSet = &NON_ALPHANUMERIC
+pub(crate) const UNRESERVED: &AsciiSet = &NON_ALPHANUMERIC
     .remove(b'-')
     .remove(b'.')
     .remove(b'_')
@@ -255,13 +255,7 @@ impl fmt::Debug for Secrets {
 
 /// Whether something inside a value of `kind` is sensitive.
 pub(crate) fn holds_secrets(kind: &Kind) -> bool {
-    match kind {
-        Kind::List(element) | Kind::Set(element) | Kind::Map(element) => holds_secrets(element),
-        Kind::Object(attributes) => attributes
-            .iter()
-            .any(|attribute| attribute.sensitive || holds_secrets(&attribute.kind)),
-        _ => false,
-    }
+    kind.has(|one| one.sensitive)
 }
 
 #[cfg(test)]

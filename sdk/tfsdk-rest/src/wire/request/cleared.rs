@@ -37,7 +37,7 @@ pub(super) fn full(attribute: &Attribute) -> Option<Json> {
 }
 
 /// Whether removing the attribute sends nothing.
-pub(super) fn is_silent(attribute: &Attribute, wanted: &Value) -> bool {
+pub(crate) fn is_silent(attribute: &Attribute, wanted: &Value) -> bool {
     wanted.is_null() && attribute.clear == Clear::Omit
 }
 

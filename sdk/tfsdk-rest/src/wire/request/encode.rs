@@ -29,13 +29,7 @@ pub(crate) fn is_explicit_null(value: &Value) -> bool {
 
 /// Whether a value of `kind` holds write-only ones.
 pub(super) fn write_only_inside(kind: &Kind) -> bool {
-    match kind {
-        Kind::List(element) | Kind::Set(element) | Kind::Map(element) => write_only_inside(element),
-        Kind::Object(attributes) => attributes
-            .iter()
-            .any(|attribute| attribute.write_only || write_only_inside(&attribute.kind)),
-        _ => false,
-    }
+    kind.has(|one| one.write_only)
 }
 
 /// The members that `wanted` has, at their places in an object.

@@ -22,6 +22,7 @@ pub(crate) use arguments::{argument, parameter_attribute};
 pub(crate) use body::{
     Content, Phase, carries, element_body, is_merge_patch, kind, may_be_merged, sent_unchanged,
 };
+pub(crate) use cleared::is_silent;
 pub(crate) use encode::explicit_null;
 pub(crate) use removed::with_nulls;
 pub(crate) use sent::Sending;
@@ -30,6 +31,7 @@ use crate::declaration::{Attribute, Gone, Method, Operation, Signing};
 use crate::failure::Failure;
 use crate::value::secrets::Secrets;
 use bytes::Bytes;
+use http::header::{CONNECTION, CONTENT_LENGTH, HOST, TRANSFER_ENCODING, UPGRADE};
 use http::header::{HeaderName, HeaderValue};
 use tfsdk::Value;
 use tfsdk::value::json::Json;
@@ -156,16 +158,6 @@ impl Request {
         }
     }
 
-    pub(crate) fn http_method(&self) -> http::Method {
-        match self.method {
-            Method::Get => http::Method::GET,
-            Method::Post => http::Method::POST,
-            Method::Put => http::Method::PUT,
-            Method::Patch => http::Method::PATCH,
-            Method::Delete => http::Method::DELETE,
-        }
-    }
-
     /// Puts `value` in the query, in the place of what has that name.
     pub(crate) fn set_query(&mut self, name: &str, value: &str) {
         let pair = (path::encode(name), path::encode(value));
@@ -198,10 +190,25 @@ impl Request {
 
     /// `POST /pets`: never the query, which may hold a key.
     pub(crate) fn describe(&self, secrets: &Secrets) -> String {
-        format!("{} {}", self.http_method(), secrets.mask(&self.path))
+        format!("{} {}", self.method.http(), secrets.mask(&self.path))
     }
 }
 
+/// The headers that the HTTP client derives from the URL, the body and the connection. Nobody else may set them.
+pub(crate) const TRANSPORT_HEADERS: [HeaderName; 5] =
+    [CONNECTION, CONTENT_LENGTH, HOST, TRANSFER_ENCODING, UPGRADE];
+
+impl Method {
+    pub(crate) fn http(self) -> http::Method {
+        match self {
+            Self::Get => http::Method::GET,
+            Self::Post => http::Method::POST,
+            Self::Put => http::Method::PUT,
+            Self::Patch => http::Method::PATCH,
+            Self::Delete => http::Method::DELETE,
+        }
+    }
+}
 #[cfg(test)]
 mod bodies_tests;
 #[cfg(test)]

@@ -2,9 +2,9 @@
 
 use super::{Phase, encode};
 use crate::declaration::{Attribute, Equality, Kind};
-use crate::value::decode_value;
+use crate::value::decode_quietly;
+use tfsdk::Value;
 use tfsdk::value::json::Json;
-use tfsdk::{AttributePath, Value};
 
 /// The planned value, with null for each key that it lacks and the prior and the server's value both have.
 pub(crate) fn with_nulls(attribute: &Attribute, values: [&Value; 3]) -> Value {
@@ -46,7 +46,7 @@ fn of_kind(kind: &Kind, values: [&Value; 3]) -> Value {
                 values.map(|value| encode::json(kind, value, Phase::Update))
                 && add_nulls(&mut json, &prior, &stored)
             {
-                return decode_value(kind, &json, &AttributePath::root(), "", &mut Vec::new());
+                return decode_quietly(kind, &json);
             }
             planned.clone()
         }

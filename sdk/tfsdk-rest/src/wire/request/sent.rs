@@ -5,7 +5,7 @@ use super::body::{carries, kind};
 use super::encode::is_sendable;
 use super::wanted::wanted;
 use crate::declaration::{Attribute, Body, Kind, Operation};
-use crate::value::changed;
+use crate::value::{changed, declared};
 use tfsdk::{AttributePath, Step, Value};
 
 /// A request for an object, or none.
@@ -25,7 +25,7 @@ impl Sending<'_> {
         let [Step::Attribute(name), inside @ ..] = path.steps() else {
             return false;
         };
-        let Some(attribute) = named(self.attributes, name) else {
+        let Some(attribute) = declared(self.attributes, name) else {
             return false;
         };
         let wanted = wanted(self.attributes, self.content.config, self.content.plan);
@@ -51,7 +51,7 @@ impl Sending<'_> {
             return true;
         };
         match (kind, step) {
-            (Kind::Object(attributes), Step::Attribute(name)) => named(attributes, name)
+            (Kind::Object(attributes), Step::Attribute(name)) => declared(attributes, name)
                 .is_some_and(|attribute| {
                     is_sendable(attribute, self.content.phase) && self.goes(&attribute.kind, rest)
                 }),
@@ -61,8 +61,4 @@ impl Sending<'_> {
             _ => true,
         }
     }
-}
-
-fn named<'a>(attributes: &'a [Attribute], name: &str) -> Option<&'a Attribute> {
-    attributes.iter().find(|attribute| attribute.name == name)
 }

@@ -1,18 +1,12 @@
 //! Builds the token request of an OAuth 2 grant or a login, and reads the token in its response. Pure.
 
 use crate::declaration::{Flow, Grant};
-use crate::value::secrets::{Secrets, Shown};
+use crate::value::secrets::{Secrets, Shown, UNRESERVED};
 use base64::Engine;
 use http::HeaderMap;
-use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
+use percent_encoding::utf8_percent_encode;
 use std::time::Duration;
 use tfsdk::value::json::Json;
-
-const UNRESERVED: &AsciiSet = &NON_ALPHANUMERIC
-    .remove(b'-')
-    .remove(b'.')
-    .remove(b'_')
-    .remove(b'~');
 
 /// What is known when a token is asked for.
 #[derive(Clone, Copy)]
