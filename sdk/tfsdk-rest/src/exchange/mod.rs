@@ -14,12 +14,12 @@ pub(crate) use misfits::{fitting, other_forms};
 pub(crate) use reply::{Accepted, Refusal, Reply};
 
 use crate::client::Client;
-use crate::declaration::{Attribute, Binding, Operation, Whole};
+use crate::declaration::{Attribute, Binding, Kind, Operation, Whole};
 use crate::failure::{Failure, REPORT, RETRY};
 use crate::hooks::{self, Known, Owner};
 use crate::private_state::Private;
 use crate::value::Misfit;
-use crate::value::secrets::{Secrets, Shown};
+use crate::value::secrets::{Secrets, Shown, is_sensitive, may_be_secret};
 use crate::wire::request::{Content, Request, Source, whole};
 use crate::wire::response::{self, Decoded, Response};
 use conditional::not_the_version;
@@ -60,8 +60,13 @@ impl<'a> Exchange<'a> {
         known: &[&Value],
     ) -> Self {
         let mut secrets = Secrets::of(attributes);
+        // Plans show a likely secret anyway, but logs get passed on.
+        let is_secret = match context.logger().is_silent() {
+            true => is_sensitive,
+            false => may_be_secret,
+        };
         for value in known {
-            secrets.add_sensitive(attributes, value);
+            secrets.add_inside(&Kind::Object(attributes), value, is_secret);
         }
         Self {
             client,

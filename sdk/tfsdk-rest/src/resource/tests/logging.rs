@@ -99,3 +99,36 @@ async fn a_call_without_an_answer_is_a_warning() {
     assert!(text.contains("HTTP request failed"), "{text}");
     assert!(text.contains("could not connect"), "{text}");
 }
+
+#[tokio::test]
+async fn likely_secrets_are_masked_by_name_by_description_and_in_paths() {
+    use crate::declaration::{Attribute, Binding, Resource, get, object, string};
+    static INNER: &[Attribute] = &[string("connection_string").wire("conn").optional()];
+    static ATTRIBUTES: &[Attribute] = &[
+        string("access_key").required(),
+        string("name").optional(),
+        string("signing_key").wire("SigningKey").optional(),
+        string("code")
+            .optional()
+            .doc("The password of the account."),
+        object("database", INNER).optional(),
+    ];
+    static BINDING: Binding = Binding::new().read(get("/keys/{access_key}"));
+    static KEY: Resource = Resource::new("kiosk_key", ATTRIBUTES, &BINDING);
+    let body = r#"{"name": "plain", "SigningKey": "leak-1", "code": "leak-2",
+        "database": {"conn": "leak-3"}, "undeclared": [{"DSN": "leak-4"}]}"#;
+    let written = Written::default();
+    let mock = Mock::start(move |_| answer(200, body)).await;
+    let mut front = Front::new(&KEY, &mock).await;
+    front.context =
+        Context::default().with_logger(Logger::new(written.clone(), Some(Level::Trace)));
+    front
+        .read(&front.object(&[("access_key", "leak-5".into())]))
+        .await;
+    let text = String::from_utf8(written.0.lock().unwrap().clone()).unwrap();
+    assert!(
+        text.contains("plain") && text.contains("/keys/(sensitive)"),
+        "{text}"
+    );
+    assert!(!text.contains("leak"), "{text}");
+}

@@ -9,6 +9,7 @@ pub(crate) use sought::Ending;
 
 use super::plain_text::one_line;
 use crate::declaration::{Attribute, Kind};
+use crate::value::{elements, enum_members, member};
 use base64::Engine;
 use base64::prelude::{
     BASE64_STANDARD, BASE64_STANDARD_NO_PAD, BASE64_URL_SAFE, BASE64_URL_SAFE_NO_PAD,
@@ -20,6 +21,7 @@ use std::fmt;
 use tfsdk::Value;
 use tfsdk::value::Walk;
 use tfsdk::value::json::Json;
+use tfsdk_conventions::secret;
 
 /// What stands in for a secret.
 pub(crate) const MASK: &str = "(sensitive)";
@@ -88,32 +90,30 @@ impl Secrets {
         self.texts.iter().cloned().chain(learned).collect()
     }
 
-    /// Makes all texts unspeakable that are in sensitive attributes of `value`.
-    pub(crate) fn add_sensitive(&mut self, attributes: &[Attribute], value: &Value) {
-        for attribute in attributes {
-            let member = value.attribute(attribute.name).unwrap_or(&Value::Null);
-            if attribute.sensitive || attribute.write_only {
-                self.add_all(member);
-            } else {
-                self.add_inside(&attribute.kind, member);
-            }
-        }
-    }
-
-    fn add_inside(&mut self, kind: &Kind, value: &Value) {
-        match (kind, value) {
-            (Kind::Object(attributes), value) => self.add_sensitive(attributes, value),
-            (Kind::List(element) | Kind::Set(element), value) => {
-                for value in value.as_elements().unwrap_or_default() {
-                    self.add_inside(element, value);
+    /// Adds the strings and numbers in the attributes of `value` that are secret, at any depth.
+    pub(crate) fn add_inside(
+        &mut self,
+        kind: &Kind,
+        value: &Value,
+        is_secret: fn(&Attribute) -> bool,
+    ) {
+        if let Kind::Object(attributes) = kind {
+            for attribute in *attributes {
+                match is_secret(attribute) {
+                    true => self.add_all(member(value, attribute.name)),
+                    false => {
+                        self.add_inside(&attribute.kind, member(value, attribute.name), is_secret)
+                    }
                 }
             }
-            (Kind::Map(element), Value::Map(members)) => {
-                for value in members.values() {
-                    self.add_inside(element, value);
-                }
+        } else if let Some(element) = kind.element() {
+            let entries = value
+                .as_map()
+                .into_iter()
+                .flat_map(|entries| entries.values());
+            for one in entries.chain(elements(value)) {
+                self.add_inside(element, one, is_secret);
             }
-            _ => {}
         }
     }
 
@@ -258,5 +258,22 @@ pub(crate) fn holds_secrets(kind: &Kind) -> bool {
     kind.has(|one| one.sensitive)
 }
 
+pub(crate) fn is_sensitive(attribute: &Attribute) -> bool {
+    attribute.sensitive || attribute.write_only
+}
+
+/// Whether the attribute is sensitive, or one that `gen` reports as a likely secret (G307).
+pub(crate) fn may_be_secret(attribute: &Attribute) -> bool {
+    let (name, kind) = (
+        attribute.name,
+        attribute.kind.element().unwrap_or(&attribute.kind),
+    );
+    is_sensitive(attribute)
+        || matches!(
+            kind,
+            Kind::String | Kind::Scalar(_) | Kind::Json | Kind::Dynamic
+        ) && enum_members(attribute).is_empty()
+            && (secret::is_likely(name) || secret::is_described(name, attribute.doc))
+}
 #[cfg(test)]
 pub(crate) mod tests;
