@@ -42,6 +42,8 @@ pub(crate) struct Lifecycle<'a, D: Driver> {
     checked: usize,
     before_create: Objects,
     before_update: Option<Objects>,
+    /// The configuration that had the removed arguments.
+    before_removal: Option<Json>,
 }
 
 fn not_applicable(reason: &str) -> Result<Verdict, Failure> {
@@ -60,6 +62,7 @@ impl<'a, D: Driver> Lifecycle<'a, D> {
             checked: 0,
             before_create: mock.map(Mock::objects).unwrap_or_default(),
             before_update: None,
+            before_removal: None,
         }
     }
 
@@ -270,6 +273,12 @@ impl<'a, D: Driver> Lifecycle<'a, D> {
     }
 
     async fn destroy(&mut self) -> Result<(), Failure> {
+        // Destroying an object that always exists resets it, which the removal may have done already.
+        let stays = self.mock.is_some() && self.case.not_applicable.contains_key(&Step::Disappears);
+        if let Some(config) = self.before_removal.take().filter(|_| stays) {
+            self.config = config;
+            self.apply().await?;
+        }
         let (state, present) = (self.driver.state(), self.objects());
         self.driver.destroy().await?;
         self.written = D::State::default();

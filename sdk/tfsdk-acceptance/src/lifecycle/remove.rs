@@ -33,7 +33,7 @@ impl<D: Driver> Lifecycle<'_, D> {
         self.apply().await?;
         self.check_requests()?;
         let before = self.objects();
-        self.config = without;
+        self.before_removal = Some(std::mem::replace(&mut self.config, without));
         self.expect(Action::Update, &format!("without {names}"))
             .await?;
         self.apply().await?;
