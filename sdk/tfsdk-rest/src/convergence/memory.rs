@@ -42,7 +42,7 @@ impl Fact {
 }
 
 /// Facts by JSON pointer into the response, so that they survive the renaming of an attribute.
-#[derive(Clone, Debug, Default, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Memory(BTreeMap<String, Json>);
 
 impl Memory {
@@ -74,6 +74,11 @@ impl Memory {
 
     pub(crate) fn mark_blanks_omitted(&mut self) {
         self.mark("", Fact::BlanksOmitted);
+    }
+
+    /// Whether there is a fact about any attribute.
+    pub(crate) fn has_values(&self) -> bool {
+        self.covers("/")
     }
 
     /// Whether there may be a fact at or below `key`.

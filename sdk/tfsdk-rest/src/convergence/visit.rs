@@ -10,12 +10,12 @@ pub(super) const NEW: &str = "new";
 pub(super) fn attribute_key(parent: &str, attribute: &Attribute) -> String {
     match attribute.inline {
         true => entry_key(parent, attribute.name),
-        false => format!("{parent}{}", pointer::of_attribute(attribute)),
+        false => [parent, &pointer::of_attribute(attribute)].concat(),
     }
 }
 
 pub(super) fn entry_key(parent: &str, name: &str) -> String {
-    format!("{parent}/{}", pointer::escape(name))
+    [parent, "/", &pointer::escape(name)].concat()
 }
 
 /// The counterparts of a visited value.

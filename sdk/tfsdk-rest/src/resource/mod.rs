@@ -173,7 +173,10 @@ mod tests;
 #[async_trait]
 impl Resource for RestResource {
     async fn modify_plan(&self, request: ModifyPlanRequest<'_>, response: &mut ModifyPlanResponse) {
-        let record = Record::load(&response.private);
+        let record = match response.plan.is_null() {
+            true => Record::default(),
+            false => Record::load(&response.private),
+        };
         if response.plan.is_null()
             && let Err(failure) = self.may_be_destroyed(request.prior)
         {

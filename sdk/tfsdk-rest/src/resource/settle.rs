@@ -27,8 +27,6 @@ pub(super) struct Written<'a> {
 pub(super) struct Observed {
     /// As the server has it.
     pub stored: Value,
-    /// The same as a read would store it, without the normalisations.
-    pub recalled: Value,
     pub compared: Compared,
 }
 
@@ -75,7 +73,7 @@ impl RestResource {
         };
         let mut observed = self.observe(written, stored, first);
         let repair = self.plan_repair(written, &observed);
-        if is_create {
+        if is_create && !observed.compared.differences.is_empty() {
             observed = self.observe(written, observed.stored, Leniency::Usual);
         }
         if let Some(repair) = repair {
@@ -120,9 +118,11 @@ impl RestResource {
         if strict.compared.learned.blanks_omitted() {
             lenient.compared.learned.mark_blanks_omitted();
         }
+        let [shown, accepted] =
+            [&strict, &lenient].map(|one| self.recalled(written.content.plan, one));
         let attributes = self.declaration.attributes.iter();
-        for attribute in attributes
-            .filter(|one| member(&strict.recalled, one.name) != member(&lenient.recalled, one.name))
+        for attribute in
+            attributes.filter(|one| member(&shown, one.name) != member(&accepted, one.name))
         {
             diagnostics.warning(
                 "The API keeps values that are not configured",
@@ -151,11 +151,13 @@ impl RestResource {
         self.take_foreign(plan, &mut stored);
         let values = [config, plan, prior, &stored];
         let compared = compare_write(attributes, &self.memory(), values, leniency);
-        Observed {
-            recalled: compare_read(attributes, &compared.learned, plan, &stored),
-            stored,
-            compared,
-        }
+        Observed { stored, compared }
+    }
+
+    /// The object as a read would store it, without the normalisations.
+    pub(super) fn recalled(&self, plan: &Value, observed: &Observed) -> Value {
+        let (attributes, learned) = (self.declaration.attributes, &observed.compared.learned);
+        compare_read(attributes, learned, plan, &observed.stored)
     }
 
     /// Removed arguments that were left to the server and still have their value. The plan had them as unknown.
@@ -164,15 +166,11 @@ impl RestResource {
         if plan == *content.plan {
             return Vec::new();
         }
-        let mut kept = compare(
-            self.declaration.attributes,
-            &plan,
-            &observed.recalled,
-            Against::Plan,
-        )
-        .differences;
+        let recalled = self.recalled(content.plan, observed);
+        let mut kept =
+            compare(self.declaration.attributes, &plan, &recalled, Against::Plan).differences;
         kept.retain(|one| {
-            let stored = observed.recalled.get(&one.path);
+            let stored = recalled.get(&one.path);
             content.plan.get(&one.path).is_some_and(Value::is_unknown)
                 && stored == content.prior.get(&one.path)
                 && !stored.is_some_and(crate::value::is_zero)

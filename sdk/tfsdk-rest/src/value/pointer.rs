@@ -8,13 +8,16 @@ pub(crate) fn of(wire: &str) -> String {
     if wire.is_empty() || wire.starts_with('/') {
         wire.to_owned()
     } else {
-        format!("/{}", escape(wire))
+        ["/", &escape(wire)].concat()
     }
 }
 
 /// A property name as one token of a pointer.
 pub(crate) fn escape(name: &str) -> String {
-    name.replace('~', "~0").replace('/', "~1")
+    match name.bytes().any(|byte| matches!(byte, b'~' | b'/')) {
+        true => name.replace('~', "~0").replace('/', "~1"),
+        false => name.to_owned(),
+    }
 }
 
 pub(crate) fn unescape(token: &str) -> String {

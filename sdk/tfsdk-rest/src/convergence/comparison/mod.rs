@@ -80,7 +80,7 @@ pub(crate) fn compare_read(
     stored: &Value,
 ) -> Value {
     let mut root = Node::root(state, stored);
-    if memory.covers("/") {
+    if memory.has_values() {
         root = root.tracked();
     }
     let comparison = Comparison::new(Against::State, memory, None);

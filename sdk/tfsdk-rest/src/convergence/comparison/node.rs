@@ -88,7 +88,6 @@ impl<'a> Node<'a> {
             attribute,
             kind: &attribute.kind,
             equality: attribute.sameness(),
-            stored: member(stored, attribute.name),
             keys: keys.map(|keys| keys.below(|key| attribute_key(key, attribute))),
             within: Within {
                 sensitive: self.within.sensitive || attribute.sensitive,
@@ -98,7 +97,7 @@ impl<'a> Node<'a> {
                 ..self.within
             },
             parent: Some((self, Step::Attribute)),
-            ..self.named(attribute.name)
+            ..self.named(attribute.name, stored)
         }
     }
 
@@ -106,7 +105,7 @@ impl<'a> Node<'a> {
         let keys = self.keys.as_ref();
         let mut entry = Self {
             keys: keys.map(|keys| keys.below(|key| entry_key(key, name))),
-            ..self.named(name)
+            ..self.named(name, self.stored)
         };
         entry.within.secret |= keys.is_some() && secret::mentions_credential(name);
         entry.inside(self, Step::Key(name))
@@ -161,13 +160,13 @@ impl<'a> Node<'a> {
         }
     }
 
-    fn named(&self, name: &str) -> Self {
+    fn named(&self, name: &str, stored: &'a Value) -> Self {
         Self {
             expected: match self.expected {
                 Value::Unknown(_) => self.expected,
                 expected => member(expected, name),
             },
-            stored: member(self.stored, name),
+            stored: member(stored, name),
             config: member(self.config, name),
             prior: member(self.prior, name),
             keys: None,

@@ -76,8 +76,8 @@ impl Comparison<'_> {
         let stored = chosen(attributes, node.expected, node.stored);
         // A variant that responses cannot show may come back as another one, which is no drift.
         let has_unreturned_variant = attributes.iter().any(|one| {
-            let expected = member(node.expected, one.name);
-            one.is_form() && !one.returned && !expected.is_null() && !expected.is_unknown()
+            let is_given = |expected: &Value| !expected.is_null() && !expected.is_unknown();
+            one.is_form() && !one.returned && is_given(member(node.expected, one.name))
         });
         let shown = attributes.iter().filter(|attribute| attribute.is_shown());
         Value::object(shown.map(|attribute| {

@@ -39,22 +39,21 @@ impl RestResource {
             .update
             .as_ref()
             .filter(|update| update.told.is_none())?;
-        if binding.element.is_some() || binding.read.is_none() {
+        let (content, memory) = (written.content, self.memory());
+        // Without a memory, nothing was left to the server that it could have kept or blanked.
+        let is_as_planned = observed.compared.differences.is_empty() && !memory.has_values();
+        if is_as_planned || binding.element.is_some() || binding.read.is_none() {
             return None;
         }
-        let content = written.content;
+        let recalled = self.recalled(content.plan, observed);
         let planned = compare(
             attributes,
             &self.with_removals(content),
-            &observed.recalled,
+            &recalled,
             Against::Plan,
         );
-        let (memory, mut target) = (self.memory(), planned.value);
-        follow_server(
-            attributes,
-            [content.config, &observed.recalled],
-            &mut target,
-        );
+        let mut target = planned.value;
+        follow_server(attributes, [content.config, &recalled], &mut target);
         let mut restored = target.clone();
         restore_blanked(
             attributes,
@@ -65,11 +64,10 @@ impl RestResource {
         if planned.differences.is_empty() && restored == target {
             return None;
         }
-        let differences =
-            compare(attributes, &target, &observed.recalled, Against::Plan).differences;
+        let differences = compare(attributes, &target, &recalled, Against::Plan).differences;
         let removal = self.removal(update, &memory, content.prior);
         let first = removal.first(&restored);
-        let plan = removal.second(&restored, &observed.recalled);
+        let plan = removal.second(&restored, &recalled);
         let mut repair = Repair {
             update,
             prior: plan.clone(),
@@ -85,7 +83,7 @@ impl RestResource {
             let name = attribute.name;
             repair.clear_again(
                 attribute,
-                [&first, content.prior, &observed.recalled].map(|one| member(one, name)),
+                [&first, content.prior, &recalled].map(|one| member(one, name)),
             );
             let has = |mismatch| {
                 differences
