@@ -3,7 +3,7 @@
 use super::{SendError, Settings, transport};
 use crate::declaration::Method;
 use crate::failure::Failure;
-use crate::value::secrets::Secrets;
+use crate::value::secrets::{Secrets, Shown};
 use crate::wire::request::Request;
 use crate::wire::response::Response;
 
@@ -20,26 +20,15 @@ impl Response {
         let mut response = Self::new(incoming.status().as_u16(), incoming.headers());
         loop {
             let chunk = match incoming.chunk().await {
-                Ok(chunk) => chunk,
-                // The status alone says that an error response is one.
-                Err(error) if !response.is_success() => {
-                    response.cut_off = Some(transport::cause(&error, secrets));
-                    return Ok(response);
-                }
+                Ok(Some(chunk)) => chunk,
+                Ok(None) => return Ok(response),
                 // A read can be repeated. A write has happened, and its headers may still say
                 // where the object is.
-                Err(error) if request.method == Method::Get => {
+                Err(error) if response.is_success() && request.method == Method::Get => {
                     let status = response.status_text();
                     return Err(transport::cut_off(&error, &status, request, secrets));
                 }
-                Err(error) => {
-                    response.body.clear();
-                    response.cut_off = Some(transport::cause(&error, secrets));
-                    return Ok(response);
-                }
-            };
-            let Some(chunk) = chunk else {
-                return Ok(response);
+                Err(error) => return Ok(response.truncated(transport::cause(&error, secrets))),
             };
             let most = match response.is_success() {
                 true => settings.limits.response_bytes,
@@ -54,15 +43,20 @@ impl Response {
                         request.describe(secrets),
                     ))));
                 }
-                if response.is_success() {
-                    response.body.clear();
-                }
                 let cause = format!("it exceeds the limit of {most} MiB");
-                response.cut_off = Some(secrets.shown(&cause, 200));
-                return Ok(response);
+                return Ok(response.truncated(secrets.shown(&cause, 200)));
             }
             response.body.extend_from_slice(&chunk);
         }
+    }
+
+    /// The start of an error's body is still worth showing; that of an object is not.
+    fn truncated(mut self, cause: Shown) -> Self {
+        if self.is_success() {
+            self.body.clear();
+        }
+        self.cut_off = Some(cause);
+        self
     }
 
     /// A `303 See Other` without its body, which is only a note for browsers.

@@ -1,6 +1,8 @@
 //! Removes from a plan the attributes of the variants that the object does not have.
 
 use crate::declaration::{Attribute, Kind, Validator};
+use crate::value::member;
+use crate::wire::request::argument;
 use tfsdk::Value;
 
 /// Takes away, in `plan`, what the configuration leaves out and the planned variant does not have: it
@@ -52,12 +54,6 @@ pub(crate) fn is_of_another_variant(attribute: &Attribute, plan: &Value) -> bool
         let Validator::OnlyWith(name, values) = validator else {
             return false;
         };
-        let text = match plan.attribute(name) {
-            Some(Value::String(text)) => text.clone(),
-            Some(Value::Number(number)) => number.to_string(),
-            Some(Value::Bool(value)) => value.to_string(),
-            _ => return false,
-        };
-        !values.contains(&text.as_str())
+        argument(member(plan, name)).is_some_and(|text| !values.contains(&text.as_str()))
     })
 }

@@ -1,4 +1,4 @@
-//! The stored format of findings.
+//! The stored format of findings: the differences from the plan that remained after a write.
 
 use super::Record;
 use crate::convergence::findings::{Finding, Mismatch};

@@ -56,7 +56,7 @@ impl Record {
 
     /// Writes the entries that differ from those that were `loaded`.
     pub(crate) fn save(&self, loaded: &Self, private: &mut PrivateState) {
-        // `None` removes the key. Null stays, because private state that was there must not become empty.
+        // `None` removes the key. The releases clear `etag` and `underway` with null instead.
         let mut set = |key, json: Option<Json>| {
             let text = json.map(|json| json.to_string()).unwrap_or_default();
             // The key is not reserved, and the text is JSON.

@@ -37,7 +37,7 @@ fn every_entry_is_read_and_written_as_in_the_releases() {
 }
 
 #[test]
-fn cleared_entries_do_not_leave_the_private_state_empty() {
+fn entries_are_cleared_as_in_the_releases() {
     let mut stored = private(STORED);
     Record::default().save(&Record::load(&private(STORED)), &mut stored);
     assert_eq!(

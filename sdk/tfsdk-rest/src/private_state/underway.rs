@@ -16,9 +16,9 @@ pub(crate) struct Underway {
     /// The unfinished operations: the position of each one's wait, and its URL.
     pub operations: Vec<(usize, String)>,
     /// The pause that the API asked for before the first poll. It is not stored.
-    pub asked: Option<Duration>,
+    pub retry_after: Option<Duration>,
     /// Whether the operations are done and have returned the object. It is not stored.
-    pub told: bool,
+    pub has_finished: bool,
 }
 
 impl Underway {
@@ -27,14 +27,14 @@ impl Underway {
         Self {
             step,
             operations: Vec::new(),
-            asked: None,
-            told: false,
+            retry_after: None,
+            has_finished: false,
         }
     }
 
     /// Whether the response to the write announced operations, which may be done by now.
     pub(crate) fn has_operations(&self) -> bool {
-        self.told || !self.operations.is_empty()
+        self.has_finished || !self.operations.is_empty()
     }
 
     pub(super) fn encode(&self) -> Json {

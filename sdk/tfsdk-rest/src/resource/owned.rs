@@ -5,7 +5,7 @@ use super::{RestResource, system_keys};
 use crate::declaration::{Attribute, Body, Kind, Operation};
 use crate::exchange::Exchange;
 use crate::failure::Failure;
-use crate::value::{at, changed, declared, identifying, put, put_into};
+use crate::value::{at, changed, collection, declared, elements, identifying, put, put_into};
 use crate::wire::request::{Content, Phase, carries, kind, sent_unchanged};
 use std::collections::BTreeSet;
 use tfsdk::Value;
@@ -124,13 +124,10 @@ fn parted(attribute: &Attribute, known: &[&Value], answered: &Value) -> (Value, 
                 .partition(|(name, _)| is_own(name));
             (value_of(known, Value::Map(own)), Value::Map(foreign))
         }
-        (Kind::List(element), Value::List(elements)) => {
-            let (own, foreign) = elements_of(attribute, element, known, elements);
-            (value_of(known, Value::list(own)), Value::list(foreign))
-        }
-        (Kind::Set(element), Value::Set(elements)) => {
-            let (own, foreign) = elements_of(attribute, element, known, elements);
-            (value_of(known, Value::set(own)), Value::set(foreign))
+        (Kind::List(element), Value::List(all)) | (Kind::Set(element), Value::Set(all)) => {
+            let (own, foreign) = elements_of(attribute, element, known, all);
+            let [own, foreign] = [own, foreign].map(|part| collection(&attribute.kind, part));
+            (value_of(known, own), foreign)
         }
         (_, answered) => (answered.clone(), Value::Null),
     }
@@ -153,11 +150,7 @@ fn elements_of(
     let sign = |value: &Value| identifying(attribute, element, value);
     let own: BTreeSet<Value> = known
         .iter()
-        .filter_map(|value| match value {
-            Value::List(elements) | Value::Set(elements) => Some(elements),
-            _ => None,
-        })
-        .flatten()
+        .flat_map(|value| elements(value))
         .map(sign)
         .collect();
     let all = answered.iter().cloned();

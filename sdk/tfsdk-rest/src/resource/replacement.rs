@@ -3,7 +3,7 @@
 use crate::convergence::{Against, Memory, compare};
 use crate::declaration::{Attribute, Kind, Presence, Resource};
 use crate::private_state::Record;
-use crate::value::{declared, look_up};
+use crate::value::{at, declared};
 use crate::wire::identity;
 use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
 use tfsdk::{Step, Value};
@@ -43,12 +43,11 @@ pub(super) fn fits_import(
     else {
         return false;
     };
-    let [plan, prior] = objects.map(|object| look_up(object, address).unwrap_or(&Value::Null));
+    let [plan, prior] = objects.map(|object| at(object, address));
     match attribute.kind {
         _ if resource.binding.owns_listed.contains(&address) => prior.is_null(),
         Kind::Object(members) if plan.as_object().is_some() => members.iter().all(|one| {
-            let [plan, prior] =
-                [plan, prior].map(|object| object.attribute(one.name).unwrap_or(&Value::Null));
+            let [plan, prior] = [plan, prior].map(|object| at(object, one.name));
             plan == prior
                 || one.presence == Presence::Computed
                 || fits_import(

@@ -2,6 +2,7 @@
 
 use super::{View, equal, of_elements};
 use crate::declaration::{Attribute, Equality, Kind, Presence};
+use crate::value::member;
 use tfsdk::Value;
 
 /// Whether the user has changed `attribute`. Values that the API is still to decide
@@ -17,13 +18,9 @@ pub(crate) fn value_changed(kind: &Kind, equality: Equality, plan: &Value, prior
         return false;
     }
     match (kind, plan, prior) {
-        (Kind::Object(attributes), Value::Object(plan), Value::Object(prior)) => {
-            attributes.iter().any(|attribute| {
-                let plan = plan.get(attribute.name).unwrap_or(&Value::Null);
-                let prior = prior.get(attribute.name).unwrap_or(&Value::Null);
-                changed(attribute, plan, prior)
-            })
-        }
+        (Kind::Object(attributes), Value::Object(_), Value::Object(_)) => attributes
+            .iter()
+            .any(|one| changed(one, member(plan, one.name), member(prior, one.name))),
         (Kind::List(element), Value::List(plan), Value::List(prior))
             if !matches!(equality, Equality::Unordered | Equality::KeyedBy(_)) =>
         {

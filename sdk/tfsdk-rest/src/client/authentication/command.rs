@@ -31,7 +31,7 @@ impl Drop for Running {
 /// Why that is no token, without anything of what it printed as one.
 pub(super) async fn run(
     words: &[String],
-    waiter: Duration,
+    limit: Duration,
     secrets: &Secrets,
 ) -> Result<String, String> {
     let [program, arguments @ ..] = words else {
@@ -51,8 +51,8 @@ pub(super) async fn run(
     let status = loop {
         match running.0.try_wait() {
             Ok(Some(status)) => break status,
-            Ok(None) if started.elapsed() > waiter => {
-                let seconds = waiter.as_secs();
+            Ok(None) if started.elapsed() > limit => {
+                let seconds = limit.as_secs();
                 return Err(format!(
                     "{program:?} did not exit within {seconds} seconds and was stopped"
                 ));

@@ -7,6 +7,7 @@ use super::token::{Denied, TokenSource};
 use crate::client::endpoint::Endpoint;
 use crate::client::{Settings, transport};
 use crate::failure::Failure;
+use crate::wire::response::Response;
 use http::header::{ACCEPT, AUTHORIZATION, CONTENT_TYPE, USER_AGENT};
 use http::{HeaderMap, Method};
 use reqwest::Url;
@@ -19,12 +20,9 @@ const MAX_RETRIES: u32 = 2;
 /// More than any response with a token has.
 const MOST_BYTES: usize = 1 << 20;
 
-/// Status, headers and body.
-type Response = (u16, HeaderMap, Vec<u8>);
-
 /// A response of the place that gives tokens, or why there is none.
 enum Outcome {
-    Received(Response),
+    Received(Box<Response>),
     /// Trying again may help.
     Passing(String),
     Lasting(String),
@@ -42,13 +40,13 @@ impl TokenSource {
         let place = self.place("POST", address);
         let request = format!("The token request {place}");
         let attempt = || self.attempt(&self.http, address, Some(token_request), settings);
-        let (status, headers, body) = with_retries(&request, attempt, settings, context).await?;
+        let response = with_retries(&request, attempt, settings, context).await?;
         context
             .logger()
             .at(Level::Debug)
-            .field("http_status", status)
+            .field("http_status", response.status)
             .emit("requested an access token");
-        self.understood(&place, status, &headers, &body)
+        self.understood(&place, &response)
     }
 
     /// Fetches the metadata of an issuer. The request has no client credentials and follows no redirect.
@@ -62,7 +60,8 @@ impl TokenSource {
         let request = format!("The discovery request {}", self.place("GET", &url));
         let http = OnceCell::new();
         let attempt = || self.attempt(&http, &url, None, settings);
-        let (status, _, body) = with_retries(&request, attempt, settings, context).await?;
+        let Response { status, body, .. } =
+            with_retries(&request, attempt, settings, context).await?;
         let found = match status {
             200 => discovery::token_endpoint(&url, &body, self.secrets()),
             _ => Err(format!("returned {status}")),
@@ -108,20 +107,18 @@ impl TokenSource {
                 false => format!("got no valid response ({cause})"),
             }
         };
-        let mut response = match http.execute(request).await {
-            Ok(response) => response,
+        let mut incoming = match http.execute(request).await {
+            Ok(incoming) => incoming,
             Err(error) => return Outcome::Passing(failed(&error)),
         };
-        let status = response.status().as_u16();
-        let headers = response.headers().clone();
-        let mut body = Vec::new();
+        let mut response = Response::new(incoming.status().as_u16(), incoming.headers());
         loop {
-            match response.chunk().await {
-                Ok(Some(chunk)) if body.len() + chunk.len() > MOST_BYTES => {
+            match incoming.chunk().await {
+                Ok(Some(chunk)) if response.body.len() + chunk.len() > MOST_BYTES => {
                     return Outcome::Lasting("returned more than 1 MiB".to_owned());
                 }
-                Ok(Some(chunk)) => body.extend_from_slice(&chunk),
-                Ok(None) => return Outcome::Received((status, headers, body)),
+                Ok(Some(chunk)) => response.body.extend_from_slice(&chunk),
+                Ok(None) => return Outcome::Received(Box::new(response)),
                 Err(error) => return Outcome::Passing(failed(&error)),
             }
         }
@@ -169,15 +166,10 @@ impl TokenSource {
         Ok(format!("{body}&{kind}&client_assertion={jwt}"))
     }
 
-    fn understood(
-        &self,
-        place: &str,
-        status: u16,
-        headers: &HeaderMap,
-        body: &[u8],
-    ) -> Result<TokenResponse, Denied> {
-        if (200..300).contains(&status) {
-            return grant::token(self.grant(), headers, body).map_err(|what| {
+    fn understood(&self, place: &str, response: &Response) -> Result<TokenResponse, Denied> {
+        let (status, body) = (response.status, &response.body);
+        if response.is_success() {
+            return grant::token(self.grant(), &response.headers, body).map_err(|what| {
                 denied(format!("The response to the token request {place} {what}."))
             });
         }
@@ -188,10 +180,7 @@ impl TokenSource {
                  be the redirect's target."
             )));
         }
-        let content_type = headers.get(CONTENT_TYPE);
-        let content_type = content_type.and_then(|text| text.to_str().ok());
-        let content_type = content_type.unwrap_or_default();
-        let said = grant::refusal(content_type, body, self.secrets());
+        let said = grant::refusal(&response.content_type, body, self.secrets());
         let said = said.map_or_else(String::new, |said| format!(": {said}"));
         // A server in trouble says nothing of the credentials, and a refresh token is kept.
         let passing = matches!(status, 408 | 429) || status >= 500;
@@ -216,21 +205,21 @@ async fn with_retries<Attempt: Future<Output = Outcome>>(
     let mut repetitions = 0;
     loop {
         let outcome = attempt().await;
-        let waiter = context.time_left().unwrap_or(settings.limits.longest_asked);
+        let limit = context.time_left().unwrap_or(settings.limits.longest_asked);
         let wait = match &outcome {
-            Outcome::Received((status @ (408 | 429 | 502..=504), headers, _)) => {
-                let asked = asked_pause(headers).or_else(|| {
-                    let reset = crate::wire::response::rate_limit::reset(*status, headers)?;
-                    reset.checked_add(pause).filter(|wait| *wait < waiter)
+            Outcome::Received(response) if matches!(response.status, 408 | 429 | 502..=504) => {
+                let asked = response.asked_pause().or_else(|| {
+                    let reset = response.reset()?;
+                    reset.checked_add(pause).filter(|wait| *wait < limit)
                 });
-                asked.map_or(Some(pause), |asked| (asked < waiter).then_some(asked))
+                asked.map_or(Some(pause), |asked| (asked < limit).then_some(asked))
             }
             Outcome::Passing(_) => Some(pause),
             Outcome::Received(_) | Outcome::Lasting(_) => None,
         };
         match (wait.filter(|_| repetitions < MAX_RETRIES), outcome) {
             (Some(wait), _) => tokio::time::sleep(wait).await,
-            (None, Outcome::Received(response)) => return Ok(response),
+            (None, Outcome::Received(response)) => return Ok(*response),
             (None, Outcome::Passing(what) | Outcome::Lasting(what)) => {
                 return Err(Denied {
                     passing: wait.is_some(),
@@ -249,11 +238,6 @@ fn denied(text: String) -> Denied {
         error: None,
         passing: false,
     }
-}
-
-fn asked_pause(headers: &HeaderMap) -> Option<Duration> {
-    let text = headers.get(http::header::RETRY_AFTER)?.to_str().ok()?;
-    crate::wire::response::rate_limit::retry_after(text, std::time::SystemTime::now())
 }
 
 /// The provider's endpoint, if `address` is on its origin, and so on its Unix socket if it has one.

@@ -265,8 +265,8 @@ impl TokenSource {
         match self.grant.flow {
             Flow::File => return fixed(file::read(first.first().map_or("", String::as_str))),
             Flow::Command => {
-                let waiter = settings.limits.request.max(Duration::from_secs(1));
-                return fixed(command::run(first, waiter, &settings.authenticator.secrets()).await);
+                let limit = settings.limits.request.max(Duration::from_secs(1));
+                return fixed(command::run(first, limit, &settings.authenticator.secrets()).await);
             }
             _ => {}
         }

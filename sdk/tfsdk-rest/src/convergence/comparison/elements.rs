@@ -1,7 +1,7 @@
 //! Walks lists and sets: pairs each expected element with a stored one, and compares the pairs.
 
-use super::node::{Node, UNKNOWN};
-use super::rules::{configures_objects, has_keyed_parts};
+use super::node::{Node, Role, UNKNOWN};
+use super::rules::{Verdict, configures_objects, has_keyed_parts};
 use super::walk::known;
 use super::{Against, Comparison};
 use crate::declaration::{Equality, Kind};
@@ -168,21 +168,20 @@ impl Comparison<'_> {
         let Some(keys) = node.keys.as_ref().filter(|_| !added.is_empty()) else {
             return;
         };
-        let (key, values) = (format!("{}/-", keys.new), select(node, added));
         let priors = origins.priors.iter().enumerate();
         let removed = priors.filter(|(at, _)| !origins.before.contains(&Some(*at)));
-        let removed: Vec<_> = removed.map(|(_, prior)| prior).collect();
-        if self.are_added_by_server((node.kind, &key), &values, &removed) {
+        let extra = Node {
+            expected: &Value::Null,
+            config: &Value::Null,
+            prior: &Value::list(removed.map(|(_, prior)| prior.clone())),
+            stored: &select(node, added),
+            keys: Some(keys.below(|key| format!("{key}/-"))),
+            role: Role::ExtraElements,
+            ..*node
+        };
+        if let Verdict::Normalised(sent) = self.classify(&extra) {
+            self.learn_normalisation(&extra, &sent);
             added.clear();
-            if self.is_learning() {
-                let learned = &mut self.result.learned;
-                learned.record(
-                    &key,
-                    node.kind,
-                    [&Value::Null, &values],
-                    node.holds_secret(),
-                );
-            }
         }
     }
 }

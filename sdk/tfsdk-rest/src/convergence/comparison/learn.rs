@@ -1,7 +1,7 @@
 //! Writes into the memory what the comparison of a write has shown.
 
 use super::Comparison;
-use super::node::{Keys, Node};
+use super::node::{Keys, Node, Role};
 use crate::convergence::memory::Fact;
 use crate::declaration::{Kind, Presence};
 use crate::value::{elements, is_empty};
@@ -22,9 +22,12 @@ impl Comparison<'_> {
         }
         let is_hidden =
             || node.prior.is_null() && self.memory.filled(&keys.old, node.kind).is_some();
-        node.is_left_to_server = node.config.is_null()
+        let is_left_to_server = node.config.is_null()
             && (is_computed && !is_hidden() || attribute.is_form() || parent.config.is_null());
-        if !node.is_left_to_server || matches!(node.kind, Kind::Object(_)) {
+        if is_left_to_server {
+            node.role = Role::LeftToServer;
+        }
+        if !is_left_to_server || matches!(node.kind, Kind::Object(_)) {
             node.keys = Some(keys);
         }
         // The defaults inside count once the object is configured.

@@ -1,8 +1,10 @@
 //! The one comparison of an object on the server with what Terraform expects of it.
 //!
-//! `walk` visits each value once, and `rules` gives it a verdict. The verdict decides what the state has, what is
-//! reported, and what the memory learns. Reads and writes differ only in that last step: a read stores drift, while
-//! after a write the plan is the contract, so the planned value stays and the difference is reported.
+//! `walk` and `elements` pair the parts of both and visit each once, and `rules` gives each a verdict. A read stores
+//! drift. After a write the plan is the contract, so the planned value stays and the difference is reported.
+//!
+//! A write also learns how the server normalises values. It records that in the object's [`Memory`], which the
+//! private state keeps, and later reads accept those normalisations and no others.
 
 mod elements;
 mod learn;
@@ -31,12 +33,12 @@ pub(crate) enum Against {
 /// Which doubtful differences count as normalisations.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Leniency {
-    /// None: a new string that the server stored as an unrelated one may have been ignored.
+    /// A new string that the server stored as an unrelated one is a difference, so that a repair sends it again.
     BeforeRepair,
-    /// That string, which is an alias if a repair does not change it.
+    /// Such a string is taken for an alias of the one that was sent.
     Usual,
-    /// Also a removed value that the server keeps: a nullable one, or a string in a map or a list element. An import
-    /// cannot distinguish what the server filled in.
+    /// As `Usual`, and a removed value that the server keeps is accepted if it is nullable, or a string in a map or a
+    /// list element. An import cannot tell those from values that the server filled in.
     AfterImport,
 }
 
@@ -127,6 +129,8 @@ impl<'a> Comparison<'a> {
     }
 }
 
+#[cfg(test)]
+mod memory_tests;
 #[cfg(test)]
 mod nothing_tests;
 #[cfg(test)]

@@ -25,10 +25,21 @@ pub(super) struct Node<'a> {
     pub prior: &'a Value,
     /// `None` where the memory does not apply.
     pub keys: Option<Keys>,
-    /// The server chooses this object, so only the defaults of its members are learned.
-    pub is_left_to_server: bool,
+    pub role: Role,
     pub within: Within,
     pub parent: Option<(&'a Node<'a>, Step<'a>)>,
+}
+
+/// What the rules must know about a node beyond its values.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Role {
+    Plain,
+    /// An unconfigured object that the server chooses, so only the defaults of its members are learned.
+    LeftToServer,
+    /// An entry of a map whose key only one side has. The other side is null.
+    OneSidedEntry,
+    /// The stored objects of a list that pair with no expected one. `prior` has those that the write removed.
+    ExtraElements,
 }
 
 /// Where the memory has the facts of a value. The two differ where an element has moved.
@@ -68,7 +79,7 @@ impl<'a> Node<'a> {
             config: &Value::Null,
             prior: &Value::Null,
             keys: None,
-            is_left_to_server: false,
+            role: Role::Plain,
             within: Within::default(),
             parent: None,
         }
@@ -133,6 +144,7 @@ impl<'a> Node<'a> {
         Self {
             stored,
             keys: None,
+            role: Role::Plain,
             ..*self
         }
     }
@@ -170,7 +182,7 @@ impl<'a> Node<'a> {
             config: member(self.config, name),
             prior: member(self.prior, name),
             keys: None,
-            is_left_to_server: false,
+            role: Role::Plain,
             ..*self
         }
     }
@@ -186,7 +198,7 @@ impl<'a> Node<'a> {
 }
 
 impl Keys {
-    fn below(&self, key: impl Fn(&str) -> String) -> Self {
+    pub(super) fn below(&self, key: impl Fn(&str) -> String) -> Self {
         Self {
             old: key(&self.old),
             new: key(&self.new),

@@ -1,6 +1,9 @@
-//! Classifies the difference between an expected and a stored value. Every rule on what counts as drift is here.
+//! Classifies the difference between an expected and a stored value.
+//!
+//! `classify` decides what counts as drift, and `is_harmless` what a write may learn. `tolerance` recognises
+//! respellings for it.
 
-use super::node::{Keys, Node};
+use super::node::{Keys, Node, Role};
 use super::tolerance::{Write, includes, is_unrelated};
 use super::{Comparison, Leniency};
 use crate::convergence::memory::Fact;
@@ -34,6 +37,9 @@ impl Comparison<'_> {
         if node.expected.is_unknown() {
             return Verdict::Chosen;
         }
+        if node.role == Role::OneSidedEntry {
+            return Verdict::Drift;
+        }
         if node.equality == Equality::Subset
             && let Some(part) = json_text::stated_part(node.kind, node.expected, node.stored)
         {
@@ -54,14 +60,17 @@ impl Comparison<'_> {
         let is_shuffled = || self.is_unordered(node) && has_same_elements(node, node.expected);
         node.expected.is_wholly_known() && is_equal(node, node.expected)
             || is_shuffled()
-            || is_masked(node)
+            || is_mask_of_expected(node)
             || is_same_enum_member(node)
     }
 
-    /// The value that was sent, if the stored one is the server's way of keeping it. A write decides that anew, and a
+    /// The value that was sent, if the stored one is the server's way of keeping it. A write decides that again, and a
     /// read goes by what the last write has shown.
     fn normalised_from(&self, node: &Node<'_>) -> Option<Value> {
-        let keys = node.keys.as_ref().filter(|_| !node.is_left_to_server)?;
+        let keys = node
+            .keys
+            .as_ref()
+            .filter(|_| node.role != Role::LeftToServer)?;
         if !self.is_learning() {
             let state = Some(node.expected).filter(|state| !state.is_unknown());
             let values = [state.unwrap_or(&Value::Null), node.stored];
@@ -87,6 +96,14 @@ impl Comparison<'_> {
     /// Whether a write that stored another value than the configured one was carried out.
     fn is_harmless(&self, node: &Node<'_>, keys: &Keys) -> bool {
         let (sent, stored, within) = (node.config, node.stored, node.within);
+        if node.role == Role::ExtraElements {
+            let is_removed = |one| {
+                elements(node.prior)
+                    .iter()
+                    .any(|prior| includes(one, prior))
+            };
+            return !elements(stored).iter().any(is_removed);
+        }
         let recalled = |state| self.memory.sent(&keys.old, node.kind, [state, stored]);
         if self.is_back_at_default(node, keys) || recalled(sent).as_ref() == Some(sent) {
             return true;
@@ -153,20 +170,6 @@ impl Comparison<'_> {
         let kept_its_order = partners == before && !self.memory.is_imported();
         !partners.iter().flatten().is_sorted() && !kept_its_order
     }
-
-    /// Whether the server added these objects to a list by itself. `removed` are those that a write took out.
-    pub(super) fn are_added_by_server(
-        &self,
-        (kind, key): (&Kind, &str),
-        added: &Value,
-        removed: &[&Value],
-    ) -> bool {
-        let is_kept = |stored| removed.iter().any(|prior| includes(stored, prior));
-        match self.is_learning() {
-            true => !elements(added).iter().any(is_kept),
-            false => self.memory.sent(key, kind, [&Value::Null, added]).is_some(),
-        }
-    }
 }
 
 /// Equal as the attribute declares it. Servers often omit `false`, 0 and empty values.
@@ -186,7 +189,7 @@ fn has_same_elements(node: &Node<'_>, value: &Value) -> bool {
 }
 
 /// A secret that the API does not show is no other secret.
-fn is_masked(node: &Node<'_>) -> bool {
+fn is_mask_of_expected(node: &Node<'_>) -> bool {
     let strings = node.expected.as_str().zip(node.stored.as_str());
     node.within.sensitive && strings.is_some_and(|(secret, shown)| mask::covers(shown, secret))
 }

@@ -1,6 +1,6 @@
 //! Walks objects and maps, and turns the verdict on each value into state and differences.
 
-use super::node::Node;
+use super::node::{Node, Role};
 use super::rules::Verdict;
 use super::{Against, Comparison};
 use crate::convergence::findings::{Difference, Mismatch};
@@ -131,20 +131,20 @@ impl Comparison<'_> {
             .chain(stored.keys())
             .collect();
         let entries = names.into_iter().filter_map(|name| {
-            let entry = node.entry(name);
-            let mut verdict = self.classify(&entry);
-            let is_stored = match &verdict {
-                Verdict::Normalised(sent) => !sent.is_null(),
-                _ => stored.contains_key(name),
-            };
+            let is_stored = stored.contains_key(name);
             let is_expected = expected.map_or(is_stored, |expected| expected.contains_key(name));
-            if is_expected != is_stored && !matches!(verdict, Verdict::Normalised(_)) {
-                verdict = Verdict::Drift;
+            let mut entry = node.entry(name);
+            if is_expected != is_stored {
+                entry.role = Role::OneSidedEntry;
             }
+            let verdict = self.classify(&entry);
+            let keeps_keys = self.against == Against::Plan && expected.is_some()
+                || matches!(verdict, Verdict::Same);
             let value = self.resolve(verdict, &entry);
-            let stays = match self.against {
-                Against::Plan => is_expected,
-                Against::State => is_stored,
+            // Null for a stored value means that the server filled in the entry.
+            let stays = match keeps_keys {
+                true => is_expected,
+                false => !value.is_null() || is_stored && entry.stored.is_null(),
             };
             stays.then(|| (name.clone(), value))
         });

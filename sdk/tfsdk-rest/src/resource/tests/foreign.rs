@@ -123,8 +123,9 @@ async fn a_failed_job_is_recorded_only_if_the_name_was_free() {
         (403, "no clay", false),
     ] {
         let (state, messages, _) = create(&QUEUED, move |call| match call.line.as_str() {
-            "POST /cups" => answer(202, r#"{"task": 1}"#),
-            "GET /tasks/1" => answer(
+            // Only what the API reports counts, not a word in the task's URL.
+            "POST /cups" => answer(202, r#"{"task": "duplicate"}"#),
+            "GET /tasks/duplicate" => answer(
                 200,
                 format!(r#"{{"status": "failed", "message": "{reason}"}}"#),
             ),

@@ -111,8 +111,8 @@ impl RestResource {
         Underway {
             step,
             operations,
-            asked: exchange.asked_pause(),
-            told: false,
+            retry_after: exchange.asked_pause(),
+            has_finished: false,
         }
     }
 
@@ -132,7 +132,7 @@ impl RestResource {
         if underway.has_operations() && !self.missing_identity(&known).is_empty() {
             return Ok(done);
         }
-        let mut asked = underway.asked.filter(|_| !underway.has_operations());
+        let mut asked = underway.retry_after.filter(|_| !underway.has_operations());
         for (_, wait) in self
             .waits(underway.step)
             .filter(|(_, wait)| !wait.is_of_operation())
@@ -159,7 +159,7 @@ impl RestResource {
         underway: &Underway,
     ) -> Result<Done, WaitFailure> {
         let mut done = Done::default();
-        let mut asked = underway.asked;
+        let mut asked = underway.retry_after;
         let Some(call) = self.call_of(underway.step) else {
             return Ok(done);
         };

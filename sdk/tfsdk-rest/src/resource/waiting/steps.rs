@@ -38,7 +38,7 @@ impl RestResource {
             Ok(done) => {
                 self.take_told(first, &done.told);
                 underway.operations.clear();
-                underway.told = true;
+                underway.has_finished = true;
                 Ok(done.finished)
             }
             Err(error) => {
