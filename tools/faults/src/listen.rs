@@ -9,7 +9,7 @@ use rustls::pki_types::PrivateKeyDer;
 use std::net::SocketAddr;
 use std::sync::Arc;
 use tokio::io::{AsyncRead, AsyncWrite, AsyncWriteExt};
-use tokio::net::{TcpListener, TcpStream};
+use tokio::net::{TcpListener, TcpSocket, TcpStream};
 use tokio_rustls::TlsAcceptor;
 
 /// Where to call, and whom to trust.
@@ -68,10 +68,14 @@ async fn serve(
             }
             () = refuses(&strike) => {
                 drop(listener);
+                // Bound without listening, so that no other test's server gets the port.
+                let socket = TcpSocket::new_v4()?;
+                socket.set_reuseaddr(true)?;
+                socket.bind(address).context("the port is gone")?;
                 if let Some(strike) = &strike {
                     strike.refused().await;
                 }
-                listener = TcpListener::bind(address).await.context("the port is gone")?;
+                listener = socket.listen(1024)?;
             }
         }
     }
