@@ -151,7 +151,7 @@ async fn what_only_the_create_takes_survives_an_import() -> Result<(), Failure> 
         plan.await?.expect(Action::Replace);
         bench.core.set_state(address, None);
         bench.core.import(address, "1").await?;
-        // Nobody knows the value that it was made with: no reason to make it anew.
+        // The value that it was created with is unknown, which is no reason to replace it.
         let plan = bench.core.plan(address, config.clone()).await?;
         assert_ne!(plan.action, Action::Replace, "{:?}", plan.replace_paths);
         bench.core.apply_plan(&plan, config.clone()).await?;

@@ -5,28 +5,9 @@ use std::collections::BTreeMap;
 
 pub fn attribute(kind: Kind, presence: Presence) -> Attribute {
     Attribute {
-        wire: String::new(),
         kind,
         presence,
-        plan: PlanRule::AsConfigured,
-        replaces: false,
-        sent: Sent::Always,
-        returned: Returned::Always,
-        sensitive: false,
-        write_only: false,
-        reset: None,
-        inline: false,
-        whole: false,
-        sent_at: String::new(),
-        replaces_when: Vec::new(),
-        clear: Clear::ByBody,
-        equality: Equality::Exact,
-        default: None,
-        validators: Vec::new(),
-        example: None,
-        description: String::new(),
-        deprecated: String::new(),
-        reasons: Default::default(),
+        ..Attribute::default()
     }
 }
 

@@ -7,6 +7,7 @@ use super::{Against, Comparison};
 use crate::declaration::{Equality, Kind};
 use crate::value::pairing::{Pairing, pair};
 use crate::value::{collection, elements};
+use std::collections::BTreeSet;
 use tfsdk::Value;
 
 /// The configuration and the prior state of each expected element, for the memory of a list of objects.
@@ -15,6 +16,18 @@ struct Origins<'a> {
     priors: &'a [Value],
     /// The positions in `priors`.
     before: Vec<Option<usize>>,
+}
+
+impl Origins<'_> {
+    /// Applies the memory to the element of `list` at `index`.
+    fn track<'a>(&'a self, list: &Node<'_>, index: usize, element: &mut Node<'a>) {
+        let before = self.before[index];
+        element.keys = list.keys.as_ref().map(|keys| keys.element(index, before));
+        element.config = &self.configs[index];
+        element.prior = before
+            .and_then(|at| self.priors.get(at))
+            .unwrap_or(&Value::Null);
+    }
 }
 
 impl Comparison<'_> {
@@ -28,13 +41,8 @@ impl Comparison<'_> {
         let origins = self.origins(node);
         let (pairing, exact) = self.pairing(node, origins.as_ref());
         let (partners, mut added) = (&pairing.partners, pairing.unpaired());
-        let mut keeps_order = node.is_ordered();
+        let keeps_order = self.keeps_order(node, origins.as_ref(), partners);
         if let Some(origins) = &origins {
-            if keeps_order && self.is_learning() && self.reorders(partners, &origins.before) {
-                self.learn_unordered(node);
-                keeps_order = false;
-            }
-            keeps_order &= !self.is_unordered(node);
             self.drop_server_additions(node, origins, &mut added);
         }
         let is_complete = added.is_empty() && partners.iter().all(Option::is_some);
@@ -51,13 +59,8 @@ impl Comparison<'_> {
                 continue;
             };
             let mut element = node.element(index, own, &stored[at]);
-            if let Some((origins, keys)) = origins.as_ref().zip(node.keys.as_ref()) {
-                let before = origins.before[index];
-                element.keys = Some(keys.element(index, before));
-                element.config = &origins.configs[index];
-                element.prior = before
-                    .and_then(|at| origins.priors.get(at))
-                    .unwrap_or(&Value::Null);
+            if let Some(origins) = &origins {
+                origins.track(node, index, &mut element);
             }
             let count = self.result.differences.len();
             compared.push((at, self.value(&element)));
@@ -86,6 +89,23 @@ impl Comparison<'_> {
             node.kind,
             compared.into_iter().map(|(_, one)| one).collect(),
         )
+    }
+
+    /// Whether another order is a difference. A write may show that the server does not keep it.
+    fn keeps_order(
+        &mut self,
+        node: &Node<'_>,
+        origins: Option<&Origins<'_>>,
+        partners: &[Option<usize>],
+    ) -> bool {
+        let Some(origins) = origins.filter(|_| node.is_ordered()) else {
+            return node.is_ordered();
+        };
+        if self.is_learning() && self.reorders(partners, &origins.before) {
+            self.learn_unordered(node);
+            return false;
+        }
+        !self.is_unordered(node)
     }
 
     /// Pairs as the declaration says, and returns which pairs that has found. Where the server may have normalised the
@@ -168,8 +188,9 @@ impl Comparison<'_> {
         let Some(keys) = node.keys.as_ref().filter(|_| !added.is_empty()) else {
             return;
         };
+        let kept: BTreeSet<_> = origins.before.iter().flatten().collect();
         let priors = origins.priors.iter().enumerate();
-        let removed = priors.filter(|(at, _)| !origins.before.contains(&Some(*at)));
+        let removed = priors.filter(|(at, _)| !kept.contains(at));
         let extra = Node {
             expected: &Value::Null,
             config: &Value::Null,

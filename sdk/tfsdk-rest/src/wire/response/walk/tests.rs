@@ -1,4 +1,4 @@
-//! Tests of the way through lists: declaration and answers → where each next page is.
+//! Tests of pagination: which page is requested after each response.
 
 use super::*;
 use crate::declaration::{
