@@ -38,6 +38,7 @@ mod share;
 mod state;
 #[cfg(test)]
 mod tests;
+mod unused_updates;
 mod update;
 mod validator;
 mod waiting;

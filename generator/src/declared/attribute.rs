@@ -61,6 +61,9 @@ fn attribute(
         model::PlanRule::KeepsPriorValue => made.keeps_prior_value(),
         model::PlanRule::ChangesOnUpdate => made.changes_on_update(),
     };
+    if attribute.is(model::Fact::SurvivesRenames) {
+        made = made.survives_renames();
+    }
     made = match attribute.sent {
         model::Sent::Always => made,
         model::Sent::OnCreate => made.sent_on_create(),
@@ -68,6 +71,9 @@ fn attribute(
         model::Sent::Never => made.not_sent(),
     };
     made = match &attribute.equality {
+        model::Equality::Exact if attribute.is(model::Fact::StrictlyEqual) => {
+            made.equality(declared::Equality::Exact)
+        }
         model::Equality::Exact => made,
         model::Equality::Json => made.equality(declared::Equality::Json),
         model::Equality::JsonText => made.equality(declared::Equality::JsonText),

@@ -17,8 +17,14 @@ pub fn extensions(model: &model::Provider) -> declared::Extensions {
     let keys = schemes
         .iter()
         .filter_map(|(name, one)| Some((text(name), source(one.private_key_jwt.as_ref()?))));
+    let unused = model.unused_updates();
     declared::Extensions::new()
         .layouts(slice(layouts))
+        .unused_updates(slice(
+            unused
+                .iter()
+                .map(|(name, operations)| (text(name), text(operations))),
+        ))
         .digest(slice(model.extensions.digest().map(text)))
         .discovery(slice(discovery))
         .private_key_jwt(slice(keys))

@@ -61,6 +61,17 @@ pub fn is_self_link(name: &str) -> bool {
     crate::is_listed(name, LINKS)
 }
 
+/// Whether a property holds the time at which the object was created, as `created_at` and `creationTimestamp` do.
+pub fn is_creation_time(name: &str) -> bool {
+    let name = crate::fold(name);
+    let mut rests = ["created", "creation", "create"]
+        .into_iter()
+        .filter_map(|word| name.split_once(word));
+    rests.any(|(before, after)| {
+        let rest = [before, after].concat();
+        rest.is_empty() || crate::is_listed(&rest, "at on time date datetime timestamp ts utc")
+    })
+}
 #[cfg(test)]
 mod tests {
     use super::*;

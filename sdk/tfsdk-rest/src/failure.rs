@@ -31,6 +31,8 @@ pub(crate) struct Failure {
     describes_state: bool,
     /// Whether it may pass by itself.
     passing: bool,
+    /// Whether the request got no response, and may have arrived.
+    is_unanswered: bool,
     /// Whether the API says that another object has the name.
     is_conflict: bool,
     /// The headline, where the kind of failure has one of its own.
@@ -47,6 +49,7 @@ impl Failure {
             status: None,
             describes_state: false,
             passing: false,
+            is_unanswered: false,
             is_conflict: false,
             summary: None,
         }
@@ -87,6 +90,25 @@ impl Failure {
                  turns out to be healthy, run `terraform untaint` to keep it.",
             ),
         }
+    }
+
+    pub(crate) fn status(&self) -> Option<u16> {
+        self.status
+    }
+
+    /// Whether the API denied access, and not for a rate limit.
+    pub(crate) fn is_forbidden(&self) -> bool {
+        self.status == Some(403) && !self.passing
+    }
+
+    #[must_use]
+    pub(crate) fn unanswered(mut self, is_unanswered: bool) -> Self {
+        self.is_unanswered = is_unanswered;
+        self
+    }
+
+    pub(crate) fn is_unanswered(&self) -> bool {
+        self.is_unanswered
     }
 
     /// Whether the API rejected the values in the request.

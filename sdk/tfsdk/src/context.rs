@@ -19,6 +19,7 @@ pub struct Context {
     deferral_allowed: bool,
     deadline: Option<Instant>,
     limit: Option<Limit>,
+    pub(crate) added_attributes: Vec<String>,
 }
 
 static NO_META: Value = Value::Null;
@@ -102,6 +103,12 @@ impl Context {
     /// source reads.
     pub fn provider_meta(&self) -> &Value {
         self.provider_meta.as_deref().unwrap_or(&NO_META)
+    }
+
+    /// In the read of a resource, the attributes that the schema has gained since its state was stored. They are null
+    /// in the prior state, whatever the object has. Nested ones are named without indexes, as in `rules.port`.
+    pub fn added_attributes(&self) -> &[String] {
+        &self.added_attributes
     }
 
     /// Whether the response may defer the operation. Otherwise deferring is an error.

@@ -128,7 +128,6 @@ resources:
         kind: string
         presence: required
         plan: as_configured
-        replaces: true
         sent: never
         returned: never
         equality: exact

@@ -1,11 +1,16 @@
 //! Providers without a mapping, against servers that do more or less than their documents say.
 
+mod absence;
+mod api;
 mod identity;
 mod imports;
+mod keeping;
+mod learning;
 mod mismatches;
+mod origins;
 mod refusals;
+mod replacing;
 mod sequences;
-mod server;
 
 use generator::source::Sources;
 use generator::{Inputs, declared};
@@ -26,7 +31,9 @@ async fn attach(document: &Json, mapping: &str, url: &str) -> Core {
     };
     let model = generator::understand(sources, &inputs, &mut sink).1;
     let model = model.unwrap_or_else(|_| panic!("{:?}", sink.diagnostics()));
-    let service = tfsdk::serve::service(RestProvider::new(declared::provider(&model)));
+    let service = tfsdk::serve::service(
+        RestProvider::new(declared::provider(&model)).extended(&declared::extensions(&model)),
+    );
     let mut core = Core::direct(service).await.unwrap();
     core.configure(json!({"endpoint": url})).await.unwrap();
     core

@@ -274,10 +274,10 @@ fn says_what_the_mapping_wants(api: &MockApi) {
     // `body: none`, then what only an update can set, and `body: changed` for the change.
     assert_eq!(body("POST /tickets"), Json::Null);
     assert_eq!(body("POST /tickets/3"), json!({"guest": null, "table": 7}));
-    // `body: full`, although the method is `PATCH`.
+    // `body: full`, although the method is `PATCH`, with the undocumented members that the script returns.
     assert_eq!(
         body("PATCH /coupons/2"),
-        json!({"percent": 20, "holder": "Di"})
+        json!({"percent": 20, "holder": "Di", "neighbours": [], "state": "READY"})
     );
     // Forms, with what changes and what is removed.
     assert_eq!(

@@ -59,6 +59,7 @@ pub fn attributes(text: &str) -> Attributes {
             Attribute {
                 plan: PlanRule::KeepsPriorValue,
                 wire: text.to_owned(),
+                reasons: vec![Fact::SurvivesRenames.because(text)].into(),
                 ..attribute(Kind::Integer, Presence::Computed)
             },
         ),
@@ -454,7 +455,7 @@ pub fn provider(text: &str) -> Provider {
         candidates: BTreeMap::new(),
         mapping_version: None,
         skipped: vec![Skipped {
-            subject: text.to_owned(),
+            subject: format!("PUT {text}/boolean"),
             reason: text.to_owned(),
             deliberate: false,
         }],

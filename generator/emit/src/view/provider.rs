@@ -79,7 +79,7 @@ impl<'a> Crate<'a> {
         let sources = model.data_sources.keys();
         let laid_out = model.resources.iter().filter(|(_, one)| one.has_layout());
         let extensions = extensions::extensions(
-            &model.extensions,
+            model,
             laid_out.map(|(name, _)| &self.resources.modules[self.short(name)]),
         );
         let hooked = Vec::from_iter(self.hooks().map(|hook| hook.module));

@@ -3,7 +3,7 @@
 //! `model.yaml` stores each as a [`Reason`], and this is the only code that decodes one, so a model that is read back
 //! has the same facts as one that was just lowered. Elsewhere, the strings of a reason are only printed.
 
-use super::{Attribute, NEEDED, Reason};
+use super::{Attribute, Doubt, NEEDED, Reason};
 
 macro_rules! facts {
     ($($(#[$doc:meta])* $fact:ident = $rule:expr $(=> $wording:literal)?,)*) => {
@@ -60,6 +60,10 @@ facts! {
     ComputedMembers = "collection.computed_members",
     /// A set by its name or description, without `uniqueItems`.
     Unordered = "collection.unordered",
+    /// The mapping sets `equal: exact`, which the default equality is not.
+    StrictlyEqual = "equality.exact",
+    /// The mapping sets `volatile: false` for a computed string, which may be an id.
+    SurvivesRenames = "plan.survives_renames",
     MappedEntry = "mapping.attribute",
     MappedByRule = "mapping.rule",
     MappedFrom = "mapping.from",
@@ -84,6 +88,8 @@ facts! {
     WholeSet = "singleton.whole_set",
     ReadElsewhere = "read.elsewhere",
     UpdateBelow = "update.subpath",
+    /// A doubt: the item has a `PUT` or `PATCH`, and the resource no update.
+    UpdateUnused = "update.unused",
     /// A list across all parents.
     ListedEverywhere = "data_source.everywhere",
 }
@@ -155,6 +161,12 @@ impl Reason {
     /// The names that the explanation quotes, which the format stores nowhere else.
     pub fn names(&self) -> impl Iterator<Item = &str> {
         self.because.split('`').skip(1).step_by(2)
+    }
+}
+
+impl Doubt {
+    pub fn is(&self, fact: Fact) -> bool {
+        self.rule == fact.rule()
     }
 }
 

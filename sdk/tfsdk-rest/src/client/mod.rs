@@ -12,6 +12,7 @@ mod next;
 pub mod observe;
 pub(crate) mod parameters;
 mod receive;
+mod recent;
 mod redirect;
 mod refusal;
 pub(crate) mod retry;
@@ -102,6 +103,7 @@ pub struct Client {
     http: BTreeMap<&'static str, OnceCell<reqwest::Client>>,
     /// The number of successful responses so far.
     successes: AtomicU64,
+    pub(crate) recent: recent::Recent,
     observer: Option<Arc<dyn crate::client::observe::Observer>>,
 }
 
@@ -123,6 +125,7 @@ impl Client {
             settings,
             http,
             successes: AtomicU64::new(0),
+            recent: recent::Recent::default(),
             observer: None,
         }
     }
@@ -454,9 +457,10 @@ impl SendError {
     }
 
     fn into_failure(self) -> Failure {
+        let failure = self.failure.unanswered(!self.unsent);
         match self.passing {
-            true => self.failure.passing(),
-            false => self.failure,
+            true => failure.passing(),
+            false => failure,
         }
     }
 }

@@ -25,6 +25,13 @@ pub(crate) struct Difference {
     pub values: Option<(Value, Value)>,
 }
 
+impl Difference {
+    /// Whether it is in this top-level attribute.
+    pub(crate) fn is_in(&self, attribute: &str) -> bool {
+        matches!(self.path.steps(), [Step::Attribute(name), ..] if name == attribute)
+    }
+}
+
 /// A mismatch that remained after the last create or update of an object. It contains no values.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -38,7 +45,13 @@ pub struct Finding {
 }
 
 impl Finding {
-    pub(crate) fn of(resource: &Resource, difference: &Difference, is_configured: bool) -> Self {
+    /// `is_ignored` if the API has kept the value from before an update.
+    pub(crate) fn of(
+        resource: &Resource,
+        difference: &Difference,
+        is_configured: bool,
+        is_ignored: bool,
+    ) -> Self {
         let chain = chain(resource.attributes, difference.path.steps());
         let names: Vec<_> = chain.iter().map(|one| one.name).collect();
         let mapping = match (
@@ -51,8 +64,8 @@ impl Finding {
             (_, Mismatch::Missing) => "{read: never}",
             (Some((_, Kind::Json | Kind::Dynamic)), _) => "{equal: subset}",
             (Some((_, Kind::List(_) | Kind::Set(_))), _) => "{own: listed}",
-            _ if chain.iter().any(|one| one.replaces) => "{read: never}",
-            _ => "{replace: true}",
+            _ if is_ignored && !chain.iter().any(|one| one.replaces) => "{replace: true}",
+            _ => "{read: never}",
         };
         Self {
             attribute: names.join("."),

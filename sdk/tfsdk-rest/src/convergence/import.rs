@@ -1,11 +1,13 @@
-//! Makes the state of an imported object a valid configuration, which `-generate-config-out` copies.
+//! Values that an object has without Terraform having set them: after an import, an adoption, or an upgrade that adds
+//! attributes. The state of an import must be a valid configuration, which `-generate-config-out` copies.
 
 use super::memory::{Fact, Memory};
 use super::variants::is_of_another_variant;
 use super::visit::{Beside, attribute_key, visit};
 use crate::declaration::{Attribute, Kind, Presence, Resource, Validator};
 use crate::schema::is_valid;
-use crate::value::{elements, enum_members, holds_secrets, is_zero, look_up, member};
+use crate::value::equality::json_text;
+use crate::value::{changed, elements, enum_members, holds_secrets, is_zero, look_up, member};
 use crate::wire::identity;
 use std::collections::BTreeSet;
 use tfsdk::Value;
@@ -132,6 +134,96 @@ pub(crate) fn hide_unconfigured(
         },
     );
     memory
+}
+
+/// Leaves the arguments at `added`, which the provider that wrote `prior` did not have, as the server has them.
+pub(crate) fn hide_added(
+    attributes: &'static [Attribute],
+    added: &[String],
+    memory: &mut Memory,
+    prior: &Value,
+    state: &mut Value,
+) {
+    visit(
+        attributes,
+        state,
+        &Beside::root(prior, &Value::Null),
+        &mut |attribute, value, beside| {
+            if !attribute.is_argument() || value.is_null() || !added.contains(&beside.address()) {
+                return attribute.is_argument() && !beside.prior.is_null();
+            }
+            let secret = beside.secret || holds_secrets(&attribute.kind);
+            if attribute.presence == Presence::Optional
+                && attribute.provider_default().is_none()
+                && !attribute.is_form()
+            {
+                let stored = std::mem::take(value);
+                memory.record(
+                    &beside.key,
+                    &attribute.kind,
+                    [&Value::Null, &stored],
+                    secret,
+                );
+            } else if attribute.is_enforced() && !secret {
+                memory.set(&beside.key, Fact::Default, value);
+            }
+            false
+        },
+    );
+}
+
+/// Whether `plan` only gives a document members with the value null, which an import leaves out.
+pub(crate) fn adds_only_nulls(attribute: &Attribute, plan: &Value, prior: &Value) -> bool {
+    let lean = json_text::without_added_nulls(&attribute.kind, prior, plan);
+    lean.is_some_and(|lean| !changed(attribute, &lean, prior))
+}
+
+/// Whether `plan` has no other changes than those of [`adds_only_nulls`].
+pub(crate) fn is_unchanged_import(
+    attributes: &'static [Attribute],
+    [config, prior]: [&Value; 2],
+    plan: &Value,
+) -> bool {
+    let (mut unchanged, mut has_any) = (plan.clone(), false);
+    visit(
+        attributes,
+        &mut unchanged,
+        &Beside::root(prior, config),
+        &mut |attribute, value, beside| {
+            let is_same = adds_only_nulls(attribute, value, beside.prior);
+            if is_same || value.is_unknown() && beside.other.is_null() {
+                value.clone_from(beside.prior);
+            }
+            has_any |= is_same;
+            true
+        },
+    );
+    has_any && unchanged == *prior
+}
+
+/// The addresses of the values that `plan` changes although the configuration does not mention them.
+pub(crate) fn resets(
+    attributes: &'static [Attribute],
+    [config, prior]: [&Value; 2],
+    plan: &Value,
+) -> BTreeSet<String> {
+    let mut found = BTreeSet::new();
+    visit(
+        attributes,
+        &mut plan.clone(),
+        &Beside::root(prior, config),
+        &mut |attribute, value, beside| {
+            // Null and a zero value are the same to most servers.
+            let is_reset = changed(attribute, value, beside.prior)
+                && !(is_zero(value) && is_zero(beside.prior));
+            if beside.other.is_null() && is_reset && !beside.prior.is_null() && !attribute.is_form()
+            {
+                found.insert(beside.address());
+            }
+            attribute.is_argument() && !beside.other.is_null()
+        },
+    );
+    found
 }
 
 fn configurable(attribute: &Attribute, value: &Value) -> Value {

@@ -20,6 +20,11 @@ pub(super) enum Fact {
     Configured,
     /// The server does not keep the order of this list.
     Unordered,
+    /// [`Fact::Stored`] is another value than [`Fact::Sent`], and no update can change it.
+    Substituted,
+    /// A value appeared here that the last update did not send. It is drift, and may be the server's own. Of the
+    /// object: the response to the last update was lost.
+    Unexplained,
     /// Of the object: it has not been written since its import.
     Imported,
     /// Of the object: a partial update blanks the values that it leaves out.
@@ -35,6 +40,8 @@ impl Fact {
             Self::Default => "default",
             Self::Configured => "configured",
             Self::Unordered => "unordered",
+            Self::Substituted => "substituted",
+            Self::Unexplained => "unexplained",
             Self::Imported => "imported",
             Self::BlanksOmitted => "blanks_omitted",
         }
@@ -68,6 +75,15 @@ impl Memory {
         self.has("", Fact::Imported)
     }
 
+    /// Whether the provider has not seen what the server made of the last write.
+    pub(super) fn has_missed_write(&self) -> bool {
+        self.is_imported() || self.has("", Fact::Unexplained)
+    }
+
+    pub(crate) fn mark_missed_write(&mut self) {
+        self.mark("", Fact::Unexplained);
+    }
+
     pub(crate) fn blanks_omitted(&self) -> bool {
         self.has("", Fact::BlanksOmitted)
     }
@@ -99,6 +115,27 @@ impl Memory {
 
     pub(super) fn has(&self, key: &str, fact: Fact) -> bool {
         self.get(key, fact).is_some()
+    }
+
+    /// Whether the value at `key`, or one that contains it, has the fact.
+    pub(super) fn has_around(&self, key: &str, fact: Fact) -> bool {
+        let outer = key.match_indices('/').map(|(at, _)| &key[..at]);
+        outer.skip(1).chain([key]).any(|key| self.has(key, fact))
+    }
+
+    pub(super) fn has_anywhere(&self, fact: Fact) -> bool {
+        self.0
+            .values()
+            .any(|facts| facts.get(fact.name()).is_some())
+    }
+
+    /// Whether the state may have values that the server set and no write has shown to be its own.
+    pub(crate) fn has_unknown_origins(&self) -> bool {
+        self.is_imported() || self.has_anywhere(Fact::Unexplained)
+    }
+
+    pub(super) fn forget(&mut self, key: &str) {
+        self.0.remove(key);
     }
 
     pub(super) fn mark(&mut self, key: &str, fact: Fact) {

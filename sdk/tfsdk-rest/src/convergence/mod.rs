@@ -7,19 +7,24 @@ mod comparison;
 pub mod findings;
 mod import;
 mod memory;
+pub(crate) mod order;
 pub(crate) mod plan;
 pub(crate) mod removal;
 mod restore;
 mod secrets;
+pub(crate) mod substitutes;
 pub(crate) mod takeover;
 pub(crate) mod variants;
 mod visit;
 
 pub(crate) use comparison::{
-    Against, Compared, Leniency, compare, compare_read, compare_write, is_respelled,
+    Against, Carried, Compared, Leniency, compare, compare_read, compare_write, is_respelled,
 };
 pub(crate) use findings::Difference;
-pub(crate) use import::{hide_unconfigured, make_configurable, presume_defaults};
+pub(crate) use import::{
+    adds_only_nulls, hide_added, hide_unconfigured, is_unchanged_import, make_configurable,
+    presume_defaults, resets,
+};
 pub(crate) use memory::Memory;
 pub(crate) use restore::{restore_blanked, restore_filled};
-pub(crate) use secrets::{drop_masks, keep_secrets};
+pub(crate) use secrets::{drop_masks, is_unread, keep_secrets};

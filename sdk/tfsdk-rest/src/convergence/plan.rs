@@ -2,9 +2,9 @@
 
 use super::is_respelled;
 use super::memory::{Fact, Memory};
-use super::visit::{Beside, visit};
+use super::visit::{Beside, attribute_key, visit};
 use crate::declaration::{Attribute, Clear, Kind, Presence, Resource};
-use crate::value::{changed, is_zero, look_up, member};
+use crate::value::{at, changed, declared, is_zero, look_up, member, put};
 use crate::wire::identity;
 use crate::wire::request::{parameter_attribute, path};
 use tfsdk::Value;
@@ -67,6 +67,20 @@ fn reset_value(attribute: &Attribute, memory: &Memory, beside: &Beside<'_>) -> O
     }
 }
 
+/// Whether `value` is what a top-level argument has without a configuration, as far as that is known.
+pub(crate) fn is_default(attribute: &Attribute, memory: &Memory, value: &Value) -> bool {
+    let observed = memory.value(
+        &attribute_key("", attribute),
+        Fact::Default,
+        &attribute.kind,
+    );
+    is_zero(value)
+        || observed
+            .into_iter()
+            .chain(attribute.server_default())
+            .any(|one| is_respelled(&one, value))
+}
+
 /// The top-level create-only arguments that were removed and are not at their default. Only a replacement resets them.
 pub(crate) fn removed_create_only<'a>(
     attributes: &'static [Attribute],
@@ -77,7 +91,8 @@ pub(crate) fn removed_create_only<'a>(
         .iter()
         .filter(|one| one.replaces && one.is_reset())
         .filter(move |attribute| {
-            let own = Beside::root(prior, config).attribute(attribute);
+            let root = Beside::root(prior, config);
+            let own = root.attribute(attribute);
             let is_default = attribute
                 .server_default()
                 .map_or_else(|| is_zero(own.prior), |default| default == *own.prior);
@@ -119,7 +134,8 @@ pub(super) fn stale_members(
     })
 }
 
-/// Makes computed values unknown that the update outdates, and keeps those that only identify the object.
+/// Makes computed values unknown that the update outdates, such as a link or a slug with the old name,
+/// and keeps those that only identify the object.
 pub(crate) fn predict_computed(
     resource: &Resource,
     [config, prior]: [&Value; 2],
@@ -129,6 +145,19 @@ pub(crate) fn predict_computed(
         return;
     }
     let identity = identity(resource);
+    let outdated = outdated(resource.attributes, [config, prior], plan);
+    for name in identity
+        .iter()
+        .filter(|_| resource.binding.update.is_some())
+    {
+        let id = at(prior, name).as_str().map(words).unwrap_or_default();
+        let is_derived = |old: &String| old.contains(char::is_alphabetic) && id.contains(old);
+        if declared(resource.attributes, name).is_some_and(Attribute::may_follow_name)
+            && outdated.iter().any(is_derived)
+        {
+            put(plan, name, Value::unknown());
+        }
+    }
     let stays = identity
         .iter()
         .all(|name| look_up(plan, name) == look_up(prior, name));
@@ -136,14 +165,6 @@ pub(crate) fn predict_computed(
     let ids: Vec<&Value> = identity
         .iter()
         .filter_map(|name| look_up(prior, name))
-        .collect();
-    let outdated: Vec<String> = resource
-        .attributes
-        .iter()
-        .filter(|one| {
-            !member(config, one.name).is_null() && member(plan, one.name) != member(prior, one.name)
-        })
-        .filter_map(|one| member(prior, one.name).as_str().map(words))
         .collect();
     visit(
         resource.attributes,
@@ -189,6 +210,16 @@ pub(crate) fn predict_computed(
             true
         },
     );
+}
+
+/// The [`words`] of the configured top-level strings that the update changes.
+fn outdated(attributes: &[Attribute], [config, prior]: [&Value; 2], plan: &Value) -> Vec<String> {
+    let changing = attributes.iter().filter(|one| {
+        !member(config, one.name).is_null() && member(plan, one.name) != member(prior, one.name)
+    });
+    changing
+        .filter_map(|one| member(prior, one.name).as_str().map(words))
+        .collect()
 }
 
 /// Replaces the values that are the server's to choose by those that it now has, unless it blanked them.

@@ -1,12 +1,13 @@
 //! The values that an update sends for removed arguments.
 //!
 //! Documents rarely say how a value is cleared. So the first request uses the likeliest way, and a second one the
-//! other way if the server rejects the first or keeps the value.
+//! other way if the server rejects the first or keeps the value. Neither has a value that the plan did not show: an
+//! empty value may stand for null, but 0 never does.
 
 use super::import::is_often_on;
 use super::memory::{Fact, Memory};
 use super::visit::{Beside, visit};
-use crate::declaration::{Attribute, Body, Clear, Kind, Method, Operation, Presence, Sent};
+use crate::declaration::{Attribute, Body, Clear, Kind, Operation, Presence, Sent};
 use crate::schema::is_valid;
 use crate::value::{is_zero, member};
 use crate::wire::request::{explicit_null, kind, may_be_merged};
@@ -101,29 +102,12 @@ impl Removal<'_> {
         plans.dedup();
         let last = self.each(plan, self.prior, |attribute, beside, is_top| {
             self.likeliest(attribute, beside, is_top)
-                .or_else(|| self.instead_of_null(attribute, beside, is_top))
+                .or_else(|| instead_of_nothing(attribute, beside.prior))
         });
         if !plans.contains(&last) {
             plans.push(last);
         }
         plans.split_off(1)
-    }
-
-    /// The empty value or else the prior one, where a partial body would have a null that the document does not
-    /// allow. The rest of the update then succeeds, and the read after it warns of the value that stayed.
-    fn instead_of_null(
-        self,
-        attribute: &Attribute,
-        beside: &Beside<'_>,
-        is_top: bool,
-    ) -> Option<Value> {
-        if !(is_top && self.is_partial() && attribute.clear == Clear::ByBody && attribute.returned)
-        {
-            return None;
-        }
-        let is_number = matches!(attribute.kind, Kind::Integer | Kind::Number);
-        let empty = zero(attribute, beside.prior).filter(|_| !is_number);
-        Some(empty.unwrap_or_else(|| beside.prior.clone()))
     }
 
     fn other(self, attribute: &Attribute, beside: &Beside<'_>, is_top: bool) -> Option<Value> {
@@ -145,7 +129,7 @@ impl Removal<'_> {
                 None
             }
             // The empty list of a nullable property is a value of its own.
-            (None, Kind::String | Kind::Boolean) if is_nullable => zero(attribute, beside.other),
+            (None, Kind::String | Kind::Boolean) if is_nullable => empty(attribute, beside.other),
             (first, _) if attribute.clear != Clear::ByBody => first,
             // An empty map merges to nothing; its keys are then sent as null.
             (Some(first), Kind::Map(_)) => Some(first),
@@ -153,14 +137,8 @@ impl Removal<'_> {
             (None, Kind::List(_) | Kind::Set(_)) if is_top && may_be_merged(self.update) => {
                 Some(explicit_null())
             }
-            // A number that stays may be the server's default, and 0 can do harm.
-            (None, Kind::Integer | Kind::Number)
-                if !attribute.is_reset() || !may_be_merged(self.update) && !self.is_post() =>
-            {
-                (!was_null).then(explicit_null)
-            }
             (None, _) if !attribute.is_reset() && !was_null => Some(explicit_null()),
-            (None, _) => zero(attribute, beside.other).or_else(|| (!was_null).then(explicit_null)),
+            (None, _) => empty(attribute, beside.other).or_else(|| (!was_null).then(explicit_null)),
         }
     }
 
@@ -181,7 +159,7 @@ impl Removal<'_> {
             .value(&beside.key, Fact::Default, &attribute.kind);
         observed
             .or_else(|| attribute.server_default())
-            .or_else(|| zero(attribute, &Value::Null).filter(|_| needs_value && has_empty))
+            .or_else(|| empty(attribute, &Value::Null).filter(|_| needs_value && has_empty))
     }
 
     fn each(
@@ -212,10 +190,21 @@ impl Removal<'_> {
     fn is_partial(self) -> bool {
         matches!(kind(self.update), Body::Changed | Body::JsonPatch)
     }
+}
 
-    fn is_post(self) -> bool {
-        self.update.method == Method::Post
-    }
+/// For a server that accepts neither null nor omission: the empty value, or else the prior one. The rest of the update
+/// then succeeds, and the comparison warns of the value that stayed.
+fn instead_of_nothing(attribute: &Attribute, prior: &Value) -> Option<Value> {
+    let applies = attribute.clear == Clear::ByBody && attribute.returned;
+    applies.then(|| empty(attribute, prior).unwrap_or_else(|| prior.clone()))
+}
+
+/// The empty value, unless the plan leaves the choice of a string to the server.
+fn empty(attribute: &Attribute, stored: &Value) -> Option<Value> {
+    let is_chosen = attribute.presence == Presence::OptionalComputed
+        && matches!(attribute.kind, Kind::String)
+        && attribute.returned;
+    zero(attribute, stored).filter(|_| !is_chosen)
 }
 
 /// The empty value, if the document allows it. That of an object clears each member that `stored` has.
@@ -223,7 +212,6 @@ fn zero(attribute: &Attribute, stored: &Value) -> Option<Value> {
     let zero = match attribute.kind {
         Kind::String => Value::string(""),
         Kind::Boolean => Value::Bool(false),
-        Kind::Integer | Kind::Number => Value::from(0_i64),
         Kind::List(_) => Value::list([]),
         Kind::Set(_) => Value::set([]),
         Kind::Map(_) => Value::Map(std::collections::BTreeMap::new()),

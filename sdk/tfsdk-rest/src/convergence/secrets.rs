@@ -2,7 +2,7 @@
 
 use super::visit::{Beside, visit};
 use crate::declaration::{Attribute, Kind, Presence};
-use crate::value::secrets::mask;
+use crate::value::secrets::{mask, may_be_secret};
 use crate::value::{is_empty, member};
 use tfsdk::Value;
 use tfsdk_conventions::secret;
@@ -63,6 +63,17 @@ pub(crate) fn keep_secrets(attributes: &'static [Attribute], known: &Value, stor
             !is_hidden
         },
     );
+}
+
+/// Whether `shown`, from a response, cannot be compared with `secret`: it is empty, a mask or a password hash.
+pub(crate) fn is_unread(attribute: &Attribute, shown: &Value, secret: &Value) -> bool {
+    let is_hash = |text: &str| text.starts_with('$') && text.matches('$').count() > 2;
+    let hides = |shown: &str| {
+        let secret = secret.as_str().unwrap_or_default();
+        is_hash(shown) && !is_hash(secret)
+            || !secret.starts_with(shown) && mask::abbreviates(shown, secret)
+    };
+    (is_empty(shown) || shown.as_str().is_some_and(hides)) && may_be_secret(attribute)
 }
 
 /// Documents often fail to mark a secret, and a lost one costs more than an outdated value.

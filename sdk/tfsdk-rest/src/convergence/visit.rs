@@ -29,6 +29,8 @@ pub(super) struct Beside<'a> {
     pub secret: bool,
     /// Inside a set, or a list whose `other` has another order, `other` is only the best guess.
     pub guessed: bool,
+    /// The counterparts of the object around an attribute, and the attribute's name.
+    within: Option<(&'a Beside<'a>, &'static str)>,
 }
 
 impl<'a> Beside<'a> {
@@ -39,14 +41,25 @@ impl<'a> Beside<'a> {
             other,
             secret: false,
             guessed: false,
+            within: None,
         }
     }
 
-    pub(super) fn attribute(&self, attribute: &Attribute) -> Self {
+    pub(super) fn attribute(&'a self, attribute: &Attribute) -> Self {
         Self {
+            within: Some((self, attribute.name)),
             key: attribute_key(&self.key, attribute),
             secret: self.secret || attribute.sensitive,
             ..self.entry(attribute.name)
+        }
+    }
+
+    /// The names of the attributes that lead to the value, without indexes and keys: `rules.port`.
+    pub(super) fn address(&self) -> String {
+        match self.within {
+            None => String::new(),
+            Some((outer, name)) if outer.within.is_none() => name.to_owned(),
+            Some((outer, name)) => format!("{}.{name}", outer.address()),
         }
     }
 

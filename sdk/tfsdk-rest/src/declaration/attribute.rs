@@ -47,7 +47,8 @@ pub enum Sent {
 /// Semantic equality: which differences between two values are not a diff.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Equality {
-    /// The values must be identical.
+    /// The values must be identical. An attribute that declares no equality also accepts the respellings that the
+    /// server returns for a write.
     Exact,
     /// Strings are compared as JSON values.
     Json,
@@ -114,6 +115,8 @@ pub struct Attribute {
     compared: Compared,
     /// Whether removing it restores the server's default. `default` is then the server's, and not planned for a create.
     resets: bool,
+    /// Whether the provider may assume that the value follows an argument that it resembles.
+    may_follow: bool,
     /// Validators for the configured value.
     pub validators: &'static [Validator],
     /// The value when the configuration has none.
@@ -144,6 +147,7 @@ const fn new(name: &'static str, kind: Kind) -> Attribute {
             _ => Compared::Exact,
         },
         resets: false,
+        may_follow: true,
         validators: &[],
         default: None,
         doc: "",
@@ -233,6 +237,13 @@ impl Attribute {
     /// marked [`changes_on_update`](Self::changes_on_update) can still change.
     pub const fn keeps_prior_value(mut self) -> Self {
         self.plan = Plan::KeepsPriorValue;
+        self
+    }
+
+    /// States that a computed id stays when the object is renamed. Otherwise an id that resembles the old name is
+    /// unknown in the plan of a rename.
+    pub const fn survives_renames(mut self) -> Self {
+        self.may_follow = false;
         self
     }
 
@@ -376,6 +387,15 @@ impl Attribute {
     pub const fn resets_to(mut self, value: &'static Literal) -> Self {
         self.default = Some(value);
         self.resets()
+    }
+
+    pub(crate) fn is_strict(&self) -> bool {
+        self.compared == Compared::Strict
+    }
+
+    /// Whether the server may derive the value from a name.
+    pub(crate) fn may_follow_name(&self) -> bool {
+        self.may_follow && self.presence == Presence::Computed && matches!(self.kind, Kind::String)
     }
 
     pub(crate) fn is_reset(&self) -> bool {

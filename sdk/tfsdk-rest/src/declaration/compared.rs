@@ -5,7 +5,10 @@ use super::{Attribute, Equality, Form, Kind};
 /// An [`Equality`] in which the key is a place among the element's attributes, and not a text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Compared {
+    /// Exact by default, which leaves room for the normalisations that a write shows.
     Exact,
+    /// Declared as exact.
+    Strict,
     Json,
     JsonText,
     Subset,
@@ -20,7 +23,7 @@ impl Compared {
     /// `equality` of an attribute of `kind`.
     pub(super) const fn by(equality: Equality, kind: &Kind) -> Self {
         match equality {
-            Equality::Exact => Self::Exact,
+            Equality::Exact => Self::Strict,
             Equality::Json => Self::Json,
             Equality::JsonText => Self::JsonText,
             Equality::Subset => Self::Subset,
@@ -41,7 +44,7 @@ impl Compared {
     /// The equality of an attribute of `kind`, with its key under Terraform's name.
     pub(super) const fn equality(self, kind: &Kind) -> Equality {
         match self {
-            Self::Exact => Equality::Exact,
+            Self::Exact | Self::Strict => Equality::Exact,
             Self::Json => Equality::Json,
             Self::JsonText => Equality::JsonText,
             Self::Subset => Equality::Subset,

@@ -10,6 +10,7 @@ use crate::hooks::BeforeRequest;
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Extensions {
     pub(crate) layouts: &'static [&'static Layout],
+    unused_updates: &'static [(&'static str, &'static str)],
     #[cfg(feature = "digest")]
     pub(crate) digest: &'static [&'static str],
     pub(crate) discovery: &'static [(&'static str, Source, &'static str)],
@@ -23,6 +24,7 @@ impl Extensions {
     pub const fn new() -> Self {
         Self {
             layouts: &[],
+            unused_updates: &[],
             #[cfg(feature = "digest")]
             digest: &[],
             discovery: &[],
@@ -35,6 +37,16 @@ impl Extensions {
     /// Sets the layouts of the resources that have one.
     pub const fn layouts(mut self, layouts: &'static [&'static Layout]) -> Self {
         self.layouts = layouts;
+        self
+    }
+
+    /// Names, by resource type, the operations of the API that may update an object and that the provider does not use.
+    /// The plan of a replacement mentions them in a warning.
+    pub const fn unused_updates(
+        mut self,
+        operations: &'static [(&'static str, &'static str)],
+    ) -> Self {
+        self.unused_updates = operations;
         self
     }
 
@@ -85,6 +97,11 @@ impl Extensions {
     pub(crate) fn key_id_of(&self, scheme: &str) -> Option<Source> {
         let mut schemes = self.private_key_jwt.iter();
         schemes.find_map(|(name, source)| (*name == scheme).then_some(*source))
+    }
+
+    pub(crate) fn unused_updates_of(&self, type_name: &str) -> Option<&'static str> {
+        let mut all = self.unused_updates.iter();
+        all.find_map(|(name, operations)| (*name == type_name).then_some(*operations))
     }
 
     pub(crate) fn layout(&self, type_name: &str) -> Option<&'static Layout> {

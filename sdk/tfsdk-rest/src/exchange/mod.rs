@@ -9,9 +9,12 @@ mod not_found;
 pub(crate) mod poll;
 mod rejected;
 mod reply;
+mod retries;
+mod writes;
 
 pub(crate) use misfits::{fitting, other_forms};
 pub(crate) use reply::{Accepted, Refusal, Reply};
+pub(crate) use retries::Retries;
 
 use crate::client::Client;
 use crate::declaration::{Attribute, Binding, Kind, Operation, Whole};
@@ -46,6 +49,7 @@ pub(crate) struct Exchange<'a> {
     not_found: Arc<Mutex<Option<(Request, Response)>>>,
     /// The values of the last decoded object that do not match the schema.
     misfits: Arc<Mutex<Vec<Misfit>>>,
+    writes: Arc<Mutex<writes::Writes>>,
     /// The object's version, where calls may name it.
     object: Option<(&'static Binding, Private)>,
 }
@@ -79,6 +83,7 @@ impl<'a> Exchange<'a> {
             doubtful: Arc::default(),
             not_found: Arc::default(),
             misfits: Arc::default(),
+            writes: Arc::default(),
             object: None,
         }
     }
@@ -120,7 +125,9 @@ impl<'a> Exchange<'a> {
         base: &str,
     ) -> Result<Decoded, Failure> {
         let understood = self.understood(object)?;
-        let decoded = response::decode(attributes, understood.as_ref().unwrap_or(object), base);
+        let object = understood.as_ref().unwrap_or(object);
+        let mut decoded = response::decode(attributes, object, base);
+        self.inspect(object, &mut decoded);
         if let Ok(mut misfits) = self.misfits.lock() {
             misfits.clone_from(&decoded.misfits);
         }
@@ -190,8 +197,7 @@ impl<'a> Exchange<'a> {
         arguments: &Value,
         content: Option<Content<'_>>,
     ) -> Result<Reply, Failure> {
-        let request = self.request(operation, arguments, content)?;
-        self.send_about(operation, request).await
+        self.call_onto(operation, arguments, content, None).await
     }
 
     /// The request for an object that the API has as `current`.
@@ -200,12 +206,13 @@ impl<'a> Exchange<'a> {
         operation: &'static Operation,
         arguments: &Value,
         content: Option<Content<'_>>,
-        current: &Json,
+        current: Option<&Json>,
     ) -> Result<Reply, Failure> {
         let source = self.source(arguments);
-        let mut request = Request::build_onto(operation, source, content, Some(current))?;
+        let mut request = Request::build_onto(operation, source, content, current)?;
+        self.keep_members(operation, &mut request);
         self.run_hooks(operation, arguments, content, &mut request)?;
-        self.send_about(operation, request).await
+        self.send_patiently(operation, request).await
     }
 
     /// The same for calls that are about one object, whose `ETag` is in `private`.
@@ -295,6 +302,7 @@ impl<'a> Exchange<'a> {
                 call: self.describe(request),
             }))
         } else {
+            self.note_rejection(&response);
             let failure = self.client.refusal(request, &response, &self.secrets);
             let failure = match response.status {
                 412 => not_the_version(failure, request, &response),

@@ -26,6 +26,8 @@ pub(crate) struct Record {
     pub etag: Option<String>,
     /// The differences that remained after the last write.
     pub findings: Vec<Finding>,
+    /// The object was imported, so the state may lack secrets that it has. Until the first update, the memory says so.
+    pub imported: bool,
     pub memory: Arc<Memory>,
     /// The values that renew and close an ephemeral resource. Terraform never writes these to a file.
     pub open: Option<Json>,
@@ -33,6 +35,10 @@ pub(crate) struct Record {
     pub singleton: bool,
     /// What an interrupted run was waiting for.
     pub underway: Option<Underway>,
+    /// The last read had members that no attribute stands for.
+    pub undocumented: bool,
+    /// The Unix time of the create in microseconds, until a refresh has found the object.
+    pub unread_since: Option<u64>,
     /// Digests of the write-only values that were last sent, by address.
     pub write_only: BTreeMap<String, String>,
 }
@@ -46,10 +52,13 @@ impl Record {
             endpoint: string("endpoint"),
             etag: string("etag"),
             findings: json("findings").map(findings::decode).unwrap_or_default(),
+            imported: json("imported").is_some(),
             memory: Arc::new(json("observed").map(Memory::decode).unwrap_or_default()),
             open: json("open"),
             singleton: json("singleton").is_some(),
             underway: json("underway").and_then(Underway::decode),
+            undocumented: json("undocumented").is_some(),
+            unread_since: string("unread_since").and_then(|time| time.parse().ok()),
             write_only: json("write_only").map(digests).unwrap_or_default(),
         }
     }
@@ -63,8 +72,15 @@ impl Record {
             let _ = private.set_key(key, text.as_bytes());
         };
         let string = |text: &str| Json::from(text);
-        if self.created != loaded.created {
-            set("created", self.created.then_some(Json::Bool(true)));
+        for (key, flag, before) in [
+            ("created", self.created, loaded.created),
+            ("imported", self.imported, loaded.imported),
+            ("singleton", self.singleton, loaded.singleton),
+            ("undocumented", self.undocumented, loaded.undocumented),
+        ] {
+            if flag != before {
+                set(key, flag.then_some(Json::Bool(true)));
+            }
         }
         if self.endpoint != loaded.endpoint {
             set("endpoint", self.endpoint.as_deref().map(string));
@@ -84,8 +100,11 @@ impl Record {
         if self.open != loaded.open {
             set("open", self.open.clone());
         }
-        if self.singleton != loaded.singleton {
-            set("singleton", self.singleton.then_some(Json::Bool(true)));
+        if self.unread_since != loaded.unread_since {
+            set(
+                "unread_since",
+                self.unread_since.map(|time| Json::String(time.to_string())),
+            );
         }
         if self.underway != loaded.underway {
             set(

@@ -274,12 +274,13 @@ impl Provider for RestProvider {
     fn resource_types(&self) -> Vec<Box<dyn ResourceType<Client>>> {
         let resources = self.declaration.resources.iter();
         resources
-            .map(
-                |resource| match self.extensions.layout(resource.type_name) {
-                    Some(layout) => Box::new(LaidOutType::new(resource, layout)) as _,
-                    None => Box::new(RestResourceType::new(resource)) as _,
-                },
-            )
+            .map(|resource| {
+                let plain = RestResourceType::extended(resource, &self.extensions);
+                match self.extensions.layout(resource.type_name) {
+                    Some(layout) => Box::new(LaidOutType::new(plain, layout)) as _,
+                    None => Box::new(plain) as _,
+                }
+            })
             .chain(self.own(|custom| custom.resources).iter().map(|own| own()))
             .collect()
     }

@@ -1,20 +1,28 @@
-//! Evidence that an object is gone. A 404 is not enough: proxies and wrong base paths return it too.
+//! Evidence that an object is gone. A 404 is not enough: proxies, wrong base paths and lagging replicas return it too.
 
 use super::RestResource;
+use super::in_list::Listed;
 use super::read::Lookup;
 use crate::declaration::{Method, Operation};
-use crate::exchange::{Accepted, Exchange};
+use crate::exchange::{Accepted, Exchange, Retries};
 use crate::failure::Failure;
-use crate::value::put;
-use crate::wire::request::{Content, Phase, Request, parameter_attribute, path};
+use crate::wire::request::{Content, Phase, Request};
 use crate::wire::response::{Decoded, Response, parse_quietly, reports_error};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use ring::digest::{SHA256, digest};
-use tfsdk::Value;
+use tfsdk::{Diagnostics, Value};
 
 /// Phrases of gateways that return their own 404 as JSON.
 const GATEWAY: [&str; 5] = ["route", "backend", "upstream", "gateway", "proxy"];
+
+/// What a refresh has found out.
+pub(super) enum Existence {
+    Read(Decoded),
+    /// The read does not find the object, but the list has it.
+    Listed,
+    Gone,
+}
 
 impl RestResource {
     /// Records that the object exists at the configured endpoint.
@@ -39,23 +47,142 @@ impl RestResource {
             .is_some_and(|(seen, now)| seen != now)
     }
 
-    /// Reads the object; `None` only on evidence that it is gone.
+    /// Reads the object, which counts as gone only on evidence.
     pub(super) async fn fetch_unless_gone(
         &self,
         exchange: &Exchange<'_>,
         known: &Value,
-    ) -> Result<Option<Decoded>, Failure> {
-        let lookup = self.look_up(exchange, known).await?;
-        let (Lookup::NotFound, Some(read)) = (&lookup, &self.declaration.binding.read) else {
-            return Ok(lookup.found());
+        diagnostics: &mut Diagnostics,
+    ) -> Result<Existence, Failure> {
+        match self.look_up(exchange, known).await {
+            Ok(Lookup::Found(found)) => Ok(Existence::Read(found)),
+            Ok(lookup) => Box::pin(self.weigh_absence(exchange, &lookup, known, diagnostics)).await,
+            Err(failure)
+                if self.import_advice().is_none()
+                    && Box::pin(self.means_gone(exchange, &failure, known)).await =>
+            {
+                diagnostics.warning(
+                    format!("{} counts as deleted", self.declaration.type_name),
+                    format!(
+                        "{} The API's list lacks the object{}, so it was removed from the state. If the credentials have \
+                         only lost access to it, restore that access before you apply.",
+                        failure.cause(),
+                        self.told(exchange, known)
+                    ),
+                );
+                Ok(Existence::Gone)
+            }
+            Err(failure) => Err(failure),
+        }
+    }
+
+    /// Whether `failure` is a 403 for an object that the complete list lacks. Some APIs hide in that way what is missing.
+    pub(super) async fn means_gone(
+        &self,
+        exchange: &Exchange<'_>,
+        failure: &Failure,
+        known: &Value,
+    ) -> bool {
+        failure.is_forbidden()
+            && !self.endpoint_changed()
+            && self.listed(exchange, known).await == Listed::No
+    }
+
+    /// Reads again while the list has the object or the object is new, and checks that a 404 came from the API.
+    async fn weigh_absence(
+        &self,
+        exchange: &Exchange<'_>,
+        lookup: &Lookup,
+        known: &Value,
+        diagnostics: &mut Diagnostics,
+    ) -> Result<Existence, Failure> {
+        let missing = exchange
+            .take_not_found()
+            .filter(|_| matches!(lookup, Lookup::NotFound));
+        let Some(read) = &self.declaration.binding.read else {
+            return Ok(Existence::Gone);
         };
-        let missing = exchange.take_not_found();
-        let Some(missing) = missing.filter(|missing| self.is_suspect(exchange, missing)) else {
-            return Ok(None);
+        let lag = self
+            .lag_left(exchange)
+            .filter(|_| missing.is_some() || !read.among.is_empty());
+        if lag.is_some()
+            && let Some(found) = self
+                .fetch_again(exchange, Retries::new(exchange, lag), known)
+                .await?
+        {
+            return Ok(Existence::Read(found));
+        }
+        let mut listed = match missing {
+            Some(_) => self.listed(exchange, known).await,
+            None => Listed::Unknown,
         };
-        self.reach_api(exchange, read, &missing, known).await?;
+        // Either the read or the list may lag.
+        if listed == Listed::Yes {
+            if let Some(found) = self
+                .fetch_again(exchange, self.read_retries(exchange), known)
+                .await?
+            {
+                return Ok(Existence::Read(found));
+            }
+            if self.listed(exchange, known).await == Listed::No {
+                listed = Listed::No;
+            }
+        }
+        let Some(missing) =
+            missing.filter(|missing| listed == Listed::Yes || self.is_suspect(exchange, missing))
+        else {
+            return Ok(Existence::Gone);
+        };
+        match listed {
+            Listed::Yes => return self.only_listed(exchange, &missing.0, diagnostics),
+            Listed::No => {}
+            Listed::Unknown => self.reach_api(exchange, read, &missing, known).await?,
+        }
         // The route may have come back between the read and the probe.
-        self.fetch(exchange, known).await
+        Ok(self
+            .fetch(exchange, known)
+            .await?
+            .map_or(Existence::Gone, Existence::Read))
+    }
+
+    async fn fetch_again(
+        &self,
+        exchange: &Exchange<'_>,
+        mut retries: Retries<'_>,
+        known: &Value,
+    ) -> Result<Option<Decoded>, Failure> {
+        while retries.pause().await {
+            if let Some(found) = self.fetch(exchange, known).await? {
+                return Ok(Some(found));
+            }
+        }
+        Ok(None)
+    }
+
+    fn only_listed(
+        &self,
+        exchange: &Exchange<'_>,
+        read: &Request,
+        diagnostics: &mut Diagnostics,
+    ) -> Result<Existence, Failure> {
+        let failure = Failure::new(format!(
+            "{} returned 404 Not Found, but the API's list has the object.",
+            exchange.describe(read)
+        ));
+        if self.import_advice().is_some() {
+            return Err(failure.advise("Nothing was imported. Try again later."));
+        }
+        let failure = failure
+            .advise(
+                "It stays in the state as it was last read. If reads lag behind writes, plan again later. If the object \
+                 is really gone, remove it with `terraform state rm`.",
+            )
+            .for_maintainer("if the list shows deleted objects, set `soft_delete` in the mapping.");
+        diagnostics.warning(
+            format!("{} was not refreshed", self.declaration.type_name),
+            failure.to_string(),
+        );
+        Ok(Existence::Listed)
     }
 
     /// Checks that the object is gone after `write` was refused with `not_found` during a destroy.
@@ -83,6 +210,10 @@ impl RestResource {
                  again later.",
             )),
             Err(failure) if exchange.context.is_cancelled() => Err(failure),
+            _ if self.listed(exchange, known).await == Listed::Yes => Err(not_found.advise(
+                "The API's list still has the object, so it stays in the state. Apply again later. If the object is \
+                 really gone, remove it with `terraform state rm`.",
+            )),
             _ => Ok(()),
         }
     }
@@ -177,40 +308,6 @@ impl RestResource {
                 ""
             }
         )))
-    }
-
-    fn collection(&self) -> Option<&'static Operation> {
-        let binding = self.declaration.binding;
-        binding.list.as_ref().or(binding.find)
-    }
-
-    /// `known` without the values that would only filter `list`. Those that locate the object, such as a
-    /// project, stay.
-    fn without_filters(&self, list: &Operation, known: &Value) -> Value {
-        let (binding, attributes) = (self.declaration.binding, self.declaration.attributes);
-        let in_path = path::parameters(list.path)
-            .filter_map(|name| parameter_attribute(name, attributes, binding.path_parameters));
-        let of_item = binding
-            .read
-            .iter()
-            .chain(&binding.delete)
-            .flat_map(|item| item.query);
-        let scope: Vec<_> = of_item
-            .filter_map(|(_, argument)| argument.source())
-            .chain(binding.from_provider.iter().map(|(name, _)| *name))
-            .chain(in_path)
-            .collect();
-        let mut arguments = known.clone();
-        for name in list
-            .query
-            .iter()
-            .filter_map(|(_, argument)| argument.source())
-        {
-            if !scope.contains(&name) {
-                put(&mut arguments, name, Value::Null);
-            }
-        }
-        arguments
     }
 
     /// The list, then each path above `item` up to the first without parameters: parents may be gone too.

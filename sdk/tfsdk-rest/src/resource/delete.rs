@@ -23,6 +23,11 @@ impl RestResource {
         let _locks = self.lock(request.context, &[request.prior]).await?;
         let binding = self.declaration.binding;
         let known = Known::nothing().prior(request.prior);
+        if binding.on_destroy != OnDestroy::Forget
+            && self.is_taken_over(request.prior, &mut response.diagnostics)
+        {
+            return Ok(());
+        }
         match (binding.on_destroy, &binding.delete) {
             (OnDestroy::Forget, _) => {
                 response.diagnostics.warning(
@@ -66,15 +71,20 @@ impl RestResource {
                     }
                     reply = send().await?;
                 }
-                if let Reply::Gone(failure) = reply {
-                    self.confirm_deleted(&exchange, delete, &known, failure)
-                        .await?;
-                } else {
-                    let accepted = reply.carried_out()?;
-                    self.check_reported_error(&exchange, &accepted, &known)
-                        .await?;
-                    let underway = self.underway(Step::Delete, &exchange, &accepted, &known);
-                    self.wait_gone(&exchange, &underway, &known).await?;
+                match reply {
+                    Reply::Gone(failure) => {
+                        self.confirm_deleted(&exchange, delete, &known, failure)
+                            .await?
+                    }
+                    Reply::Refused(failure, _)
+                        if Box::pin(self.means_gone(&exchange, &failure, &known)).await => {}
+                    reply => {
+                        let accepted = reply.carried_out()?;
+                        self.check_reported_error(&exchange, &accepted, &known)
+                            .await?;
+                        let underway = self.underway(Step::Delete, &exchange, &accepted, &known);
+                        self.wait_gone(&exchange, &underway, &known).await?;
+                    }
                 }
                 self.after_delete(&exchange, &known, content).await
             }

@@ -2,8 +2,7 @@
 
 use super::RestResource;
 use super::element::Intent;
-use super::etag::{Write, explained};
-use crate::convergence::drop_masks;
+use super::etag::explained;
 use crate::declaration::{Body, Operation};
 use crate::exchange::{Exchange, Reply};
 use crate::failure::Failure;
@@ -13,27 +12,6 @@ use tfsdk::Value;
 use tfsdk::value::json::Json;
 
 impl RestResource {
-    /// Calls an operation that changes the object.
-    pub(super) async fn send_update(
-        &self,
-        exchange: &Exchange<'_>,
-        update: &'static Operation,
-        arguments: &Value,
-        content: Content<'_>,
-    ) -> Result<Reply, Failure> {
-        let [mut plan, mut prior] = [content.plan.clone(), content.prior.clone()];
-        for object in [&mut plan, &mut prior] {
-            drop_masks(self.declaration.attributes, content.config, object);
-        }
-        let content = Content {
-            plan: &plan,
-            prior: &prior,
-            ..content
-        };
-        self.send_write(exchange, Write::Update(update), arguments, content)
-            .await
-    }
-
     /// One attempt of an update. Values that it must send back are read first.
     pub(super) async fn send_update_once(
         &self,
@@ -91,7 +69,7 @@ impl RestResource {
             )));
         };
         let reply = exchange
-            .call_onto(update, arguments, Some(content), current)
+            .call_onto(update, arguments, Some(content), Some(current))
             .await?;
         Ok(explained(reply, update))
     }

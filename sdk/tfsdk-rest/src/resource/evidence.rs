@@ -1,8 +1,8 @@
 //! Where a response may name an object's id, documented or not. Pure, no IO.
 
 use super::RestResource;
-use crate::declaration::{Attribute, Presence};
-use crate::value::{declared, from_text, look_up};
+use crate::declaration::{Attribute, Presence, Sent};
+use crate::value::{declared, from_text, is_respelling, look_up};
 use crate::wire::request::{argument, parameter_attribute, path};
 use crate::wire::{location, response};
 use tfsdk::Value;
@@ -215,11 +215,18 @@ impl Evidence {
     }
 }
 
+/// No server truncates a string to less.
+const SHORTEST_LIMIT: usize = 4;
+
 /// How the configured scalars of an object compare with those of one that was read.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Likeness {
     pub same: usize,
     pub different: usize,
+    /// Those that are different, and neither respelled nor truncated.
+    pub unrelated: usize,
+    /// Whether a name is among them.
+    has_other_name: bool,
 }
 
 impl Likeness {
@@ -231,6 +238,7 @@ impl Likeness {
                 && one.presence != Presence::Computed
                 && !one.sensitive
                 && one.default.is_none()
+                && one.sent != Sent::OnUpdate
         });
         for attribute in arguments {
             let text = |object: &Value| {
@@ -239,24 +247,41 @@ impl Likeness {
                     .filter(|value| !matches!(value, Value::Bool(_)));
                 value
                     .and_then(argument)
-                    .map(|text| fold(&text))
-                    .filter(|text| !text.is_empty())
+                    .filter(|text| text.contains(char::is_alphanumeric))
             };
-            match text(expected).zip(text(found)) {
-                Some((expected, found)) if expected == found => likeness.same += 1,
-                Some(_) => likeness.different += 1,
-                None => {}
+            let Some((expected, found)) = text(expected).zip(text(found)) else {
+                continue;
+            };
+            if expected == found || fold(&expected) == fold(&found) {
+                likeness.same += 1;
+                continue;
+            }
+            likeness.different += 1;
+            let is_truncated = found.len() >= SHORTEST_LIMIT && expected.starts_with(&found);
+            if !is_truncated && !is_respelling(&expected, &found) {
+                likeness.unrelated += 1;
+                likeness.has_other_name |=
+                    id::UNIQUE.contains(&attribute.name) || id::DISPLAYED.contains(&attribute.name);
             }
         }
         likeness
+    }
+
+    /// Whether the values are those of another object, and not only one that the server has replaced.
+    pub(super) fn is_another(self) -> bool {
+        self.has_other_name || self.unrelated > self.same + self.different - self.unrelated
+    }
+
+    pub(super) fn is_match(self) -> bool {
+        self.different == 0 && self.same > 0
     }
 
     /// Whether this is enough to accept a candidate from `source`.
     pub(super) fn confirms(self, source: Source) -> bool {
         match source {
             Source::Link => true,
-            Source::Id => self.different == 0 || self.same > self.different,
-            Source::Hint => self.different == 0 && self.same > 0,
+            Source::Id => self.different == 0 || self.same > self.different && !self.is_another(),
+            Source::Hint => self.is_match(),
             Source::Name => self.different == 0,
         }
     }

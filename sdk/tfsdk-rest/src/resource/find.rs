@@ -123,9 +123,11 @@ impl RestResource {
             }
         }
         match found.as_slice() {
-            [only] => Ok(Lookup::Found(response::decode(
-                attributes, &only.json, &only.at,
-            ))),
+            [only] => {
+                let mut decoded = response::decode(attributes, &only.json, &only.at);
+                exchange.inspect(&only.json, &mut decoded);
+                Ok(Lookup::Found(decoded))
+            }
             [] => match elements.unread() {
                 None => Ok(Lookup::Absent),
                 Some(unread) => Err(Failure::new(format!(

@@ -27,6 +27,17 @@ impl RestResource {
         identity
     }
 
+    /// Gives `found` the values by which it was addressed. They hold, however the API spells them itself.
+    pub(super) fn keep_identity(&self, found: &mut Value, known: &Value) {
+        for name in self.identity() {
+            if let Some(value) =
+                look_up(known, name).filter(|value| !value.is_null() && !value.is_unknown())
+            {
+                put(found, name, value.clone());
+            }
+        }
+    }
+
     /// Whether two objects of one collection have the same id.
     pub(super) fn has_same_id(&self, one: &Value, other: &Value) -> bool {
         self.identity().last().is_some_and(|name| {

@@ -4,14 +4,14 @@ use super::RestResource;
 use crate::client::parameters;
 use crate::convergence::{Against, compare};
 use crate::declaration::{Presence, Resource};
-use crate::exchange::fitting;
+use crate::exchange::{Exchange, fitting};
 use crate::failure::Failure;
 use crate::hooks::Known;
 use crate::value::plain_text::one_line;
 use crate::value::{declared, look_up, put, put_into, typed};
 use crate::wire::location;
-use crate::wire::request::parameter_attribute;
 use crate::wire::request::path::{self, next_parameter};
+use crate::wire::request::{argument, parameter_attribute};
 use tfsdk::Value;
 use tfsdk::resource::{ImportRequest, ImportResponse};
 
@@ -63,6 +63,23 @@ impl RestResource {
              that of other providers.",
             placeholders(&formats.join(" or "))
         ))
+    }
+
+    /// `: the import ID is "7"`, or nothing if the objects have none that may be shown.
+    pub(super) fn import_hint(&self, exchange: &Exchange<'_>, objects: &[Value]) -> String {
+        let import_id = |object: &Value| {
+            let (mut id, mut rest) = (String::new(), self.declaration.binding.import_id);
+            while let Some((before, name, after)) = next_parameter(rest) {
+                declared(self.declaration.attributes, name).filter(|one| !one.sensitive)?;
+                id = id + before + &argument(look_up(object, name)?)?;
+                rest = after;
+            }
+            (!id.is_empty()).then(|| exchange.shown(&Value::string(id + rest)).to_string())
+        };
+        match Vec::from_iter(objects.iter().rev().filter_map(import_id).take(5)).join(" or ") {
+            ids if ids.is_empty() => ids,
+            ids => format!(": the import ID is {ids}"),
+        }
     }
 
     /// The parts of an id, which may lack those that the provider gives.

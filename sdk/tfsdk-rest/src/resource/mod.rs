@@ -8,8 +8,12 @@ mod element;
 mod etag;
 mod evidence;
 mod find;
+mod headers;
 mod identity;
 mod import;
+mod in_list;
+mod instances;
+mod keeping;
 pub(crate) mod layout;
 pub(crate) mod listing;
 mod lock;
@@ -18,6 +22,7 @@ mod moved;
 mod named;
 mod occupant;
 mod owned;
+mod plan;
 mod provided;
 mod read;
 mod replacement;
@@ -35,16 +40,18 @@ pub(crate) use import::parse_template;
 pub(crate) use upgrade::move_state;
 
 use crate::client::Client;
-use crate::convergence::{Memory, make_configurable, plan, presume_defaults, takeover, variants};
+use crate::convergence::{
+    Memory, hide_added, make_configurable, presume_defaults, takeover, variants,
+};
 use crate::declaration;
 use crate::failure::Failure;
 use crate::hooks::{self, Known};
 use crate::private_state::{Private, Record};
 use crate::schema::{self, timeouts};
-use crate::value::put;
 use async_trait::async_trait;
 use std::sync::Arc;
 use std::time::Duration;
+use tfsdk::Value;
 use tfsdk::identity::IdentitySchema;
 use tfsdk::resource::{
     CreateRequest, CreateResponse, DeleteRequest, DeleteResponse, ImportRequest, ImportResponse,
@@ -54,18 +61,35 @@ use tfsdk::resource::{
 };
 use tfsdk::schema::Schema;
 use tfsdk::timeouts::Operation;
-use tfsdk::{AttributePath, Value};
 
 /// A managed resource type that is defined by a [`declaration::Resource`].
 #[derive(Clone, Copy, Debug)]
 pub struct RestResourceType {
     declaration: &'static declaration::Resource,
+    unused_updates: Option<&'static str>,
 }
 
 impl RestResourceType {
     /// Creates the resource type from its declaration.
     pub fn new(declaration: &'static declaration::Resource) -> Self {
-        Self { declaration }
+        Self::extended(declaration, &declaration::Extensions::new())
+    }
+
+    pub(crate) fn extended(
+        declaration: &'static declaration::Resource,
+        extensions: &declaration::Extensions,
+    ) -> Self {
+        Self {
+            declaration,
+            unused_updates: extensions.unused_updates_of(declaration.type_name),
+        }
+    }
+
+    fn instance(&self, client: Option<Arc<Client>>) -> RestResource {
+        RestResource {
+            unused_updates: self.unused_updates,
+            ..RestResource::new(self.declaration, client)
+        }
     }
 }
 
@@ -83,7 +107,7 @@ impl ResourceType<Client> for RestResourceType {
     }
 
     fn resource(&self, data: Option<Arc<Client>>) -> Box<dyn Resource> {
-        Box::new(RestResource::new(self.declaration, data))
+        Box::new(self.instance(data))
     }
 }
 
@@ -94,6 +118,7 @@ pub struct RestResource {
     client: Option<Arc<Client>>,
     /// Whether another provider may have written the state.
     has_predecessor: bool,
+    unused_updates: Option<&'static str>,
     private: Private,
 }
 
@@ -103,6 +128,7 @@ impl RestResource {
             declaration,
             client,
             has_predecessor: false,
+            unused_updates: None,
             private: Private::default(),
         }
     }
@@ -122,25 +148,6 @@ impl RestResource {
         if !told.is_null() {
             *identity = told;
         }
-    }
-
-    fn plan_update(
-        &self,
-        record: &Record,
-        request: &ModifyPlanRequest<'_>,
-        response: &mut ModifyPlanResponse,
-    ) {
-        let (attributes, memory) = (self.declaration.attributes, &record.memory);
-        let objects = [request.config, request.prior];
-        replacement::spare_unchanged(self.declaration, record, request, response);
-        plan::reset_removed(attributes, memory, objects, &mut response.plan);
-        for name in plan::removed_create_only(attributes, memory, objects) {
-            put(&mut response.plan, name, Value::unknown());
-            response
-                .requires_replace
-                .push(AttributePath::root().attribute(name));
-        }
-        plan::predict_computed(self.declaration, objects, &mut response.plan);
     }
 
     /// Moves values that no configuration should have from the state into the memory: after an import, or in the first
@@ -182,8 +189,11 @@ impl Resource for RestResource {
         {
             failure.report(self.cannot("destroy"), &mut response.diagnostics);
         }
-        if !request.prior.is_null() && !response.plan.is_null() {
-            self.plan_update(&record, &request, response);
+        if !request.prior.is_null()
+            && !response.plan.is_null()
+            && let Err(failure) = self.plan_update(&record, &request, response).await
+        {
+            failure.report(self.cannot("plan"), &mut response.diagnostics);
         }
         if let Err(failure) = self.plan_provided(&request, response) {
             failure.report(self.cannot("plan"), &mut response.diagnostics);
@@ -226,6 +236,9 @@ impl Resource for RestResource {
             response.created(state);
         }
         if let Some(state) = response.state() {
+            if let Some(client) = self.client.as_deref().filter(|_| !state.is_null()) {
+                self.note_created(client, state);
+            }
             response.identity = named::of_state(self.declaration, state);
         }
     }
@@ -237,6 +250,7 @@ impl Resource for RestResource {
             .open(response, |response| &mut response.private);
         let response = &mut *open.response;
         let (import_advice, prior) = (self.import_advice(), request.prior);
+        let added = request.context.added_attributes();
         let takes_over = self.has_predecessor && self.private.get().is_foreign();
         match (self.refresh(request, response).await, import_advice) {
             (Err(failure), None) => failure.report(self.cannot("read"), &mut response.diagnostics),
@@ -256,6 +270,16 @@ impl Resource for RestResource {
         }
         if let Some(state) = &mut response.state {
             self.hide_inherited(takes_over.then_some(prior), state);
+            if !added.is_empty() {
+                let mut record = self.private.get();
+                hide_added(
+                    self.declaration.attributes,
+                    added,
+                    Arc::make_mut(&mut record.memory),
+                    prior,
+                    state,
+                );
+            }
         }
         if let Some((state, limits)) = response.state.as_mut().zip(limits) {
             timeouts::keep(state, limits);
@@ -272,6 +296,9 @@ impl Resource for RestResource {
         let response = &mut *open.response;
         let limits = timeouts::given(self.declaration, request.plan);
         let config = request.config;
+        if self.memory().is_imported() {
+            self.private.get().imported = replacement::may_hide_secrets(self.declaration);
+        }
         match self.update_object(request, response).await {
             Ok(()) => {
                 versions::remember(self.declaration, config, &mut self.private.get().write_only)

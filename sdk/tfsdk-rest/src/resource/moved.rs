@@ -1,12 +1,74 @@
 //! Updates after which the object has another id.
 
 use super::RestResource;
+use super::evidence::Likeness;
+use crate::declaration::Presence;
 use crate::exchange::Exchange;
 use crate::failure::Failure;
-use crate::value::put;
+use crate::value::{at, declared, fill, put};
 use tfsdk::Value;
 
 impl RestResource {
+    /// The object after an update that may have changed its id without returning it; `None` if the old id still reads it.
+    pub(super) async fn locate_renamed(
+        &self,
+        exchange: &Exchange<'_>,
+        plan: &Value,
+        prior: &Value,
+    ) -> Result<Option<Value>, Failure> {
+        let is_open = self
+            .identity()
+            .last()
+            .is_some_and(|id| at(plan, id).is_unknown());
+        if !is_open
+            || self.declaration.binding.read.is_none()
+            || self.fetch_main(exchange, prior).await?.is_some()
+        {
+            return Ok(None);
+        }
+        Ok(self.find_moved(exchange, plan, Some(prior)).await)
+    }
+
+    /// The only object with the planned values: in the list, or under the slug of a name that differs from `prior`.
+    pub(super) async fn find_moved(
+        &self,
+        exchange: &Exchange<'_>,
+        plan: &Value,
+        prior: Option<&Value>,
+    ) -> Option<Value> {
+        let (attributes, id) = (self.declaration.attributes, self.identity().pop()?);
+        declared(attributes, id).filter(|one| one.presence == Presence::Computed)?;
+        if let Ok([only]) =
+            <[Value; 1]>::try_from(self.look_alikes(exchange, plan, Likeness::is_match).await)
+        {
+            return Some(only);
+        }
+        let prior = prior?;
+        let old = at(prior, id).as_str()?;
+        for attribute in attributes.iter().filter(|one| one.is_argument()) {
+            let names = [prior, plan].map(|object| at(object, attribute.name).as_str().map(slug));
+            let [Some(before), Some(after)] = names else {
+                continue;
+            };
+            if before.is_empty() || before == after || !old.contains(&before) {
+                continue;
+            }
+            let mut moved = prior.clone();
+            put(
+                &mut moved,
+                id,
+                Value::string(old.replacen(&before, &after, 1)),
+            );
+            if let Ok(Some(mut found)) = self.fetch_main(exchange, &moved).await
+                && Likeness::of(attributes, id, plan, &found.value).is_match()
+            {
+                fill(&mut found.value, &self.identity(), &moved);
+                return Some(found.value);
+            }
+        }
+        None
+    }
+
     /// Makes sure that the object which has just been changed is found where the plan says that it
     /// stays, if the answer says that it is elsewhere. If it is not, the state gets its new id, because
     /// reading by the other would take it for gone.
@@ -40,4 +102,11 @@ impl RestResource {
             "add `attributes: {{{name}: {{volatile: true}}}}` to the mapping."
         )))
     }
+}
+
+fn slug(name: &str) -> String {
+    let words = name.split(|sign: char| !sign.is_alphanumeric());
+    Vec::from_iter(words.filter(|word| !word.is_empty()))
+        .join("-")
+        .to_lowercase()
 }

@@ -53,10 +53,13 @@ fn parts(resource: &Resource) -> Option<Vec<Part>> {
 }
 
 /// Whether an update may give the object another value there.
-fn may_change(attribute: &Attribute) -> bool {
+fn may_change(resource: &Resource, attribute: &Attribute) -> bool {
     match attribute.presence {
-        Presence::Computed => attribute.plan != Plan::KeepsPriorValue,
-        _ => !attribute.replaces,
+        Presence::Computed => {
+            attribute.plan != Plan::KeepsPriorValue
+                || attribute.may_follow_name() && resource.binding.update.is_some()
+        }
+        _ => !attribute.replaces || super::headers::is_only_header(resource, attribute),
     }
 }
 
@@ -79,7 +82,7 @@ pub(super) fn schema(resource: &Resource) -> Option<IdentitySchema> {
             true => own.optional_for_import(),
             false => own,
         };
-        if may_change(part.attribute) {
+        if may_change(resource, part.attribute) {
             schema = schema.mutable();
         }
         schema = schema.attribute(part.own, own.description(part.attribute.doc));

@@ -1,13 +1,20 @@
 //! Reading an object.
 
 use super::RestResource;
+use super::absence::Existence;
+use crate::convergence::{compare_read, order, substitutes};
 use crate::exchange::{Exchange, Reply, fitting, further_reads, other_forms};
 use crate::failure::Failure;
 use crate::hooks::Known;
-use crate::value::{look_up, nothing, put};
+use crate::value::nothing;
 use crate::wire::response::{self, Decoded, is_disguised};
+use std::borrow::Cow;
+use std::sync::Arc;
 use tfsdk::Value;
 use tfsdk::resource::{ReadRequest, ReadResponse};
+
+/// Two shuffled elements keep their order over this many further reads once in 256 times.
+const SHUFFLE_READS: usize = 8;
 
 /// The result of looking for an object.
 #[derive(Debug)]
@@ -44,21 +51,78 @@ impl RestResource {
             return Ok(());
         };
         let prior = &resumed;
-        let Some(mut decoded) = self.fetch_unless_gone(&exchange, prior).await? else {
-            response.state = None;
-            return Ok(());
+        let diagnostics = &mut response.diagnostics;
+        let mut decoded = match self
+            .fetch_unless_gone(&exchange, prior, diagnostics)
+            .await?
+        {
+            Existence::Read(decoded)
+                if !self.is_successor(&exchange, prior, &decoded.value, diagnostics) =>
+            {
+                decoded
+            }
+            Existence::Listed => {
+                response.state = Some(resumed);
+                return Ok(());
+            }
+            Existence::Read(_) | Existence::Gone => {
+                response.state = None;
+                return Ok(());
+            }
         };
         self.remember_endpoint();
+        self.note_read(exchange.client, prior);
+        self.note_undocumented(&decoded);
         fitting(&exchange, &decoded)?;
         other_forms(&exchange, &decoded, &mut response.diagnostics);
-        // The object was found by these, so they hold, however the API spells them itself.
-        for name in self.identity() {
-            if let Some(value) = look_up(prior, name).filter(|value| !value.is_null()) {
-                put(&mut decoded.value, name, value.clone());
-            }
+        self.keep_identity(&mut decoded.value, prior);
+        let stored = self.own_part(prior, decoded.value);
+        let attributes = self.declaration.attributes;
+        let mut state = compare_read(attributes, &self.memory(), prior, &stored);
+        if self
+            .finds_shuffled(&exchange, prior, [prior, &state, &stored])
+            .await
+        {
+            state = compare_read(attributes, &self.memory(), prior, &stored);
         }
-        response.state = Some(self.refreshed(prior, decoded.value));
+        if let Some(memory) =
+            substitutes::without_outdated(attributes, &self.memory(), [prior, &stored])
+        {
+            self.private.get().memory = memory.into();
+        }
+        response.state = Some(state);
         Ok(())
+    }
+
+    /// If `read`, the state for `stored`, has a list in another order than `state`, reads again to see whether the
+    /// order changes by itself. Returns whether the memory has learned that.
+    pub(super) async fn finds_shuffled(
+        &self,
+        exchange: &Exchange<'_>,
+        known: &Value,
+        [state, read, stored]: [&Value; 3],
+    ) -> bool {
+        let attributes = self.declaration.attributes;
+        let (mut read, mut has_learned) = (Cow::Borrowed(read), false);
+        for _ in 0..SHUFFLE_READS {
+            if !order::is_in_doubt(attributes, &self.memory(), [state, &read, stored]) {
+                break;
+            }
+            let etag = self.private.etag();
+            let again = Box::pin(self.fetch(exchange, known)).await;
+            self.private.get().etag = etag;
+            let Ok(Some(again)) = again else {
+                break;
+            };
+            let again = self.own_part(state, again.value);
+            has_learned |= order::learn_shuffled(
+                attributes,
+                Arc::make_mut(&mut self.private.get().memory),
+                [state, stored, &again],
+            );
+            read = Cow::Owned(compare_read(attributes, &self.memory(), state, stored));
+        }
+        has_learned
     }
 
     /// The object that `known` identifies; `None` when there is none.
@@ -143,6 +207,7 @@ impl RestResource {
                 value: nothing(attributes),
                 misfits: Vec::new(),
                 lacks: Vec::new(),
+                has_undocumented: false,
             }));
         }
         match exchange.object(read, &accepted)? {

@@ -1,8 +1,9 @@
 //! Differences inside an object or a list that are no reason to replace the resource.
 
-use crate::convergence::{Against, Memory, compare};
+use crate::convergence::{Against, Memory, compare, is_unread, substitutes};
 use crate::declaration::{Attribute, Kind, Presence, Resource};
 use crate::private_state::Record;
+use crate::value::secrets::may_be_secret;
 use crate::value::{at, declared};
 use crate::wire::identity;
 use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
@@ -18,27 +19,60 @@ pub(super) fn spare_unchanged(
     request: &ModifyPlanRequest<'_>,
     response: &mut ModifyPlanResponse,
 ) {
-    let imported = !record.created;
     let values = [request.config, request.prior, &response.plan];
     response.requires_replace.retain(|path| {
-        changes_at(resource.attributes, path.steps(), values, imported)
-            && !fits_import(
-                resource,
-                &record.memory,
-                &path.to_string(),
-                [&response.plan, request.prior],
-            )
+        changes_at(
+            resource.attributes,
+            path.steps(),
+            values,
+            Origin::of(record),
+        ) && !is_already_stored(
+            resource,
+            &record.memory,
+            &path.to_string(),
+            [&response.plan, request.prior],
+        )
     });
 }
 
-/// Whether the imported object already has what is planned at `address`. An import cannot know which part of a
-/// value the configuration will state.
-pub(super) fn fits_import(
+/// Which values the state may lack although the object has them.
+#[derive(Clone, Copy)]
+struct Origin {
+    /// Those that responses never have.
+    hides_unreturned: bool,
+    /// Secrets that the document lists in responses.
+    hides_secrets: bool,
+}
+
+impl Origin {
+    fn of(record: &Record) -> Self {
+        Self {
+            hides_unreturned: !record.created,
+            hides_secrets: record.imported || record.memory.is_imported(),
+        }
+    }
+}
+
+/// Whether the private state must record an import beyond the first update.
+pub(super) fn may_hide_secrets(resource: &Resource) -> bool {
+    let all = Kind::Object(resource.attributes);
+    all.has(|one| one.replaces && (may_be_secret(one) || one.kind.has(may_be_secret)))
+}
+
+/// Whether the object already has the create-only value that is planned at `address`, although the state differs.
+pub(super) fn is_already_stored(
     resource: &Resource,
     memory: &Memory,
     address: &str,
     objects: [&Value; 2],
 ) -> bool {
+    substitutes::is_planned(resource.attributes, memory, address, objects[0])
+        || fits_import(resource, memory, address, objects)
+}
+
+/// Whether the imported object already has what is planned at `address`. An import cannot know which part of a
+/// value the configuration will state.
+fn fits_import(resource: &Resource, memory: &Memory, address: &str, objects: [&Value; 2]) -> bool {
     let Some(attribute) = declared(resource.attributes, address).filter(|_| memory.is_imported())
     else {
         return false;
@@ -75,7 +109,7 @@ pub(super) fn fits_import(
 }
 
 /// Collections are compared as a whole, because their elements may have moved.
-fn changes_at(attributes: &[Attribute], path: &[Step], values: Values<'_>, imported: bool) -> bool {
+fn changes_at(attributes: &[Attribute], path: &[Step], values: Values<'_>, origin: Origin) -> bool {
     let [Step::Attribute(name), rest @ ..] = path else {
         return true;
     };
@@ -83,29 +117,34 @@ fn changes_at(attributes: &[Attribute], path: &[Step], values: Values<'_>, impor
         return true;
     };
     let own = member(values, name);
-    changes(attribute, own, imported)
+    changes(attribute, own, origin)
         && match (&attribute.kind, own) {
             (Kind::Object(members), [_, Value::Object(_), Value::Object(_)]) => {
-                changes_at(members, rest, own, imported)
+                changes_at(members, rest, own, origin)
             }
             _ => true,
         }
 }
 
 /// Whether the plan does more to `attribute` than supply values that no response has.
-pub(super) fn is_change(attribute: &Attribute, objects: Values<'_>) -> bool {
-    changes(attribute, member(objects, attribute.name), true)
+pub(super) fn is_change(attribute: &Attribute, record: &Record, objects: Values<'_>) -> bool {
+    let origin = Origin {
+        hides_unreturned: true,
+        ..Origin::of(record)
+    };
+    changes(attribute, member(objects, attribute.name), origin)
 }
 
 fn member<'a>(values: Values<'a>, name: &str) -> Values<'a> {
     values.map(|value| value.attribute(name).unwrap_or(&Value::Null))
 }
 
-fn changes(attribute: &Attribute, values: Values<'_>, imported: bool) -> bool {
+fn changes(attribute: &Attribute, values: Values<'_>, origin: Origin) -> bool {
     let [config, prior, plan] = values;
     let is_computed = config.is_null() && plan.is_unknown();
-    let was_unread = imported && prior.is_null() && is_unreadable(attribute);
-    !is_computed && !was_unread && differs(&attribute.kind, values, imported)
+    let was_unread = origin.hides_unreturned && prior.is_null() && is_unreadable(attribute)
+        || origin.hides_secrets && is_unread(attribute, prior, plan);
+    !is_computed && !was_unread && differs(&attribute.kind, values, origin)
 }
 
 fn is_unreadable(attribute: &Attribute) -> bool {
@@ -113,22 +152,22 @@ fn is_unreadable(attribute: &Attribute) -> bool {
         || matches!(attribute.kind, Kind::Object(members) if !members.is_empty() && members.iter().all(is_unreadable))
 }
 
-fn differs(kind: &Kind, values: Values<'_>, imported: bool) -> bool {
+fn differs(kind: &Kind, values: Values<'_>, origin: Origin) -> bool {
     match (kind, values) {
         (Kind::Object(members), [_, Value::Object(_), Value::Object(_)]) => members
             .iter()
-            .any(|one| changes(one, member(values, one.name), imported)),
+            .any(|one| changes(one, member(values, one.name), origin)),
         (Kind::List(element), [Value::List(config), Value::List(prior), Value::List(plan)])
             if config.len() == plan.len() && prior.len() == plan.len() =>
         {
             let mut all = config.iter().zip(prior).zip(plan);
-            all.any(|((config, prior), plan)| differs(element, [config, prior, plan], imported))
+            all.any(|((config, prior), plan)| differs(element, [config, prior, plan], origin))
         }
         (Kind::Map(element), [Value::Map(config), Value::Map(prior), Value::Map(plan)])
             if config.keys().eq(plan.keys()) && prior.keys().eq(plan.keys()) =>
         {
             let mut all = config.values().zip(prior.values()).zip(plan.values());
-            all.any(|((config, prior), plan)| differs(element, [config, prior, plan], imported))
+            all.any(|((config, prior), plan)| differs(element, [config, prior, plan], origin))
         }
         (_, [_, prior, plan]) => prior != plan,
     }

@@ -3,12 +3,13 @@
 use super::RestResource;
 use crate::convergence::findings::Finding;
 use crate::convergence::{
-    Against, Compared, Difference, Leniency, Memory, compare, compare_read, compare_write,
-    keep_secrets,
+    Against, Carried, Compared, Difference, Leniency, Memory, compare, compare_read, compare_write,
+    keep_secrets, substitutes,
 };
+use crate::declaration::Body;
 use crate::exchange::Exchange;
-use crate::value::{fill, member, put};
-use crate::wire::request::{Content, Phase, Sending};
+use crate::value::{changed, declared, fill, member, put};
+use crate::wire::request::{Content, Phase, Sending, is_merge_patch, kind};
 use std::sync::Arc;
 use tfsdk::{Diagnostics, Value};
 
@@ -51,11 +52,20 @@ impl RestResource {
     }
 
     /// The state after a read.
-    pub(super) fn refreshed(&self, prior: &Value, mut stored: Value) -> Value {
-        let attributes = self.declaration.attributes;
-        keep_secrets(attributes, prior, &mut stored);
+    pub(super) fn refreshed(&self, prior: &Value, stored: Value) -> Value {
+        compare_read(
+            self.declaration.attributes,
+            &self.memory(),
+            prior,
+            &self.own_part(prior, stored),
+        )
+    }
+
+    /// A response with the secrets that were returned once, and without the elements that are not Terraform's.
+    pub(super) fn own_part(&self, prior: &Value, mut stored: Value) -> Value {
+        keep_secrets(self.declaration.attributes, prior, &mut stored);
         self.take_foreign(prior, &mut stored);
-        compare_read(attributes, &self.memory(), prior, &stored)
+        stored
     }
 
     /// The state after a write. Repairs the object once if it is not as planned, and warns of what remains.
@@ -65,32 +75,34 @@ impl RestResource {
         stored: Value,
         diagnostics: &mut Diagnostics,
     ) -> Value {
-        let is_create = written.content.phase == Phase::Create;
-        let first = if is_create {
-            Leniency::BeforeRepair
-        } else {
-            Leniency::Usual
-        };
-        let mut observed = self.observe(written, stored, first);
-        let repair = self.plan_repair(written, &observed);
-        if is_create && !observed.compared.differences.is_empty() {
+        let mut observed = self.observe(written, stored, Leniency::Usual);
+        if !observed.compared.differences.is_empty()
+            && Box::pin(self.shuffles(written, &observed)).await
+        {
             observed = self.observe(written, observed.stored, Leniency::Usual);
         }
-        if let Some(repair) = repair {
+        let mut was_blanked = false;
+        if let Some(repair) = self.plan_repair(written, &observed) {
             match Box::pin(self.repair(written, &repair)).await {
                 Ok(mut stored) => {
                     keep_secrets(self.declaration.attributes, &observed.stored, &mut stored);
                     observed = self.observe(written, stored, Leniency::Usual);
-                    if repair.was_blanked {
-                        observed.compared.learned.mark_blanks_omitted();
-                    }
+                    was_blanked = repair.was_blanked;
                 }
                 Err(failure) => repair.report(&failure, diagnostics),
             }
         }
-        if self.memory().is_imported() {
+        if self.memory().has_unknown_origins() {
             observed = self.accept_survivors(written, observed, diagnostics);
         }
+        if self.may_be_stale(written, &observed) {
+            written.exchange.writes().carried.clear();
+            observed = self.observe(written, observed.stored, Leniency::Survivors);
+        }
+        if was_blanked {
+            observed.compared.learned.mark_blanks_omitted();
+        }
+        self.record_substitutes(written, &mut observed);
         let not_reset = self.not_reset(written.content, &observed);
         let Compared {
             value,
@@ -107,17 +119,114 @@ impl RestResource {
         value
     }
 
-    /// Leaves imported keys and members that cannot be removed to the server, with one warning.
+    /// Whether a list differs from the plan because the server shuffles it.
+    async fn shuffles(&self, written: Written<'_>, observed: &Observed) -> bool {
+        let prior = written.content.prior;
+        let read = compare_read(
+            self.declaration.attributes,
+            &self.memory(),
+            prior,
+            &observed.stored,
+        );
+        !prior.is_null()
+            && self
+                .finds_shuffled(
+                    written.exchange,
+                    written.known,
+                    [prior, &read, &observed.stored],
+                )
+                .await
+    }
+
+    /// Whether the object lacks a change of the update. It may then be an older version, which shows nothing about the
+    /// values that were only sent along.
+    fn may_be_stale(&self, written: Written<'_>, observed: &Observed) -> bool {
+        let differences = &observed.compared.differences;
+        written.content.phase == Phase::Update
+            && !differences.is_empty()
+            && self
+                .planned_changes(written.content)
+                .any(|name| differences.iter().any(|one| one.is_in(name)))
+    }
+
+    /// Whether `stored`, from a read after an update, has none of its changes.
+    pub(super) fn lacks_update(&self, content: Content<'_>, stored: &Value) -> bool {
+        let is_returned = |name: &&str| {
+            declared(self.declaration.attributes, name)
+                .is_some_and(|one| one.returned && !one.sensitive)
+        };
+        let mut changes = self.planned_changes(content).filter(is_returned).peekable();
+        changes.peek().is_some() && {
+            let state = self.refreshed(content.prior, stored.clone());
+            let read = self.refreshed(content.plan, stored.clone());
+            let changes = Vec::from_iter(changes);
+            changes
+                .iter()
+                .all(|name| member(&state, name) == member(content.prior, name))
+                && changes
+                    .iter()
+                    .any(|name| member(&read, name) != member(content.plan, name))
+        }
+    }
+
+    fn planned_changes(&self, content: Content<'_>) -> impl Iterator<Item = &'static str> {
+        let plan = self.with_removals(content);
+        let attributes = self.declaration.attributes.iter();
+        let changing = attributes.filter(move |one| {
+            changed(
+                one,
+                member(&plan, one.name),
+                member(content.prior, one.name),
+            )
+        });
+        changing.map(|one| one.name)
+    }
+
+    /// What the requests so far have carried.
+    pub(super) fn carried_by(&self, written: Written<'_>) -> Carried {
+        if written.content.phase == Phase::Create {
+            return Carried::Everything;
+        }
+        let contested = written.exchange.writes().contested.clone();
+        let mut names = written.exchange.writes().carried.clone();
+        names.extend(self.planned_changes(written.content));
+        let update = self.declaration.binding.update.as_ref();
+        let body = update.map_or(Body::Changed, kind);
+        Carried::Update {
+            names,
+            contested,
+            is_partial: matches!(body, Body::Changed | Body::JsonPatch),
+            has_only_changes: body == Body::Echo || update.is_some_and(is_merge_patch),
+        }
+    }
+
+    fn record_substitutes(&self, written: Written<'_>, observed: &mut Observed) {
+        if observed.compared.differences.is_empty() {
+            return;
+        }
+        let (state, earlier) = (&observed.compared.value, self.memory());
+        let earlier = Some(&*earlier).filter(|_| written.content.phase == Phase::Update);
+        let objects = [state, &self.recalled(state, observed), &observed.stored];
+        substitutes::record(
+            self.declaration.attributes,
+            earlier,
+            objects,
+            &mut observed.compared.learned,
+        );
+    }
+
+    /// Leaves values of unknown origin that cannot be removed to the server, with one warning.
     fn accept_survivors(
         &self,
         written: Written<'_>,
         strict: Observed,
         diagnostics: &mut Diagnostics,
     ) -> Observed {
-        let mut lenient = self.observe(written, strict.stored.clone(), Leniency::AfterImport);
-        if strict.compared.learned.blanks_omitted() {
-            lenient.compared.learned.mark_blanks_omitted();
-        }
+        let lenient = self.observe(written, strict.stored.clone(), Leniency::Survivors);
+        let origin = match self.memory().is_imported() {
+            true => "from before the import",
+            false => "from an earlier update",
+        };
         let [shown, accepted] =
             [&strict, &lenient].map(|one| self.recalled(written.content.plan, one));
         let attributes = self.declaration.attributes.iter();
@@ -127,7 +236,7 @@ impl RestResource {
             diagnostics.warning(
                 "The API keeps values that are not configured",
                 format!(
-                    "`{}` has values from before the import that the API does not remove. The \
+                    "`{}` has values {origin} that the API does not remove. The \
                      provider now treats them as set by the server, and plans do not show them. \
                      No action is needed.",
                     attribute.name
@@ -145,12 +254,21 @@ impl RestResource {
             prior,
             ..
         } = written.content;
-        fill(&mut stored, &self.identity(), written.known);
+        match self.declaration.binding.read {
+            Some(_) => self.keep_identity(&mut stored, written.known),
+            None => fill(&mut stored, &self.identity(), written.known),
+        }
         keep_secrets(attributes, written.known, &mut stored);
         keep_secrets(attributes, prior, &mut stored);
         self.take_foreign(plan, &mut stored);
         let values = [config, plan, prior, &stored];
-        let compared = compare_write(attributes, &self.memory(), values, leniency);
+        let compared = compare_write(
+            attributes,
+            &self.memory(),
+            values,
+            &self.carried_by(written),
+            leniency,
+        );
         Observed { stored, compared }
     }
 
@@ -190,7 +308,7 @@ impl RestResource {
             exchange.warn_of(&misfit, diagnostics);
             return Finding {
                 mapping: "{type: json}".to_owned(),
-                ..Finding::of(self.declaration, difference, true)
+                ..Finding::of(self.declaration, difference, true, false)
             };
         }
         let [planned, returned] = match &difference.values {
@@ -210,15 +328,21 @@ impl RestResource {
                 .filter(|value| !value.is_null() && !value.is_unknown())
         });
         let is_removed = prior.is_some() && plan.is_none();
-        let (summary, cause) =
-            match is_removed || written.requests.iter().any(|request| request.has(path)) {
-                true => ("The API did not store a value as planned", ""),
-                false => (
-                    "The API has a value that was not planned",
-                    " The request did not include the value, so the API set it.",
-                ),
-            };
-        let finding = Finding::of(self.declaration, difference, config.is_some());
+        let (summary, cause) = match is_removed
+            || written.requests.iter().any(|request| request.has(path))
+        {
+            true => ("The API did not store a value as planned", ""),
+            false => (
+                "The API has a value that was not planned",
+                " The request did not include the value, so the API or someone else has set it.",
+            ),
+        };
+        let is_ignored = prior.is_some()
+            && difference
+                .values
+                .as_ref()
+                .is_none_or(|(_, returned)| Some(returned) == prior);
+        let finding = Finding::of(self.declaration, difference, config.is_some(), is_ignored);
         let contrast = contrast(&planned, &returned);
         let action = match (config, is_removed) {
             (Some(_), _) => {
@@ -244,7 +368,6 @@ impl RestResource {
 /// Completes a sentence about an attribute. Responses often omit what is decoded as null.
 fn contrast(planned: &str, returned: &str) -> String {
     match (planned, returned) {
-        ("null", "null") => "was removed, but the API keeps the key with a null value".to_owned(),
         (_, "null") => format!("was planned as {planned}, but the API returns no value for it"),
         _ => format!("was planned as {planned}, but the API returns {returned}"),
     }

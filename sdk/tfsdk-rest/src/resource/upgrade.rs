@@ -143,7 +143,8 @@ fn relocate(value: &mut Json, from: &[&str], to: &[&str]) -> Outcome {
         });
     }
     let moved = take(value, from)?;
-    if moved.is_null() {
+    // A null stays in its object, because an attribute that a state lacks counts as new.
+    if moved.is_null() && to.len() > 1 {
         return Ok(());
     }
     let mut place = value;

@@ -14,8 +14,10 @@ mod parse;
 pub(crate) mod plain_text;
 pub(crate) mod pointer;
 pub(crate) mod projection;
+mod respelling;
 pub(crate) mod secrets;
 pub(crate) mod time;
+pub(crate) mod undocumented;
 pub(crate) mod untyped;
 pub(crate) mod variant;
 
@@ -33,5 +35,6 @@ pub(crate) use equality::{
 };
 pub(crate) use pairing::pair;
 pub(crate) use parse::typed;
+pub(crate) use respelling::is_respelling;
 pub(crate) use secrets::holds_secrets;
 pub(crate) use variant::chosen;

@@ -1,7 +1,10 @@
 //! Parses the durations and points in time that responses have.
 
+use super::member;
 use std::time::{Duration, SystemTime};
+use tfsdk::Value;
 use tfsdk::custom::TextKind;
+use tfsdk_conventions::id;
 
 pub(crate) fn seconds(text: &str) -> Option<Duration> {
     let seconds = text.trim().parse::<f64>().ok()?;
@@ -25,6 +28,50 @@ pub(crate) fn moment(text: &str) -> Option<SystemTime> {
         return SystemTime::UNIX_EPOCH.checked_add(since);
     }
     httpdate::parse_http_date(text).ok()
+}
+
+/// Also a time without seconds or a zone, which is taken for UTC.
+pub(crate) fn loose_moment(text: &str) -> Option<SystemTime> {
+    let dated = text.trim().replacen(' ', "T", 1);
+    let mut completed = ["", "Z", ":00Z"].iter().map(|end| [&dated, *end].concat());
+    moment(text).or_else(|| completed.find_map(|text| moment(&text)))
+}
+
+/// When an object says that it was created.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct CreationTime {
+    pub time: SystemTime,
+    has_zone: bool,
+}
+
+impl CreationTime {
+    /// Whether it is earlier than `other` by more than `margin`, in whichever time zone it is.
+    pub(crate) fn is_before(self, other: SystemTime, margin: Duration) -> bool {
+        let zones = Duration::from_secs(if self.has_zone { 0 } else { 15 * 3600 });
+        other
+            .duration_since(self.time)
+            .is_ok_and(|age| age > margin + zones)
+    }
+}
+
+/// From a member of the object or of its metadata. Servers use a time around zero for none.
+pub(crate) fn creation_time(object: &Value) -> Option<CreationTime> {
+    const EARLIEST: Duration = Duration::from_secs(20 * 365 * 86_400);
+    let objects = [object, member(object, "metadata"), member(object, "meta")];
+    let members = objects
+        .into_iter()
+        .filter_map(|one| one.undynamic().as_object())
+        .flatten();
+    let named = members.filter(|(name, _)| name.contains("reat") && id::is_creation_time(name));
+    let mut times = named.filter_map(|(_, value)| {
+        let text = match value.undynamic() {
+            Value::Number(number) => number.to_string(),
+            other => other.as_str()?.to_owned(),
+        };
+        let (time, has_zone) = (loose_moment(&text)?, moment(&text).is_some());
+        Some(CreationTime { time, has_zone })
+    });
+    times.find(|one| one.time > SystemTime::UNIX_EPOCH + EARLIEST)
 }
 
 /// The seconds of an RFC 3339 text, since the year 0.

@@ -168,10 +168,12 @@ impl Core {
             Action::Replace
         };
         if action == Action::Replace && !tainted {
-            let private = planned.private.clone();
+            let (private, warnings) = (planned.private, planned.warnings);
             planned = self
                 .plan_change(&target, &Value::Null, &config, private)
                 .await?;
+            // Terraform shows only those of the first plan.
+            planned.warnings = warnings;
         }
         Ok(Plan {
             address: target.address,

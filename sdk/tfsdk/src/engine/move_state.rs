@@ -29,7 +29,7 @@ pub(crate) async fn move_state(
         return Err(diagnostics);
     }
     let state = match (state, json) {
-        (Value::Null, Some(json)) => read_json(&target, &json)?,
+        (Value::Null, Some(json)) => read_json(&target, &json)?.state,
         (Value::Null, None) => return Err(unsupported(target.type_name, &source)),
         (state, _) => {
             let state = stored::storable(target.members(), state);

@@ -153,7 +153,9 @@ async fn modify(
         response.diagnostics.extend(panic);
     }
     let mut diagnostics = response.diagnostics;
-    let values = [prior, &response.plan];
+    // The object that is replaced keeps its identity.
+    let stays = response.requires_replace.is_empty();
+    let values = [prior, if stays { &response.plan } else { prior }];
     let identity = identity::plan(&target, response.identity, values, &mut diagnostics);
     let context = target.context;
     PlanAnswer {

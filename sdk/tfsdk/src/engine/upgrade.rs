@@ -5,7 +5,16 @@ use super::refit::refit;
 use super::{Target, guard, stored};
 use crate::resource::{UpgradeStateRequest, UpgradeStateResponse};
 use crate::value::json::{Json, Members as Strictness, decode, from_json};
-use crate::{Diagnostics, Value};
+use crate::{Diagnostics, Type, Value};
+use std::collections::BTreeSet;
+
+/// A stored state in the present schema.
+#[derive(Debug)]
+pub(crate) struct Upgraded {
+    pub(crate) state: Value,
+    /// See [`Context::added_attributes`](crate::Context::added_attributes).
+    pub(crate) added: Vec<String>,
+}
 
 /// The state in the present schema. Never null: Terraform would take the object for gone.
 ///
@@ -15,7 +24,7 @@ pub(crate) async fn upgrade(
     target: Target<'_>,
     version: i64,
     json: &[u8],
-) -> Result<Value, Diagnostics> {
+) -> Result<Upgraded, Diagnostics> {
     let mut json = std::str::from_utf8(json)
         .map_err(|_| {
             fault(
@@ -64,13 +73,15 @@ async fn step(target: &Target<'_>, version: i64, json: &str) -> Result<String, D
 
 /// A state of the present schema version: what the schema does not know is passed over, and what
 /// the state does not have is null.
-pub(super) fn read_json(target: &Target<'_>, json: &str) -> Result<Value, Diagnostics> {
+pub(super) fn read_json(target: &Target<'_>, json: &str) -> Result<Upgraded, Diagnostics> {
+    let mut added = BTreeSet::new();
     let refitted = |error| {
         let mut tree = Json::parse(json).or(Err(error))?;
         refit(&mut tree, target.value_type);
+        note_missing(&tree, target.value_type, "", &mut added);
         from_json(tree, target.value_type, Strictness::Lenient)
     };
-    let state = decode(json.as_bytes(), target.value_type, Strictness::Lenient)
+    let state = decode(json.as_bytes(), target.value_type, Strictness::Exact)
         .or_else(refitted)
         .map_err(|error| {
             unusable(
@@ -93,7 +104,34 @@ pub(super) fn read_json(target: &Target<'_>, json: &str) -> Result<Value, Diagno
     if faults.has_errors() {
         return Err(faults);
     }
-    Ok(state)
+    let added = added.into_iter().collect();
+    Ok(Upgraded { state, added })
+}
+
+/// Terraform stores every attribute, also a null one, so the schema that wrote `json` lacked those that are missing.
+fn note_missing(json: &Json, wanted: &Type, prefix: &str, missing: &mut BTreeSet<String>) {
+    match (json, wanted) {
+        (Json::Object(members), Type::Object(types)) => {
+            for (name, wanted) in types {
+                match members.get(name) {
+                    Some(member) => {
+                        note_missing(member, wanted, &format!("{prefix}{name}."), missing)
+                    }
+                    None => drop(missing.insert(format!("{prefix}{name}"))),
+                }
+            }
+        }
+        (Json::Object(entries), Type::Map(element)) => {
+            entries
+                .values()
+                .for_each(|one| note_missing(one, element, prefix, missing));
+        }
+        (Json::Array(all), Type::List(element) | Type::Set(element)) => {
+            all.iter()
+                .for_each(|one| note_missing(one, element, prefix, missing));
+        }
+        _ => {}
+    }
 }
 
 fn fault(target: &Target<'_>, what: impl AsRef<str>) -> Diagnostics {

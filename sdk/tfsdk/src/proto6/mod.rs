@@ -1,6 +1,7 @@
 //! Protocol 6: turns calls from the wire into the engine's and its answers back. No semantics here.
 
 mod action_calls;
+mod additions;
 mod data_dump;
 mod data_source_calls;
 mod ephemeral_calls;

@@ -11,7 +11,7 @@ use crate::engine::plan::{PlanRequest, plan};
 use crate::engine::read::read;
 use crate::engine::registry::Standing;
 use crate::engine::update::{UpdateOrder, update};
-use crate::engine::upgrade::upgrade;
+use crate::engine::upgrade::{Upgraded, upgrade};
 use crate::engine::validate;
 use crate::schema::WriteOnlySupport;
 use crate::{Diagnostics, PrivateState, Value};
@@ -44,7 +44,8 @@ impl Service {
     ) -> Answer<proto::upgrade_resource_state::Response> {
         let subject = self.subject(&request.type_name)?;
         let json = from_proto::raw_state(request.raw_state.as_ref())?;
-        let state = upgrade(subject.target(), request.version, json).await?;
+        let Upgraded { state, added } = upgrade(subject.target(), request.version, json).await?;
+        self.additions.note(subject.name, &state, added);
         let mut diagnostics = Diagnostics::new();
         Ok(proto::upgrade_resource_state::Response {
             upgraded_state: subject.message(&state, &mut diagnostics),
@@ -57,10 +58,11 @@ impl Service {
         request: proto::read_resource::Request,
     ) -> Answer<proto::read_resource::Response> {
         let client = request.client_capabilities.as_ref();
-        let subject = self
+        let mut subject = self
             .told_subject(&request.type_name, client, request.provider_meta.as_ref())?
             .identified(request.current_identity.as_ref())?;
         let prior = subject.value("state", request.current_state.as_ref())?;
+        subject.context.added_attributes = self.additions.take(subject.name, &prior);
         let private = from_proto::private(&request.private)?;
         let mut answer = match self.registry.standing() {
             Standing::Deferred(reason) if subject.context.allows_deferral() => {

@@ -1,5 +1,6 @@
 //! The service that Terraform calls: one short method for each call.
 
+use super::additions::Additions;
 use super::data_dump::{CallDump, DataDump, Told};
 use crate::engine::guard;
 use crate::engine::registry::Registry;
@@ -25,6 +26,7 @@ static CALLS: AtomicU64 = AtomicU64::new(0);
 #[derive(Clone)]
 pub(crate) struct Service {
     pub(super) registry: Arc<Registry>,
+    pub(super) additions: Arc<Additions>,
     stop: Arc<Mutex<CancellationToken>>,
     logger: Logger,
     /// The log of the SDK itself.
@@ -53,6 +55,7 @@ impl Service {
     fn with(registry: Registry) -> Self {
         Self {
             registry: Arc::new(registry),
+            additions: Arc::default(),
             stop: Arc::default(),
             logger: Logger::default(),
             wire: Logger::default(),

@@ -125,6 +125,9 @@ fn element(name: &str, attribute: &model::Attribute, object: String) -> Expressi
         model::PlanRule::KeepsPriorValue => words.method("keeps_prior_value", []),
         model::PlanRule::ChangesOnUpdate => words.method("changes_on_update", []),
     };
+    if attribute.is(model::Fact::SurvivesRenames) {
+        words = words.method("survives_renames", []);
+    }
     if attribute.replaces {
         words = words.method("forces_replacement", []);
     }
@@ -212,7 +215,9 @@ fn scalar(of: model::Scalar) -> &'static str {
 /// Stated only where it is not what the kind says.
 fn equality(attribute: &model::Attribute) -> Option<Expression> {
     match &attribute.equality {
-        model::Equality::Exact => None,
+        model::Equality::Exact => attribute
+            .is(model::Fact::StrictlyEqual)
+            .then(|| atom("Equality::Exact")),
         model::Equality::Json if attribute.kind == model::Kind::Json => None,
         model::Equality::Json => Some(atom("Equality::Json")),
         model::Equality::JsonText => Some(atom("Equality::JsonText")),

@@ -3,7 +3,7 @@
 use super::authentication::source;
 use super::expression::{Expression, atom, call, reference, slice, string, tuple};
 use super::layout::right_side;
-use crate::model::{BEFORE_REQUEST, Discovery, Extensions, HookArgument, Resource};
+use crate::model::{BEFORE_REQUEST, Discovery, HookArgument, Provider, Resource};
 
 /// The right side of a resource's `LAYOUT`, if it needs one.
 pub fn layout(type_name: &str, module: &str, resource: &Resource) -> Option<String> {
@@ -42,13 +42,14 @@ pub fn layout(type_name: &str, module: &str, resource: &Resource) -> Option<Stri
 
 /// The right side of `EXTENSIONS`, if there are any. `laid_out` are the modules of the resources with a layout.
 pub fn extensions<'a>(
-    model: &Extensions,
+    provider: &Provider,
     laid_out: impl Iterator<Item = &'a String>,
 ) -> Option<String> {
     let layouts =
         laid_out.map(|module| reference(atom(format!("crate::resources::{module}::LAYOUT"))));
     let layouts = Vec::from_iter(layouts);
-    if layouts.is_empty() && model.is_empty() {
+    let (model, unused) = (&provider.extensions, provider.unused_updates());
+    if layouts.is_empty() && unused.is_empty() && model.is_empty() {
         return None;
     }
     let discovery = model.schemes.iter().filter_map(|(name, one)| {
@@ -59,6 +60,10 @@ pub fn extensions<'a>(
         Some(tuple([string(name), source(one.private_key_jwt.as_ref()?)]))
     });
     let mut all = listing(call("Extensions::new", []), "layouts", layouts);
+    let unused = unused
+        .iter()
+        .map(|(name, operations)| tuple([string(name), string(operations)]));
+    all = listing(all, "unused_updates", unused.collect());
     all = listing(all, "digest", model.digest().map(string).collect());
     all = listing(all, "discovery", discovery.collect());
     all = listing(all, "private_key_jwt", keys.collect());

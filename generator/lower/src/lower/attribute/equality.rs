@@ -7,7 +7,7 @@ use crate::infer;
 use crate::lower::field::per_body::Shapes;
 use crate::lower::schema::formats::Meaning;
 use crate::mapping::{Collection, Collections};
-use crate::model::{Attributes, Equality, Fact, Kind, Presence, Reason};
+use crate::model::{Attribute, Attributes, Equality, Fact, Kind, Presence, Reason};
 use crate::openapi::{LIST_KEY, Schema, Shape};
 use crate::source::Tree;
 use tfsdk_conventions::id;
@@ -134,6 +134,15 @@ pub fn equality(
             (equality, Some(reason).filter(|_| told))
         }
         _ => (Equality::Exact, format.reason),
+    }
+}
+
+/// Applies the mapping's `equal`.
+pub fn set(attribute: &mut Attribute, equality: &Equality) {
+    attribute.equality = equality.clone();
+    if *equality == Equality::Exact {
+        let because = "no respelling by the server counts as the same value";
+        attribute.reasons.push(Fact::StrictlyEqual.because(because));
     }
 }
 

@@ -10,7 +10,7 @@ pub mod cache;
 pub mod collision;
 pub mod construct;
 mod contradiction;
-mod equality;
+pub mod equality;
 pub mod examples;
 pub mod extensions;
 mod from_field;

@@ -27,6 +27,7 @@ pub fn settle(
         call.body = Body::JsonPatch;
         call.wraps.clone_from(wrap);
     }
+    prefer_merge_patch(update, call);
     call.mask = mask(parameters, update, own, call, sink);
     let parameter = match &call.mask {
         Some(Mask::Joined(name) | Mask::Repeated(name)) => Some(name.clone()),
@@ -44,6 +45,19 @@ pub fn settle(
     parameters.bind(update, call, attributes, names);
     if let Some(name) = &parameter {
         call.query.remove(name);
+    }
+}
+
+/// A partial body removes values by null, which only a merge patch (RFC 7396) defines.
+fn prefer_merge_patch(update: &Operation, call: &mut model::Operation) {
+    let is_partial =
+        call.method == model::Method::Patch && matches!(call.body, Body::ByMethod | Body::Changed);
+    let mut offered = update.request.iter().flat_map(|request| &request.content);
+    if let Some(media) = offered.find(|media| media.essence() == "application/merge-patch+json")
+        && is_partial
+        && call.media_type.is_empty()
+    {
+        call.media_type.clone_from(&media.name);
     }
 }
 

@@ -4,6 +4,7 @@ use super::reasons;
 use crate::infer::{self, Form, Proposal, line, responses};
 use crate::lower::context::Context;
 use crate::lower::identity::missing_id;
+use crate::lower::reference::lookup;
 use crate::mapping::version::Rule;
 use crate::mapping::{ResourceMapping, Step};
 use crate::model::{
@@ -166,11 +167,15 @@ fn of_update(context: Context<'_>, proposal: &Proposal) -> Option<Doubt> {
         .into_iter()
         .filter_map(|method| calls.at(method, &item))
         .find(|index| proposal.update.is_none() && proposal.create != Some(*index))?;
+    let mut ignored = context.mapping.ignore.iter();
+    if ignored.any(|entry| lookup::means(&entry.value, &api.operations[unused])) {
+        return None;
+    }
     let call = api.operations[unused].call();
     let mut lines = vec!["skip: [update]".to_owned()];
     lines.extend(infer::takes_object(api, unused).then(|| line("update", &call)));
     let because = format!("every change replaces the object, although there is `{call}`");
-    Some(medium("update.unused", because, lines))
+    Some(medium(Fact::UpdateUnused.rule(), because, lines))
 }
 
 /// An id whose name has nothing in common with the parameter that it fills.

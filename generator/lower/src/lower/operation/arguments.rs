@@ -244,9 +244,9 @@ fn set(known: &mut Attribute, presence: Presence, reason: &Reason) {
     }
 }
 
-/// Decides what a change of a parameter does. One that reading needs tells where the object is, and
-/// one that only its making takes cannot be changed: both replace it. All others are sent with the
-/// next call that takes them.
+/// Decides what a change of a parameter does. One that the read needs may locate the object, and a query parameter that
+/// only the create takes cannot be changed: both replace it. A header or cookie of the create describes the request
+/// instead. All others are sent with the next request that takes them.
 pub fn settle(operations: &Operations, attributes: &mut AttributeMap) {
     let takes = |call: &Operation, name: &str| {
         let mut given = call.arguments().filter_map(Argument::attribute);
@@ -263,7 +263,12 @@ pub fn settle(operations: &Operations, attributes: &mut AttributeMap) {
         let is_read = reads && attribute.presence == Presence::Required;
         let updates = |update: &Operation| takes(update, name);
         let is_changed = operations.update.as_ref().is_some_and(updates);
-        attribute.replaces = is_read || takes(&operations.create, name) && !is_changed;
+        let mut in_query = operations
+            .create
+            .query
+            .values()
+            .filter_map(Argument::attribute);
+        attribute.replaces = is_read || in_query.any(|given| given == name) && !is_changed;
     }
 }
 

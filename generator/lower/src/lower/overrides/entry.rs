@@ -7,7 +7,7 @@ use super::rules::Entries;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer;
 use crate::lower::attribute::scope::TreeOverrides;
-use crate::lower::attribute::{address, presence, relocated, unordered};
+use crate::lower::attribute::{address, equality, presence, relocated, unordered};
 use crate::lower::reference::lookup::unmatched;
 use crate::lower::schema::relations;
 use crate::mapping::{AttributeMapping, Order, ResourceMapping, Typed};
@@ -141,7 +141,7 @@ fn change(
         }
     }
     if let Some(equality) = &entry.equality {
-        attribute.equality = equality.clone();
+        equality::set(attribute, equality);
     }
     match &entry.order {
         // A map has no order to begin with.
@@ -410,7 +410,7 @@ fn set(attribute: &mut Attribute, entry: &AttributeMapping) {
         attribute.plan = PlanRule::AsConfigured;
     }
     match entry.stable {
-        Some(true) => presence::keep_prior(attribute),
+        Some(true) => presence::keep_as_mapped(attribute),
         Some(false) => attribute.plan = PlanRule::ChangesOnUpdate,
         None => {}
     }

@@ -101,7 +101,7 @@ impl Comparison<'_> {
         let Some(origins) = origins.filter(|_| node.is_ordered()) else {
             return node.is_ordered();
         };
-        if self.is_learning() && self.reorders(partners, &origins.before) {
+        if self.is_learning() && self.reorders(node, partners, &origins.before) {
             self.learn_unordered(node);
             return false;
         }

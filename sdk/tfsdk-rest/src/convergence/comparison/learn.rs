@@ -15,7 +15,7 @@ impl Comparison<'_> {
         let Some(keys) = node.keys.take() else {
             return;
         };
-        self.learn_default(node, &keys);
+        self.learn_default(parent, node, &keys);
         let is_computed = attribute.presence == Presence::OptionalComputed;
         if is_computed && attribute.is_reset() && !node.config.is_null() {
             self.result.learned.mark(&keys.new, Fact::Configured);
@@ -36,13 +36,18 @@ impl Comparison<'_> {
         }
     }
 
-    fn learn_default(&mut self, node: &Node<'_>, keys: &Keys) {
+    fn learn_default(&mut self, parent: &Node<'_>, node: &Node<'_>, keys: &Keys) {
         if node.holds_secret() {
             return;
         }
         let attribute = node.attribute;
+        // Where the server chooses a string, no other evidence shows that it may be empty.
+        let is_value = !is_empty(node.stored)
+            || attribute.presence == Presence::OptionalComputed && node.stored.as_str().is_some();
+        let was_left_open =
+            !node.within.omitted && (parent.prior.is_null() || !node.prior.is_null());
         let is_chosen =
-            node.config.is_null() && node.prior != node.stored && !is_empty(node.stored);
+            node.config.is_null() && node.prior != node.stored && is_value && was_left_open;
         let is_needed = attribute.is_reset() || attribute.presence == Presence::Optional;
         let default = match is_chosen && is_needed {
             true => Some(node.stored.clone()),
@@ -72,6 +77,15 @@ impl Comparison<'_> {
             [sent, node.stored],
             node.holds_secret(),
         );
+    }
+
+    /// Marks drift that the server may have caused, so that the next write accepts it if it cannot be removed.
+    pub(super) fn learn_unexplained(&mut self, node: &Node<'_>) {
+        if let Some(keys) = node.keys.as_ref().filter(|_| self.is_learning())
+            && self.may_be_servers(node, keys)
+        {
+            self.result.learned.mark(&keys.new, Fact::Unexplained);
+        }
     }
 
     pub(super) fn learn_unordered(&mut self, node: &Node<'_>) {

@@ -21,7 +21,13 @@ fn rules(attributes: &[Attribute], all: &[(&str, Option<&str>)]) -> Value {
 
 fn write(attributes: &'static [Attribute], [config, prior, stored]: [&Value; 3]) -> Compared {
     let values = [config, config, prior, stored];
-    compare_write(attributes, &Memory::default(), values, Leniency::Usual)
+    compare_write(
+        attributes,
+        &Memory::default(),
+        values,
+        &Carried::Everything,
+        Leniency::Usual,
+    )
 }
 
 #[test]

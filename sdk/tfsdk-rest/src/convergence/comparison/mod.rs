@@ -3,9 +3,10 @@
 //! `walk` and `elements` pair the parts of both and visit each once, and `rules` gives each a verdict. A read stores
 //! drift. After a write the plan is the contract, so the planned value stays and the difference is reported.
 //!
-//! A write also learns how the server normalises values. It records that in the object's [`Memory`], which the
-//! private state keeps, and later reads accept those normalisations and no others.
+//! A write also learns how the server normalises the values that it [`Carried`]. It records that in the object's
+//! [`Memory`], which the private state keeps, and later reads accept those normalisations and no others.
 
+mod carried;
 mod elements;
 mod learn;
 mod node;
@@ -13,6 +14,7 @@ mod rules;
 mod tolerance;
 mod walk;
 
+pub(crate) use carried::Carried;
 pub(crate) use tolerance::is_respelled;
 
 use super::Memory;
@@ -33,13 +35,10 @@ pub(crate) enum Against {
 /// Which doubtful differences count as normalisations.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Leniency {
-    /// A new string that the server stored as an unrelated one is a difference, so that a repair sends it again.
-    BeforeRepair,
-    /// Such a string is taken for an alias of the one that was sent.
     Usual,
-    /// As `Usual`, and a removed value that the server keeps is accepted if it is nullable, or a string in a map or a
-    /// list element. An import cannot tell those from values that the server filled in.
-    AfterImport,
+    /// A removed value that the server keeps is accepted if it may be the server's own: one that appeared during the
+    /// last update, and after an import a nullable one or a string in a map or a list element.
+    Survivors,
 }
 
 /// The result of a comparison.
@@ -60,6 +59,7 @@ struct Comparison<'a> {
     memory: &'a Memory,
     /// `None` unless the comparison learns from a write.
     leniency: Option<Leniency>,
+    carried: &'a Carried,
     result: Compared,
 }
 
@@ -95,6 +95,7 @@ pub(crate) fn compare_write(
     attributes: &'static [Attribute],
     memory: &Memory,
     [config, plan, prior, stored]: [&Value; 4],
+    carried: &Carried,
     leniency: Leniency,
 ) -> Compared {
     let root = Node {
@@ -103,6 +104,7 @@ pub(crate) fn compare_write(
         ..Node::root(plan, stored).tracked()
     };
     let mut comparison = Comparison::new(Against::Plan, memory, Some(leniency));
+    comparison.carried = carried;
     if memory.blanks_omitted() {
         comparison.result.learned.mark_blanks_omitted();
     }
@@ -115,6 +117,7 @@ impl<'a> Comparison<'a> {
             against,
             memory,
             leniency,
+            carried: &Carried::Everything,
             result: Compared::default(),
         }
     }

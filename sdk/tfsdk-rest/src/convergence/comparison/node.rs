@@ -57,6 +57,12 @@ pub(super) struct Within {
     pub secret: bool,
     pub create_only: bool,
     pub collection: bool,
+    /// In a list or set.
+    pub list: bool,
+    /// Not in the requests of the write.
+    pub omitted: bool,
+    /// Part of a value whose equality is declared as exact.
+    pub strict: bool,
     /// A configurable collection of collections, where Terraform has no computed members.
     pub plain_type: bool,
 }
@@ -95,6 +101,7 @@ impl<'a> Node<'a> {
         let is_nested = attribute.kind.element().and_then(Kind::element).is_some();
         let is_plain = is_nested && attribute.presence != Presence::Computed;
         let keys = self.keys.as_ref().filter(|_| attribute.is_argument());
+        let named = self.named(attribute.name, stored);
         Self {
             attribute,
             kind: &attribute.kind,
@@ -105,10 +112,11 @@ impl<'a> Node<'a> {
                 secret: self.within.secret || attribute.sensitive,
                 create_only: self.within.create_only || attribute.replaces,
                 plain_type: self.within.plain_type || is_plain,
+                strict: self.within.strict || attribute.is_strict() && !named.expected.is_null(),
                 ..self.within
             },
             parent: Some((self, Step::Attribute)),
-            ..self.named(attribute.name, stored)
+            ..named
         }
     }
 
@@ -125,7 +133,10 @@ impl<'a> Node<'a> {
     /// An element of a list or set, to which the memory does not apply.
     pub(super) fn element(&'a self, index: usize, expected: &'a Value, stored: &'a Value) -> Self {
         let element = Self {
-            within: self.within,
+            within: Within {
+                list: true,
+                ..self.within
+            },
             ..Self::root(expected, stored)
         };
         element.inside(self, Step::Index(index))
@@ -161,6 +172,14 @@ impl<'a> Node<'a> {
             Equality::Unordered | Equality::KeyedBy(_) | Equality::MatchedBy(_)
         );
         matches!(self.kind, Kind::List(_)) && !by_content
+    }
+
+    /// The top-level attribute that the value is in.
+    pub(super) fn outermost(&self) -> &'static Attribute {
+        match self.parent {
+            Some((parent, _)) if parent.parent.is_some() => parent.outermost(),
+            _ => self.attribute,
+        }
     }
 
     pub(super) fn path(&self) -> AttributePath {

@@ -3,14 +3,15 @@
 //! `classify` decides what counts as drift, and `is_harmless` what a write may learn. `tolerance` recognises
 //! respellings for it.
 
-use super::node::{Keys, Node, Role};
-use super::tolerance::{Write, includes, is_unrelated};
-use super::{Comparison, Leniency};
+use super::node::{Keys, Node, Role, Step};
+use super::tolerance::{Write, includes};
+use super::{Against, Comparison, Leniency};
 use crate::convergence::memory::Fact;
+use crate::convergence::secrets::is_unread;
 use crate::declaration::{Clear, Equality, Kind};
 use crate::value::equality::json_text;
 use crate::value::secrets::mask;
-use crate::value::{View, elements, enum_members, equal, is_empty, is_zero};
+use crate::value::{View, elements, enum_members, equal, is_empty, is_zero, member};
 use tfsdk::Value;
 
 pub(super) enum Verdict {
@@ -34,6 +35,9 @@ impl Comparison<'_> {
         if let Some(sent) = self.normalised_from(node) {
             return Verdict::Normalised(sent);
         }
+        if let Some(part) = self.without_added_nulls(node) {
+            return Verdict::Subset(part);
+        }
         if node.expected.is_unknown() {
             return Verdict::Chosen;
         }
@@ -56,6 +60,15 @@ impl Comparison<'_> {
         }
     }
 
+    /// The stored document without the members that [`is_absent`] describes, if it has any.
+    fn without_added_nulls(&self, node: &Node<'_>) -> Option<Value> {
+        let applies = matches!(node.kind, Kind::Json | Kind::Dynamic)
+            && node.attribute.is_argument()
+            && node.expected != node.stored
+            && (self.against == Against::State || node.expected.is_wholly_known());
+        applies.then(|| json_text::without_added_nulls(node.kind, node.expected, node.stored))?
+    }
+
     fn is_same(&self, node: &Node<'_>) -> bool {
         let is_shuffled = || self.is_unordered(node) && has_same_elements(node, node.expected);
         node.expected.is_wholly_known() && is_equal(node, node.expected)
@@ -71,6 +84,10 @@ impl Comparison<'_> {
             .keys
             .as_ref()
             .filter(|_| node.role != Role::LeftToServer)?;
+        let is_substituted = self.memory.has(&keys.old, Fact::Substituted);
+        if node.within.strict && !is_empty(node.stored) && !is_substituted {
+            return None;
+        }
         if !self.is_learning() {
             let state = Some(node.expected).filter(|state| !state.is_unknown());
             let values = [state.unwrap_or(&Value::Null), node.stored];
@@ -79,6 +96,7 @@ impl Comparison<'_> {
         let is_subset = node.equality == Equality::Subset && !node.config.is_null();
         let is_normalised = self.is_learned_whole(node, keys)
             && !is_subset
+            && !is_substituted
             && !is_equal(node, node.config)
             && self.is_harmless(node, keys);
         is_normalised.then(|| node.config.clone())
@@ -88,7 +106,9 @@ impl Comparison<'_> {
     fn is_learned_whole(&self, node: &Node<'_>, keys: &Keys) -> bool {
         match (node.kind, node.config, node.stored) {
             (Kind::Object(_), Value::Object(_), Value::Object(_)) => false,
-            (Kind::Map(_), _, Value::Map(_)) => self.is_back_at_default(node, keys),
+            (Kind::Map(_), _, Value::Map(_)) => {
+                self.is_back_at_default(node, keys) || self.is_as_before(node, keys)
+            }
             _ => !configures_objects(node),
         }
     }
@@ -96,6 +116,12 @@ impl Comparison<'_> {
     /// Whether a write that stored another value than the configured one was carried out.
     fn is_harmless(&self, node: &Node<'_>, keys: &Keys) -> bool {
         let (sent, stored, within) = (node.config, node.stored, node.within);
+        let recalled = |state| self.memory.sent(&keys.old, node.kind, [state, stored]);
+        if within.omitted {
+            return self.is_as_before(node, keys)
+                || self.is_back_at_default(node, keys)
+                || self.was_in_filled_map(node);
+        }
         if node.role == Role::ExtraElements {
             let is_removed = |one| {
                 elements(node.prior)
@@ -104,38 +130,85 @@ impl Comparison<'_> {
             };
             return !elements(stored).iter().any(is_removed);
         }
-        let recalled = |state| self.memory.sent(&keys.old, node.kind, [state, stored]);
-        if self.is_back_at_default(node, keys) || recalled(sent).as_ref() == Some(sent) {
-            return true;
-        }
-        if self.leniency == Some(Leniency::AfterImport)
-            && sent.is_null()
-            && (within.collection && stored.as_str().is_some()
-                || node.attribute.clear == Clear::Null)
+        if self.is_back_at_default(node, keys)
+            || self.is_as_before(node, keys)
+            || self.is_survivor(node, keys)
         {
             return true;
         }
-        if self.leniency == Some(Leniency::BeforeRepair)
-            && node.prior.is_null()
-            && !within.secret
-            && is_unrelated(sent, stored)
+        // The plan has kept the object, so the secret is one that its import could not read.
+        if within.create_only
+            && sent != node.prior
+            && !sent.is_null()
+            && is_unread(node.attribute, stored, sent)
         {
-            return false;
+            return true;
         }
         // A secret is often not returned. Nor would a replacement make a create-only value appear.
         if within.secret && is_empty(stored) || within.create_only && stored.is_null() {
             return node.prior.is_null() || recalled(node.prior).is_some();
         }
-        if (self.memory.is_imported() || self.is_unordered(node)) && has_same_elements(node, sent) {
+        if (self.memory.has_missed_write() || self.is_unordered(node))
+            && has_same_elements(node, sent)
+        {
             return true;
         }
+        let stored_before = self.stored_before(node, keys);
         let write = Write {
-            sent,
-            stored,
-            sent_before: node.prior,
-            stored_before: &self.stored_before(node, keys),
+            may_merge: self.carried.is_partial() && !within.list,
+            ..Write::of(node, &stored_before)
         };
         write.was_accepted(node.attribute, node.kind)
+    }
+
+    /// Whether an earlier write has shown that the server stores this for the configured value.
+    fn is_as_before(&self, node: &Node<'_>, keys: &Keys) -> bool {
+        let recalled = self
+            .memory
+            .sent(&keys.old, node.kind, [node.config, node.stored]);
+        recalled.as_ref() == Some(node.config)
+    }
+
+    /// Whether the server had filled in the whole map, with this entry.
+    fn was_in_filled_map(&self, node: &Node<'_>) -> bool {
+        let Some((map, Step::Key(key))) = node.parent else {
+            return false;
+        };
+        let filled = map
+            .keys
+            .as_ref()
+            .and_then(|keys| self.memory.filled(&keys.old, map.kind));
+        node.config.is_null() && filled.is_some_and(|filled| member(&filled, key) == node.stored)
+    }
+
+    /// Whether the server has kept a value of unknown origin, against every way of removing it.
+    fn is_survivor(&self, node: &Node<'_>, keys: &Keys) -> bool {
+        let is_unseen = || {
+            let is_clearable = node.within.collection && node.stored.as_str().is_some()
+                || node.attribute.clear == Clear::Null;
+            self.memory.has_missed_write() && node.config.is_null() && is_clearable
+        };
+        let has_appeared = || {
+            let first = Write {
+                sent_before: &Value::Null,
+                ..Write::of(node, &Value::Null)
+            };
+            self.memory.has_around(&keys.old, Fact::Unexplained)
+                && first.was_accepted(node.attribute, node.kind)
+        };
+        self.leniency == Some(Leniency::Survivors) && (is_unseen() || has_appeared())
+    }
+
+    /// Whether drift only consists of values that the write did not mention.
+    pub(super) fn may_be_servers(&self, node: &Node<'_>, keys: &Keys) -> bool {
+        match node.within.omitted {
+            true => node.config.is_null() && node.role != Role::LeftToServer,
+            false if matches!(node.kind, Kind::Json) && self.carried.is_partial() => {
+                Write::of(node, &self.stored_before(node, keys))
+                    .was_accepted(node.attribute, node.kind)
+            }
+            false => false,
+        }
     }
 
     /// What the server had for the prior value.
@@ -161,14 +234,20 @@ impl Comparison<'_> {
     /// Whether the server is known not to keep the order of this list.
     pub(super) fn is_unordered(&self, node: &Node<'_>) -> bool {
         let keys = node.keys.as_ref();
-        keys.is_some_and(|keys| self.memory.has(&keys.old, Fact::Unordered))
+        !node.within.strict && keys.is_some_and(|keys| self.memory.has(&keys.old, Fact::Unordered))
     }
 
     /// Whether a write has shown that the server reorders a list of objects. The order from before the write only
     /// shows that it ignored the write. `partners` and `before` are the positions in the response and the prior state.
-    pub(super) fn reorders(&self, partners: &[Option<usize>], before: &[Option<usize>]) -> bool {
-        let kept_its_order = partners == before && !self.memory.is_imported();
-        !partners.iter().flatten().is_sorted() && !kept_its_order
+    pub(super) fn reorders(
+        &self,
+        node: &Node<'_>,
+        partners: &[Option<usize>],
+        before: &[Option<usize>],
+    ) -> bool {
+        let kept_its_order = partners == before && !self.memory.has_missed_write();
+        let may_learn = !node.within.omitted && !node.within.strict;
+        may_learn && !partners.iter().flatten().is_sorted() && !kept_its_order
     }
 }
 
@@ -176,6 +255,11 @@ impl Comparison<'_> {
 fn is_equal(node: &Node<'_>, value: &Value) -> bool {
     is_zero(value) && is_empty(node.stored)
         || equal(node.kind, node.equality, value, node.stored, View::Whole)
+}
+
+/// In an argument, a key whose value is null counts as absent. Servers list the keys that they know in that way.
+pub(super) fn is_absent(entry: &Node<'_>) -> bool {
+    entry.stored.is_null() && entry.attribute.is_argument()
 }
 
 fn has_same_elements(node: &Node<'_>, value: &Value) -> bool {
@@ -199,7 +283,8 @@ fn is_same_enum_member(node: &Node<'_>) -> bool {
     let members = enum_members(node.attribute);
     let strings = node.expected.as_str().zip(node.stored.as_str());
     strings.is_some_and(|(expected, stored)| {
-        members.contains(&expected)
+        !node.within.strict
+            && members.contains(&expected)
             && !members.contains(&stored)
             && expected.eq_ignore_ascii_case(stored)
     })

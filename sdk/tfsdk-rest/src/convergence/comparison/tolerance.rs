@@ -1,7 +1,9 @@
 //! Distinguishes a value that the server normalised or completed from a write that it refused.
 
+use super::node::Node;
 use crate::declaration::{Attribute, Kind, Presence};
-use crate::value::{decode_quietly, elements, enum_members, is_zero, member};
+use crate::value::equality::json_text;
+use crate::value::{decode_quietly, elements, enum_members, is_respelling, is_zero, member};
 use std::collections::BTreeSet;
 use tfsdk::Value;
 use tfsdk::value::json::Json;
@@ -22,19 +24,6 @@ pub(super) fn includes(whole: &Value, part: &Value) -> bool {
     }
 }
 
-/// Whether two strings of words share none. Numbers, units and hashes have spellings that share nothing.
-pub(super) fn is_unrelated(sent: &Value, stored: &Value) -> bool {
-    let Some((sent, stored)) = sent.as_str().zip(stored.as_str()) else {
-        return false;
-    };
-    let (sent, stored) = (sent.to_lowercase(), stored.to_lowercase());
-    let shares = |one: &str, other: &str| {
-        one.split(|sign: char| !sign.is_alphabetic())
-            .any(|word| !word.is_empty() && other.contains(word))
-    };
-    !sent.contains(char::is_numeric) && !shares(&sent, &stored) && !shares(&stored, &sent)
-}
-
 fn folded(value: &Value) -> Value {
     let Some(text) = value.as_str() else {
         return value.clone();
@@ -51,15 +40,32 @@ pub(super) struct Write<'a> {
     /// The prior state.
     pub sent_before: &'a Value,
     pub stored_before: &'a Value,
+    /// A secret may come back hashed or encrypted.
+    pub is_secret: bool,
+    /// Whether the server may have merged a document into one to which someone else had added.
+    pub may_merge: bool,
 }
 
-impl Write<'_> {
+impl<'a> Write<'a> {
+    pub(super) fn of(node: &Node<'a>, stored_before: &'a Value) -> Self {
+        Self {
+            sent: node.config,
+            stored: node.stored,
+            sent_before: node.prior,
+            stored_before,
+            is_secret: node.within.secret,
+            may_merge: false,
+        }
+    }
+
     fn member(self, name: &str) -> Self {
         Self {
             sent: member(self.sent, name),
             stored: member(self.stored, name),
             sent_before: member(self.sent_before, name),
             stored_before: member(self.stored_before, name),
+            is_secret: self.is_secret || secret::mentions_credential(name),
+            ..self
         }
     }
 
@@ -77,18 +83,7 @@ impl Write<'_> {
                     one.server_default().as_ref() == Some(own.stored)
                         || own.was_accepted(one, &one.kind)
                 }),
-            Kind::Json => {
-                let all =
-                    [self.sent, self.stored, self.sent_before, self.stored_before].map(parsed);
-                let [sent, stored, sent_before, stored_before] = all.each_ref();
-                Write {
-                    sent,
-                    stored,
-                    sent_before,
-                    stored_before,
-                }
-                .is_tolerable(false)
-            }
+            Kind::Json => self.is_same_document(),
             // Members such as `m` and `M` differ.
             _ if !self.sent.is_null()
                 && self
@@ -102,6 +97,19 @@ impl Write<'_> {
         }
     }
 
+    fn is_same_document(self) -> bool {
+        let all = [self.sent, self.stored, self.sent_before, self.stored_before].map(parsed);
+        let [sent, stored, sent_before, stored_before] = all.each_ref();
+        let write = Write {
+            sent,
+            stored,
+            sent_before,
+            stored_before,
+            ..self
+        };
+        write.is_tolerable(false)
+    }
+
     fn is_tolerable(self, is_enum: bool) -> bool {
         match (self.sent.undynamic(), self.stored.undynamic()) {
             (sent, stored) if is_respelled(sent, stored) || is_zero(sent) && is_zero(stored) => {
@@ -112,10 +120,19 @@ impl Write<'_> {
                     || self.stored != self.stored_before && !self.keeps_all_elements()
             }
             (Value::String(sent), Value::String(stored)) => {
-                let is_scalar =
-                    |text: &str| text.parse::<i64>().is_ok() || text.parse::<bool>().is_ok();
-                let is_other = is_enum || stored.is_empty() || is_scalar(sent) && is_scalar(stored);
-                !is_other && self.follows_request()
+                let is_document = |text| json_text::within(text).is_some();
+                let is_same = || match is_document(sent) && is_document(stored) {
+                    true => Self {
+                        may_merge: false,
+                        ..self
+                    }
+                    .is_same_document(),
+                    false => is_respelling(sent, stored),
+                };
+                !is_enum
+                    && !stored.is_empty()
+                    && self.follows_request()
+                    && (self.is_secret || is_same())
             }
             (
                 Value::Map(sent) | Value::Object(sent),
@@ -125,7 +142,13 @@ impl Write<'_> {
                 names.all(|name| {
                     let own = self.member(name);
                     let is_withheld = own.stored.is_null() && own.stored_before.is_null();
-                    is_withheld && secret::mentions_credential(name) || own.is_tolerable(is_enum)
+                    let has_appeared = !self.sent_before.is_null()
+                        && [own.sent, own.sent_before, own.stored_before]
+                            .iter()
+                            .all(|one| one.is_null())
+                        && !is_zero(own.stored);
+                    is_withheld && secret::mentions_credential(name)
+                        || !(self.may_merge && has_appeared) && own.is_tolerable(is_enum)
                 })
             }
             (Value::List(_) | Value::Set(_), Value::List(_) | Value::Set(_)) => {
@@ -171,6 +194,7 @@ impl Write<'_> {
                     stored,
                     sent_before: &Value::Null,
                     stored_before: &Value::Null,
+                    ..self
                 };
                 write.is_tolerable(is_enum)
             });

@@ -1,7 +1,7 @@
 //! Walks objects and maps, and turns the verdict on each value into state and differences.
 
 use super::node::{Node, Role};
-use super::rules::Verdict;
+use super::rules::{Verdict, is_absent};
 use super::{Against, Comparison};
 use crate::convergence::findings::{Difference, Mismatch};
 use crate::declaration::{Attribute, Equality, Kind, Presence};
@@ -26,7 +26,10 @@ impl Comparison<'_> {
                 self.value(&node.storing(&sent))
             }
             Verdict::Subset(part) => self.value(&Node {
-                equality: Equality::Json,
+                equality: match node.equality {
+                    Equality::Subset => Equality::Json,
+                    other => other,
+                },
                 ..node.storing(&part)
             }),
             Verdict::Chosen | Verdict::ByParts => self.parts(node),
@@ -53,6 +56,7 @@ impl Comparison<'_> {
         if self.against == Against::State {
             return found;
         }
+        self.learn_unexplained(node);
         self.report(node, self.result.differences.len(), found);
         known(node.kind, node.expected, &Value::Null)
     }
@@ -87,6 +91,7 @@ impl Comparison<'_> {
             let mut own = node.member(attribute, &stored);
             if let Some(config) = config.as_deref() {
                 own.config = config;
+                own.within.omitted = self.omits(&own);
                 if attribute.returned && !attribute.write_only {
                     self.learn_argument(node, &mut own);
                 }
@@ -131,12 +136,17 @@ impl Comparison<'_> {
             .chain(stored.keys())
             .collect();
         let entries = names.into_iter().filter_map(|name| {
-            let is_stored = stored.contains_key(name);
-            let is_expected = expected.map_or(is_stored, |expected| expected.contains_key(name));
             let mut entry = node.entry(name);
+            let is_stated = expected.is_some_and(|expected| expected.contains_key(name));
+            if is_absent(&entry) && !is_stated {
+                return None;
+            }
+            let is_stored = stored.contains_key(name) || entry.expected.is_null();
+            let is_expected = is_stated || expected.is_none();
             if is_expected != is_stored {
                 entry.role = Role::OneSidedEntry;
             }
+            entry.within.omitted = self.omits(&entry);
             let verdict = self.classify(&entry);
             let keeps_keys = self.against == Against::Plan && expected.is_some()
                 || matches!(verdict, Verdict::Same);

@@ -78,7 +78,10 @@ impl RestResource {
             plan: request.plan,
             prior: &prior,
         };
-        let reply = self.send_update(exchange, update, created, content).await?;
+        let mut reply = self.send_update(exchange, update, created, content).await?;
+        while self.simplifies(exchange, update, content, &reply) {
+            reply = self.send_update(exchange, update, created, content).await?;
+        }
         let unset = |failure: Failure| {
             failure.and(
                 "The object was created, but the arguments that require a follow-up \
@@ -119,12 +122,13 @@ impl RestResource {
         diagnostics: &mut tfsdk::Diagnostics,
     ) -> Result<Option<Value>, Failure> {
         let (exchange, state) = (creation.exchange, &object.state);
-        let returned = object.returned.take();
-        let is_complete = returned
+        let is_complete = object
+            .returned
             .as_ref()
-            .is_some_and(|decoded| decoded.lacks.is_empty())
+            .is_some_and(|one| one.lacks.is_empty())
             && !object.underway.has_operations()
             && !self.reads_must_agree();
+        let returned = object.returned.take();
         let is_stale = followed || self.has_further_reads();
         let read = object.read.take().filter(|_| !is_stale);
         let last = if self.declaration.binding.read.is_none()
@@ -142,6 +146,7 @@ impl RestResource {
             Some(found)
         };
         if let Some(last) = &last {
+            self.note_undocumented(last);
             other_forms(exchange, last, diagnostics);
         }
         Ok(last.map(|last| self.with_identity(last.value, state, creation.request.plan)))

@@ -3,12 +3,12 @@
 use super::identify::NewObject;
 use super::response::is_open;
 use super::{Creation, LOOK};
-use crate::declaration::{Step, Told};
+use crate::declaration::{Attribute, Sent, Step, Told};
 use crate::exchange::Exchange;
 use crate::failure::Failure;
 use crate::resource::RestResource;
 use crate::resource::evidence::{Candidate, Evidence, Likeness, Source};
-use crate::value::{declared, look_up, put_into};
+use crate::value::{declared, look_up, member, put_into};
 use crate::wire::request::argument;
 use crate::wire::response::{Decoded, parse_quietly};
 use tfsdk::Value;
@@ -60,7 +60,12 @@ impl RestResource {
         response: &mut CreateResponse,
     ) -> Result<(), Failure> {
         // An object that is still being created is read back after its operation.
-        if object.underway.has_operations() || is_certain(creation, evidence, &object.state) {
+        if object.underway.has_operations() || is_stated(creation, evidence, &object.state) {
+            return Ok(());
+        }
+        let is_trusted =
+            evidence.is_named_alike() && rivals(evidence, &object.state).next().is_none();
+        if is_trusted && !self.may_be_of_other_type(creation, evidence, object) {
             return Ok(());
         }
         let exchange = creation.exchange;
@@ -75,6 +80,17 @@ impl RestResource {
                 &expected,
                 &read.value,
             )
+        };
+        let is_another = |read: &Decoded| {
+            let configured = Likeness::of(
+                self.declaration.attributes,
+                evidence.name,
+                creation.request.config,
+                &read.value,
+            );
+            is_open(creation.request.plan, evidence.name)
+                && likeness(read).is_another()
+                && configured.is_another()
         };
         let waits = self
             .declaration
@@ -107,9 +123,13 @@ impl RestResource {
                 }
             }
             match read {
-                Ok(Some(read)) if is_foreign(evidence, object, likeness(&read)) => {
+                Ok(Some(read)) if is_another(&read) => {
                     response.created(linked.unwrap_or_default());
-                    return Err(self.read_another(creation, &object.state, evidence));
+                    let failure = self.read_another(creation, &object.state, evidence);
+                    return self
+                        .identify_by_values(creation, evidence, object, response)
+                        .await
+                        .ok_or(failure);
                 }
                 Ok(Some(read)) => {
                     object.read = Some(read);
@@ -117,6 +137,7 @@ impl RestResource {
                 }
                 // The wait has more patience.
                 _ if waits => return Ok(()),
+                Err(failure) if is_trusted => return Err(failure),
                 Err(failure) => {
                     return Err(failure
                         .and(&format!(
@@ -125,12 +146,91 @@ impl RestResource {
                         ))
                         .for_maintainer(&self.mapping_help(exchange, Some(evidence))));
                 }
-                Ok(None) if retries.pause().await => {}
+                Ok(None)
+                    if self
+                        .pause_for_new(exchange, &mut retries, &object.state)
+                        .await => {}
                 Ok(None) => {
-                    return Err(self.not_read_back(creation, &object.state, Some(evidence)));
+                    let failure = self.not_read_back(creation, &object.state, Some(evidence));
+                    return self
+                        .identify_by_values(creation, evidence, object, response)
+                        .await
+                        .ok_or(failure);
                 }
             }
         }
+    }
+
+    /// Whether the id comes from a response that lacks attributes of the object, as its first revision would. If it has the
+    /// configured ones, the id is only checked where the read after the create is due anyway.
+    fn may_be_of_other_type(
+        &self,
+        creation: &Creation<'_>,
+        evidence: &Evidence,
+        object: &NewObject,
+    ) -> bool {
+        let lacks = object.returned.as_ref().map_or(&[][..], |one| &one.lacks);
+        let attributes = self.declaration.attributes.iter();
+        let configured =
+            attributes.filter(|one| !member(creation.request.config, one.name).is_null());
+        let (late, sent): (Vec<&Attribute>, Vec<_>) =
+            configured.partition(|one| one.sent == Sent::OnUpdate);
+        let is_followed = !late.is_empty() || !self.declaration.binding.then.is_empty();
+        is_open(creation.request.plan, evidence.name)
+            && !lacks.is_empty()
+            && (!is_followed
+                || sent
+                    .iter()
+                    .any(|one| one.sent != Sent::Never && lacks.contains(&one.name)))
+    }
+
+    /// Gives an object whose returned id is wrong that of the only listed object with the configured values.
+    async fn identify_by_values(
+        &self,
+        creation: &Creation<'_>,
+        evidence: &Evidence,
+        object: &mut NewObject,
+        response: &mut CreateResponse,
+    ) -> Option<()> {
+        let (exchange, plan) = (creation.exchange, creation.request.plan);
+        is_open(plan, evidence.name).then_some(())?;
+        let mut found =
+            Box::pin(self.look_alikes(exchange, &expected(creation, object), Likeness::is_match))
+                .await;
+        found.retain(|one| {
+            !creation
+                .before
+                .namesake()
+                .is_some_and(|other| self.has_same_id(other, one))
+        });
+        let [found] = <[Value; 1]>::try_from(found).ok()?;
+        // A match that is older than the request existed before it.
+        if self.has_same_id(&found, &object.state) || creation.is_older(&found) {
+            return None;
+        }
+        let returned = self.told(exchange, &object.state);
+        put_into(
+            self.declaration.attributes,
+            &mut object.state,
+            evidence.name,
+            look_up(&found, evidence.name)?.clone(),
+        );
+        (object.returned, object.read) = (None, None);
+        let note = Failure::new(format!(
+            "{} returned an ID{returned} that is not that of the new object. The provider has taken the only listed object \
+             with the configured values{}. If that object existed before, remove it with `terraform state rm`.",
+            creation.accepted.call,
+            self.told(exchange, &object.state)
+        ))
+        .for_maintainer(&self.mapping_help(exchange, None));
+        response.diagnostics.warning(
+            format!(
+                "{} was identified by its values",
+                self.declaration.type_name
+            ),
+            note.to_string(),
+        );
+        Some(())
     }
 
     /// Gives an object without an id the first candidate by which it can be read.
@@ -324,13 +424,12 @@ fn rivals<'e>(
         .filter(move |one| Some(&one.text) != id.as_ref())
 }
 
-/// Whether the mapping or a link states the id, or the parameter names it and nothing competes.
-fn is_certain(creation: &Creation<'_>, evidence: &Evidence, state: &Value) -> bool {
+/// Whether the mapping or a link states the id.
+fn is_stated(creation: &Creation<'_>, evidence: &Evidence, state: &Value) -> bool {
     let id = look_up(state, evidence.name).and_then(argument);
     let best = evidence.candidates.first();
     creation.operation.told.is_some() && is_open(creation.request.plan, evidence.name)
         || best.is_some_and(|best| best.source == Source::Link && Some(&best.text) == id.as_ref())
-        || evidence.is_named_alike() && rivals(evidence, state).next().is_none()
 }
 
 /// The configured values, as the API has spelled them in its response.
@@ -356,13 +455,4 @@ fn is_same_object(
 ) -> bool {
     one.1 == other.1
         && look_up(&one.0.value, evidence.name) == look_up(&other.0.value, evidence.name)
-}
-
-/// Whether a guessed id reads an object that shares nothing with the one in the create's response.
-fn is_foreign(evidence: &Evidence, object: &NewObject, likeness: Likeness) -> bool {
-    let is_complete = object
-        .returned
-        .as_ref()
-        .is_some_and(|one| one.lacks.is_empty());
-    is_complete && !evidence.is_named_alike() && likeness.same == 0 && likeness.different > 0
 }

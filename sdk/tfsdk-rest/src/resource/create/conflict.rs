@@ -82,6 +82,7 @@ impl RestResource {
                          request would overwrite an existing object.",
                     ));
                 }
+                Err(failure) if Box::pin(self.means_gone(exchange, &failure, plan)).await => None,
                 // APIs refuse to read a missing object with 400, 403 and even 500.
                 Err(_) => return Ok(Before::Unknown),
             },
@@ -118,7 +119,7 @@ impl RestResource {
     }
 
     /// Whether a failed read was an outage, and not the API's usual 500 for a missing object.
-    async fn is_unavailable(&self, exchange: &Exchange<'_>, plan: &Value) -> bool {
+    pub(super) async fn is_unavailable(&self, exchange: &Exchange<'_>, plan: &Value) -> bool {
         let read = self.declaration.binding.read.as_ref();
         let Some(Ok(request)) = read.map(|read| exchange.request(read, plan, None)) else {
             return false;
@@ -131,7 +132,7 @@ impl RestResource {
 
     /// Settings that are written in place and never deleted always exist. An element is checked when its
     /// parent is read.
-    fn needs_free_id(&self) -> bool {
+    pub(super) fn needs_free_id(&self) -> bool {
         let binding = self.declaration.binding;
         let is_deleted =
             binding.delete.is_some() && !matches!(binding.on_destroy, OnDestroy::Reset(_));
@@ -171,6 +172,7 @@ impl RestResource {
             return Ok(Making::Left);
         };
         fitting(exchange, &decoded)?;
+        self.note_undocumented(&decoded);
         self.take_foreign(request.plan, &mut decoded.value);
         let mut prior = self.known(request.plan, &decoded);
         let memory = hide_unconfigured(self.declaration.attributes, request.plan, &mut prior);
@@ -284,7 +286,7 @@ impl RestResource {
     }
 
     /// ` (`id` = 7)`, or nothing where no id tells it.
-    pub(super) fn told(&self, exchange: &Exchange<'_>, object: &Value) -> String {
+    pub(in crate::resource) fn told(&self, exchange: &Exchange<'_>, object: &Value) -> String {
         let ids: Vec<_> = self
             .identity()
             .into_iter()

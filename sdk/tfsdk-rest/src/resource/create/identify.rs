@@ -75,6 +75,7 @@ impl RestResource {
                 }
             }
         }
+        self.check_origin(creation, &object, response)?;
         response.created(object.state.clone());
         if let Some(returned) = object
             .returned

@@ -4,7 +4,9 @@ mod complete;
 mod confirm;
 mod conflict;
 mod identify;
+mod origin;
 mod response;
+mod send;
 mod store;
 
 use super::RestResource;
@@ -15,6 +17,7 @@ use crate::failure::Failure;
 use crate::hooks::{Known, Owner};
 use crate::wire::request::{Content, Phase};
 use conflict::{Before, Making};
+use std::time::Instant;
 use tfsdk::resource::{CreateRequest, CreateResponse};
 use tfsdk::{Context, Value};
 
@@ -27,6 +30,7 @@ struct Creation<'a> {
     operation: &'static Operation,
     content: Content<'a>,
     before: Before,
+    sent: Instant,
     accepted: Accepted,
 }
 
@@ -77,7 +81,10 @@ impl RestResource {
         if before == Before::Adopted {
             return Ok(());
         }
-        let reply = self.send_create(&exchange, create, content).await?;
+        let sent = Instant::now();
+        let reply = self
+            .request_create(&exchange, create, content, &before)
+            .await?;
         let Some(accepted) = self
             .accepted_or_adopted(&exchange, &request, reply, response)
             .await?
@@ -90,6 +97,7 @@ impl RestResource {
             operation: create,
             content,
             before,
+            sent,
             accepted,
         };
         let mut object = self.identify_created(&creation, response).await?;
@@ -109,6 +117,8 @@ impl RestResource {
             self.store_created(&creation, &object.state, last, followed, response)
                 .await;
         }
+        self.warn_of_erased(&exchange, &object.state, content, &mut response.diagnostics)
+            .await;
         Ok(())
     }
 
@@ -132,9 +142,6 @@ impl RestResource {
                      resolve the conflict that the API reports, then apply again.",
                 ))
             }
-            Reply::Refused(failure, Refusal::Fault) => Err(failure.and(&format!(
-                "The API may have created the object despite the error: {LOOK}."
-            ))),
             reply => reply.accepted().map(Some),
         }
     }

@@ -4,7 +4,7 @@ use super::Translator;
 use super::zeros::{Known, restore};
 use crate::client::Client;
 use crate::convergence::takeover;
-use crate::declaration::{self, Layout};
+use crate::declaration::Layout;
 use crate::hooks;
 use crate::resource::{RestResource, RestResourceType, move_state};
 use crate::value::is_zero;
@@ -30,19 +30,14 @@ const FOREIGN_IDENTITIES: i64 = 100;
 #[derive(Debug)]
 pub(crate) struct LaidOutType {
     inner: RestResourceType,
-    declaration: &'static declaration::Resource,
     layout: &'static Layout,
     translator: OnceLock<Arc<Translator>>,
 }
 
 impl LaidOutType {
-    pub(crate) fn new(
-        declaration: &'static declaration::Resource,
-        layout: &'static Layout,
-    ) -> Self {
+    pub(crate) fn new(inner: RestResourceType, layout: &'static Layout) -> Self {
         Self {
-            inner: RestResourceType::new(declaration),
-            declaration,
+            inner,
             layout,
             translator: OnceLock::new(),
         }
@@ -50,7 +45,7 @@ impl LaidOutType {
 
     fn translator(&self) -> &Arc<Translator> {
         self.translator
-            .get_or_init(|| Arc::new(Translator::new(self.declaration, self.layout)))
+            .get_or_init(|| Arc::new(Translator::new(self.inner.declaration, self.layout)))
     }
 }
 
@@ -76,7 +71,7 @@ impl ResourceType<Client> for LaidOutType {
         Box::new(LaidOut {
             inner: RestResource {
                 has_predecessor: self.layout.predecessor.is_some(),
-                ..RestResource::new(self.declaration, data)
+                ..self.inner.instance(data)
             },
             translator: self.translator().clone(),
         })

@@ -25,7 +25,7 @@ fn planned(front: &Front) -> Value {
     front.object(&given)
 }
 
-/// Of what [`prior`] says, coffee is made.
+/// Renames the drink and removes its note, for which the update reads first.
 async fn change(front: &Front) -> UpdateResponse {
     front.update(&prior(front), &coffee(), planned(front)).await
 }
@@ -44,6 +44,7 @@ async fn a_patch_is_read_back_when_nothing_is_answered() {
     assert_eq!(
         mock.lines(),
         [
+            "GET /stands/n/drinks/7",
             r#"PATCH /stands/n/drinks/7 {"name":"Coffee","note":null}"#,
             "GET /stands/n/drinks/7",
         ]
@@ -60,7 +61,10 @@ async fn a_put_sends_what_is_planned() {
     assert_eq!(response.state, planned(&front));
     assert_eq!(
         mock.lines(),
-        [r#"PUT /stands/n/drinks/7 {"data":{"name":"Coffee","mode":"auto"}}"#]
+        [
+            "GET /stands/n/drinks/7",
+            r#"PUT /stands/n/drinks/7 {"data":{"name":"Coffee","mode":"auto"}}"#
+        ]
     );
 }
 
@@ -78,8 +82,8 @@ async fn only_what_was_sent_can_be_refused_silently() {
          For the provider's maintainer: if the API always does this, add \
          `attributes: {name: {replace: true}}` to the mapping of kiosk_drink.\n\
          The API has a value that was not planned: `mode` was planned as \"auto\", but the API \
-         returns \"manual\". The request did not include the value, so the API set it. Run `terraform apply -refresh-only` to record \
-         the API's value.\n\n\
+         returns \"manual\". The request did not include the value, so the API or someone else has set \
+         it. Run `terraform apply -refresh-only` to record the API's value.\n\n\
          For the provider's maintainer: if the API always does this, add \
          `attributes: {mode: {volatile: true}}` to the mapping of kiosk_drink."
     );

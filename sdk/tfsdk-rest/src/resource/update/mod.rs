@@ -1,5 +1,7 @@
 //! Updating an object: the main request, the wait, follow-up requests, and the state.
 
+mod dialect;
+mod read_first;
 mod rename;
 mod repair;
 mod request;
@@ -8,12 +10,12 @@ use super::members::Applied;
 use super::settle::Written;
 use super::then::Main;
 use super::{RestResource, versions};
-use crate::convergence::{Against, compare, keep_secrets};
+use crate::convergence::{Against, adds_only_nulls, compare, keep_secrets};
 use crate::declaration::{Argument, Attribute, Operation, Presence, Sent, Step, When};
 use crate::exchange::{Accepted, Exchange, fitting, other_forms};
 use crate::failure::Failure;
 use crate::hooks::Known;
-use crate::value::{changed, configured, fill, look_up, member, put};
+use crate::value::{at, changed, configured, fill, look_up, member, put};
 use crate::wire::request::{Content, Phase, Sending, carries, is_silent};
 use crate::wire::response::Decoded;
 use tfsdk::Value;
@@ -67,6 +69,8 @@ impl RestResource {
             .prior(request.prior);
         let exchange = self.exchange(self.client()?, request.context, known);
 
+        exchange.writes().patience = self.lag_left(&exchange);
+
         let config = versions::without_unchanged(
             self.declaration,
             request.config,
@@ -106,7 +110,7 @@ impl RestResource {
             self.locate_updated(
                 &exchange,
                 (update, &accepted),
-                request.plan,
+                [request.plan, request.prior],
                 &mut progress,
                 &mut response.state,
             )
@@ -137,7 +141,16 @@ impl RestResource {
         let has_members = Box::pin(self.write_members(&exchange, planned, &known, members)).await?;
         let is_stale = has_members || self.has_further_reads();
         let returned = progress.returned.filter(|_| !is_stale);
-        let Some(stored) = self.read_updated(&exchange, &known, returned, main).await? else {
+        let Some(stored) = self
+            .read_updated(
+                &exchange,
+                (planned, &known),
+                returned,
+                main,
+                &mut response.state,
+            )
+            .await?
+        else {
             response.state = settled(attributes, request.plan, request.prior);
             return Ok(());
         };
@@ -155,6 +168,8 @@ impl RestResource {
         response.state = self
             .settle(written, stored.value, &mut response.diagnostics)
             .await;
+        self.warn_of_erased(&exchange, &known, content, &mut response.diagnostics)
+            .await;
         Ok(())
     }
 
@@ -163,7 +178,7 @@ impl RestResource {
         &self,
         exchange: &Exchange<'_>,
         (update, accepted): (&'static Operation, &Accepted),
-        plan: &Value,
+        [plan, prior]: [&Value; 2],
         progress: &mut Progress,
         state: &mut Value,
     ) -> Result<(), Failure> {
@@ -189,6 +204,19 @@ impl RestResource {
             self.settle_moved(exchange, plan, &returned.value, state)
                 .await?;
             progress.returned = Some(returned);
+        }
+        let shows_id = |returned: &Decoded| {
+            identity
+                .last()
+                .is_some_and(|id| !at(&returned.value, id).is_null())
+        };
+        if progress.new_id.is_none()
+            && !progress.returned.as_ref().is_some_and(shows_id)
+            && let Some(moved) = Box::pin(self.locate_renamed(exchange, plan, prior)).await?
+        {
+            fill_unknown_of(&mut progress.arguments, plan, &moved, &identity);
+            fill_unknown_of(state, plan, &moved, &identity);
+            progress.new_id = Some(moved);
         }
         Ok(())
     }
@@ -250,9 +278,10 @@ impl RestResource {
     async fn read_updated(
         &self,
         exchange: &Exchange<'_>,
-        known: &Value,
+        (content, known): (Content<'_>, &Value),
         returned: Option<Decoded>,
         main: Main,
+        state: &mut Value,
     ) -> Result<Option<Decoded>, Failure> {
         // The response to an update may leave out the parents that a read expands.
         let blanks_parent = |returned: &Decoded| {
@@ -272,12 +301,23 @@ impl RestResource {
             return Ok(returned);
         }
         match (self.fetch(exchange, known).await?, main) {
-            (Some(found), Main::Called) => self.agreed(exchange, known, found).await.map(Some),
+            (Some(mut found), Main::Called) => {
+                let mut retries = self.read_retries(exchange);
+                while self.lacks_update(content, &found.value) && retries.pause().await {
+                    found = self.fetch(exchange, known).await?.unwrap_or(found);
+                }
+                self.agreed(exchange, known, found).await.map(Some)
+            }
             (Some(found), Main::NotNeeded) => Ok(Some(found)),
-            (None, _) => Err(Failure::new(
-                "The update was accepted, but the API now reports that the object does not \
-                 exist. Plan and apply again to recreate it.",
-            )),
+            (None, _) => {
+                if let Some(moved) = Box::pin(self.find_moved(exchange, known, None)).await {
+                    self.settle_moved(exchange, known, &moved, state).await?;
+                }
+                Err(Failure::new(
+                    "The update was accepted, but the API now reports that the object does not \
+                     exist. Plan and apply again to recreate it.",
+                ))
+            }
         }
     }
 
@@ -299,13 +339,15 @@ impl RestResource {
             let [plan, prior] =
                 [content.plan, content.prior].map(|one| member(one, attribute.name));
             let is_adopted = attribute.replaces
-                && super::replacement::fits_import(
+                && super::replacement::is_already_stored(
                     self.declaration,
                     &self.memory(),
                     attribute.name,
                     [content.plan, content.prior],
                 );
-            !is_adopted && changed(attribute, plan, prior)
+            let is_imported =
+                || self.memory().is_imported() && adds_only_nulls(attribute, plan, prior);
+            !is_adopted && changed(attribute, plan, prior) && !is_imported()
         };
         let attributes = self.declaration.attributes;
         let Some(update) = &binding.update else {
@@ -317,6 +359,7 @@ impl RestResource {
                 .filter(|attribute| {
                     super::replacement::is_change(
                         attribute,
+                        &self.private.get(),
                         [content.config, content.prior, content.plan],
                     )
                 })

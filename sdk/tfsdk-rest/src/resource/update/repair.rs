@@ -1,16 +1,16 @@
 //! One more update, when the response to a write shows that the server blanked or kept values against the plan.
 
 use crate::convergence::findings::Mismatch;
-use crate::convergence::plan::follow_server;
-use crate::convergence::{Against, Difference, compare, restore_blanked, restore_filled};
-use crate::declaration::{Attribute, Body, Operation, Step};
-use crate::exchange::fitting;
+use crate::convergence::plan::{follow_server, is_default};
+use crate::convergence::{Against, compare, restore_blanked, restore_filled};
+use crate::declaration::{Attribute, Body, Kind, Operation, Presence, Step};
+use crate::exchange::{Refusal, Reply, fitting};
 use crate::failure::Failure;
 use crate::resource::RestResource;
 use crate::resource::settle::{Observed, Written};
 use crate::value::{changed, is_zero, member, put};
 use crate::wire::request::{
-    Content, Phase, carries, is_merge_patch, kind, may_be_merged, with_nulls,
+    Content, Phase, carries, explicit_null, is_merge_patch, kind, may_be_merged, with_nulls,
 };
 use tfsdk::{Diagnostics, Value};
 
@@ -68,6 +68,7 @@ impl RestResource {
         let removal = self.removal(update, &memory, content.prior);
         let first = removal.first(&restored);
         let plan = removal.second(&restored, &recalled);
+        let foreign = self.changed_by_others(written, [&target, &recalled], restored != target);
         let mut repair = Repair {
             update,
             prior: plan.clone(),
@@ -88,11 +89,14 @@ impl RestResource {
             let has = |mismatch| {
                 differences
                     .iter()
-                    .any(|one| is_in(one, name) && one.mismatch == mismatch)
+                    .any(|one| one.is_in(name) && one.mismatch == mismatch)
             };
             let is_blank =
                 has(Mismatch::Missing) || member(&restored, name) != member(&target, name);
-            if (is_blank || has(Mismatch::Changed)) && self.can_send_more(update, content.phase) {
+            if (is_blank || has(Mismatch::Changed))
+                && !foreign.contains(&name)
+                && self.can_send_more(update, content.phase)
+            {
                 repair.lost.push(name);
                 repair.was_blanked |= is_blank
                     && !changed(
@@ -114,7 +118,7 @@ impl RestResource {
             for name in resent
                 .iter()
                 .chain(&repair.lost)
-                .filter(|name| !repair.kept.contains(name))
+                .filter(|name| !repair.kept.contains(name) && !foreign.contains(name))
             {
                 put(&mut repair.prior, name, Value::Null);
             }
@@ -130,6 +134,42 @@ impl RestResource {
             }
         }
         (!repair.kept.is_empty() || !repair.lost.is_empty()).then_some(repair)
+    }
+
+    /// The attributes that the update left out and that now have another value, unless the server seems to reset what is
+    /// left out. Someone has changed them since the plan, which is drift and not for a repair to overwrite.
+    fn changed_by_others(
+        &self,
+        written: Written<'_>,
+        [target, recalled]: [&Value; 2],
+        has_lost_filled: bool,
+    ) -> Vec<&'static str> {
+        let (carried, memory) = (self.carried_by(written), self.memory());
+        let omitted = self
+            .declaration
+            .attributes
+            .iter()
+            .filter(|one| one.is_argument() && !carried.has(one.name));
+        let (differing, unchanged): (Vec<&Attribute>, Vec<&Attribute>) = omitted
+            .partition(|one| changed(one, member(recalled, one.name), member(target, one.name)));
+        let is_default = |one: &&Attribute| is_default(one, &memory, member(recalled, one.name));
+        // A server that resets does so to every optional value, so one that is still there proves the opposite.
+        let has_survivor = unchanged.iter().any(|one| {
+            let is_resettable = one.presence != Presence::Required && !one.replaces && one.returned;
+            is_resettable && !member(written.content.config, one.name).is_null() && !is_default(one)
+        });
+        let may_be_default = |one: &&Attribute| {
+            let is_scalar = matches!(
+                one.kind,
+                Kind::String | Kind::Integer | Kind::Number | Kind::Boolean
+            );
+            is_default(one)
+                || is_scalar && !has_survivor && !member(written.content.config, one.name).is_null()
+        };
+        match has_lost_filled || memory.blanks_omitted() || differing.iter().any(may_be_default) {
+            true => Vec::new(),
+            false => differing.iter().map(|one| one.name).collect(),
+        }
     }
 
     /// Whether an update with all values differs from the request that was sent.
@@ -176,10 +216,15 @@ impl RestResource {
             plan: &repair.plan,
             prior: &repair.prior,
         };
-        let accepted = self
+        let mut reply = self
             .send_update(exchange, repair.update, known, content)
-            .await?
-            .carried_out()?;
+            .await?;
+        if let (Reply::Refused(_, Refusal::Other), Some(plan)) = (&reply, &repair.without_nulls()) {
+            reply = self
+                .send_update(exchange, repair.update, known, Content { plan, ..content })
+                .await?;
+        }
+        let accepted = reply.carried_out()?;
         let underway = self.underway(Step::Update, exchange, &accepted, known);
         let waited = self.wait(exchange, &underway, known, known).await;
         waited.map_err(|error| error.failure())?;
@@ -205,6 +250,19 @@ impl Repair {
         }
     }
 
+    /// The plan without its explicit nulls, which servers often reject, if it has other repairs too.
+    fn without_nulls(&self) -> Option<Value> {
+        let (nulls, others): (Vec<&str>, Vec<&str>) = self
+            .kept
+            .iter()
+            .partition(|name| member(&self.plan, name) == &explicit_null());
+        let mut plan = self.plan.clone();
+        for name in &nulls {
+            put(&mut plan, name, member(&self.prior, name).clone());
+        }
+        (!nulls.is_empty() && others.len() + self.lost.len() > 0).then_some(plan)
+    }
+
     /// The first write has succeeded, so a failed repair is a warning.
     pub(in crate::resource) fn report(&self, failure: &Failure, diagnostics: &mut Diagnostics) {
         let failure = failure.cause();
@@ -225,8 +283,4 @@ impl Repair {
             ),
         };
     }
-}
-
-fn is_in(difference: &Difference, attribute: &str) -> bool {
-    matches!(difference.path.steps(), [tfsdk::Step::Attribute(name), ..] if name == attribute)
 }

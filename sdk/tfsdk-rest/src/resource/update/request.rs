@@ -9,6 +9,7 @@ use crate::failure::Failure;
 use crate::resource::RestResource;
 use crate::value::{member, put};
 use crate::wire::request::{Content, kind};
+use std::sync::Arc;
 use tfsdk::Value;
 
 impl RestResource {
@@ -46,6 +47,7 @@ impl RestResource {
         arguments: &Value,
         content: Content<'_>,
     ) -> Result<Accepted, Failure> {
+        Box::pin(self.read_first(exchange, update, arguments, content)).await?;
         let (attributes, memory) = (self.declaration.attributes, self.memory());
         let [mut plan, mut prior] = [content.plan, content.prior].map(|object| {
             let mut object = object.clone();
@@ -71,33 +73,56 @@ impl RestResource {
         if lean != first && kind(update) == Body::Full {
             others.push(lean);
         }
-        let send = |plan, prior| {
-            self.send_update(
-                exchange,
-                update,
-                arguments,
-                Content {
-                    plan,
-                    prior,
-                    ..content
-                },
-            )
-        };
-        match send(&first[0], &first[1]).await? {
+        others.insert(0, first);
+        let attempts = Vec::from_iter(others.iter().map(|[plan, prior]| Content {
+            plan,
+            prior,
+            ..content
+        }));
+        let send = || self.first_accepted(exchange, update, arguments, &attempts);
+        let mut reply = send().await;
+        while reply
+            .as_ref()
+            .is_ok_and(|reply| self.simplifies(exchange, update, attempts[0], reply))
+        {
+            reply = send().await;
+        }
+        if reply.as_ref().map_or_else(Failure::is_unanswered, |reply| {
+            matches!(reply, Reply::Refused(_, Refusal::Fault))
+        }) {
+            Arc::make_mut(&mut self.private.get().memory).mark_missed_write();
+        }
+        match reply? {
             Reply::Gone(failure) => {
                 Err(failure
                     .advise("The object no longer exists. Plan and apply again to recreate it."))
             }
-            Reply::Refused(failure, Refusal::Other) if !others.is_empty() => {
-                for [plan, prior] in &others {
-                    match send(plan, prior).await? {
-                        Reply::Refused(_, Refusal::Other) => {}
-                        reply => return reply.carried_out(),
-                    }
-                }
-                Err(failure)
-            }
             reply => reply.carried_out(),
         }
+    }
+
+    /// The first response that is no rejection, or else the rejection of the first attempt.
+    async fn first_accepted(
+        &self,
+        exchange: &Exchange<'_>,
+        update: &'static Operation,
+        arguments: &Value,
+        attempts: &[Content<'_>],
+    ) -> Result<Reply, Failure> {
+        let first = self
+            .send_update(exchange, update, arguments, attempts[0])
+            .await?;
+        if matches!(first, Reply::Refused(_, Refusal::Other)) {
+            for content in &attempts[1..] {
+                match self
+                    .send_update(exchange, update, arguments, *content)
+                    .await?
+                {
+                    Reply::Refused(_, Refusal::Other) => {}
+                    reply => return Ok(reply),
+                }
+            }
+        }
+        Ok(first)
     }
 }

@@ -1,15 +1,14 @@
 //! Servers that do not agree at once.
 
 use crate::declaration::Operation;
-use crate::exchange::Exchange;
+use crate::exchange::{Exchange, Retries};
 use crate::failure::Failure;
 use crate::resource::RestResource;
+use crate::resource::in_list::Listed;
 use crate::wire::response::Decoded;
-use std::time::{Duration, Instant};
+use std::time::{Duration, Instant, UNIX_EPOCH};
 use tfsdk::Value;
 
-/// The longest pause between two reads.
-const LONGEST: Duration = Duration::from_secs(5);
 /// How long reads may differ before the last one is taken as it is.
 const PATIENCE: Duration = Duration::from_secs(60);
 
@@ -23,34 +22,6 @@ pub(in crate::resource) enum Sought<'a> {
         list: &'static Operation,
         except: Option<&'a Value>,
     },
-}
-
-/// The pauses between reads that may lag behind a write.
-pub(in crate::resource) struct Retries<'a> {
-    exchange: &'a Exchange<'a>,
-    started: Instant,
-    limit: Option<Duration>,
-    count: u32,
-    next: Duration,
-}
-
-impl Retries<'_> {
-    /// Waits before the next read; false if there is to be none.
-    pub(in crate::resource) async fn pause(&mut self) -> bool {
-        let Exchange {
-            client, context, ..
-        } = self.exchange;
-        let is_over = self
-            .limit
-            .map_or(self.count >= 3, |limit| self.started.elapsed() >= limit);
-        if is_over || context.is_cancelled() {
-            return false;
-        }
-        client.pause_for(context, self.next).await;
-        self.count += 1;
-        self.next = (self.next * 2).min(LONGEST);
-        true
-    }
 }
 
 impl RestResource {
@@ -84,7 +55,7 @@ impl RestResource {
                     self.search(exchange, list, known, except).await?.found()
                 }
             };
-            if found.is_some() || !retries.pause().await {
+            if found.is_some() || !self.pause_for_new(exchange, &mut retries, known).await {
                 return Ok(found);
             }
         }
@@ -107,13 +78,41 @@ impl RestResource {
 
     pub(in crate::resource) fn read_retries<'a>(&self, exchange: &'a Exchange<'a>) -> Retries<'a> {
         let consistency = self.declaration.binding.consistency;
-        Retries {
+        Retries::new(
             exchange,
-            started: Instant::now(),
-            limit: consistency.map(|consistency| consistency.read_retry),
-            count: 0,
-            next: exchange.client.first_pause(),
-        }
+            consistency.map(|consistency| consistency.read_retry),
+        )
+    }
+
+    /// How long after a create the object may not be found: 15 seconds, unless the mapping allows more.
+    pub(in crate::resource) fn lag(&self, exchange: &Exchange<'_>) -> Duration {
+        let mapped = self
+            .declaration
+            .binding
+            .consistency
+            .map(|consistency| consistency.read_retry);
+        mapped
+            .unwrap_or_default()
+            .max(exchange.client.first_pause() * 30)
+    }
+
+    /// The rest of that time, for an object that no refresh has found yet.
+    pub(in crate::resource) fn lag_left(&self, exchange: &Exchange<'_>) -> Option<Duration> {
+        let created = UNIX_EPOCH + Duration::from_micros(self.private.get().unread_since?);
+        self.lag(exchange).checked_sub(created.elapsed().ok()?)
+    }
+
+    /// Waits before a new object is read again; false if it is not to be. One that the list has gets more time.
+    pub(in crate::resource) async fn pause_for_new(
+        &self,
+        exchange: &Exchange<'_>,
+        retries: &mut Retries<'_>,
+        known: &Value,
+    ) -> bool {
+        retries.pause().await
+            || retries.extend(self.lag(exchange) * 4)
+                && Box::pin(self.listed(exchange, known)).await == Listed::Yes
+                && retries.pause().await
     }
 
     /// Reads again until enough reads in a row are alike.

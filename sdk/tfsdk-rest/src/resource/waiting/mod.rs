@@ -198,6 +198,12 @@ impl RestResource {
         };
         let ask = || async {
             let decoded = match self.fetch_with(exchange, known, watched).await {
+                Err(failure)
+                    if looks.step == Step::Delete
+                        && Box::pin(self.means_gone(exchange, &failure, known)).await =>
+                {
+                    return Polled::Done(None);
+                }
                 Err(failure) => return failure.into(),
                 Ok(None) if looks.step == Step::Delete => return Polled::Done(None),
                 Ok(None) if started.elapsed() < retry => {

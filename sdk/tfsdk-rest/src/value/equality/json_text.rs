@@ -84,3 +84,36 @@ pub(crate) fn stated_part(kind: &Kind, expected: &Value, stored: &Value) -> Opti
         _ => None,
     }
 }
+
+/// `stored` without the null members that `expected` lacks; `None` if it has none.
+pub(crate) fn without_added_nulls(kind: &Kind, expected: &Value, stored: &Value) -> Option<Value> {
+    let document = |value: &Value| match (kind, value) {
+        (Kind::Json, Value::String(text)) => within(text),
+        (Kind::Dynamic, Value::Dynamic(_)) => untyped::json(value).ok(),
+        _ => None,
+    };
+    let mut stored = document(stored)?;
+    drop_nulls(&mut stored, &document(expected).unwrap_or_default())
+        .then(|| decode_quietly(kind, &stored))
+}
+
+/// Returns whether there were any.
+fn drop_nulls(stored: &mut Json, expected: &Json) -> bool {
+    let mut dropped = false;
+    match stored {
+        Json::Object(members) => members.retain(|name, member| {
+            let stated = expected.get(name);
+            let is_added = member.is_null() && stated.is_none();
+            dropped |= is_added || drop_nulls(member, stated.unwrap_or(&Json::Null));
+            !is_added
+        }),
+        Json::Array(all) => {
+            let stated = expected.as_array().unwrap_or_default();
+            for (at, element) in all.iter_mut().enumerate() {
+                dropped |= drop_nulls(element, stated.get(at).unwrap_or(&Json::Null));
+            }
+        }
+        _ => {}
+    }
+    dropped
+}

@@ -109,6 +109,16 @@ pub(crate) fn is_merge_patch(operation: &Operation) -> bool {
     Form::of(operation.media_type) == Form::MergePatch
 }
 
+/// Whether the body is the object as JSON, and not a form, a JSON Patch or a single value.
+pub(crate) fn is_json_object(operation: &Operation) -> bool {
+    matches!(kind(operation), Body::Full | Body::Changed)
+        && matches!(
+            Form::of(operation.media_type),
+            Form::Json | Form::MergePatch
+        )
+        && operation.content.is_none()
+}
+
 /// Whether the media type of a partial body leaves open if nested objects are merged or replaced.
 pub(crate) fn may_be_merged(operation: &Operation) -> bool {
     kind(operation) == Body::Changed

@@ -6,6 +6,7 @@ mod cleared;
 mod echo;
 mod encode;
 mod form;
+pub(crate) mod kept;
 mod key;
 mod mask;
 mod multipart;
@@ -20,7 +21,8 @@ pub(crate) mod whole;
 
 pub(crate) use arguments::{argument, parameter_attribute};
 pub(crate) use body::{
-    Content, Phase, carries, element_body, is_merge_patch, kind, may_be_merged, sent_unchanged,
+    Content, Phase, carries, element_body, is_json_object, is_merge_patch, kind, may_be_merged,
+    sent_unchanged,
 };
 pub(crate) use cleared::is_silent;
 pub(crate) use encode::explicit_null;

@@ -1,12 +1,12 @@
 //! Whether a request had the value of an attribute.
 
 use super::Content;
-use super::body::{carries, kind};
+use super::body::{carries, kind, sent_unchanged};
 use super::encode::is_sendable;
 use super::wanted::wanted;
 use crate::declaration::{Attribute, Body, Kind, Operation};
-use crate::value::{changed, declared};
-use tfsdk::{AttributePath, Step, Value};
+use crate::value::{changed, declared, member};
+use tfsdk::{AttributePath, Step};
 
 /// A request for an object, or none.
 #[derive(Clone, Copy, Debug)]
@@ -19,25 +19,36 @@ pub(crate) struct Sending<'a> {
 impl Sending<'_> {
     /// Whether the body had the value at `path`.
     pub(crate) fn has(&self, path: &AttributePath) -> bool {
-        let Some(body) = self.operation.map(kind) else {
-            return false;
-        };
         let [Step::Attribute(name), inside @ ..] = path.steps() else {
             return false;
         };
-        let Some(attribute) = declared(self.attributes, name) else {
-            return false;
+        declared(self.attributes, name).is_some_and(|attribute| {
+            self.names().contains(&attribute.name) && self.goes(&attribute.kind, inside)
+        })
+    }
+
+    /// The top-level attributes in the body.
+    pub(crate) fn names(&self) -> Vec<&'static str> {
+        let Some(operation) = self.operation else {
+            return Vec::new();
         };
         let wanted = wanted(self.attributes, self.content.config, self.content.plan);
-        let value = wanted.attribute(name).unwrap_or(&Value::Null);
-        let prior = self.content.prior.attribute(name).unwrap_or(&Value::Null);
-        let is_in_body = match body {
-            Body::Full => !value.is_null() && !value.is_unknown(),
-            Body::Changed | Body::JsonPatch | Body::Echo => changed(attribute, value, prior),
-            Body::Only(_) | Body::Fixed(_) => !value.is_null() && !value.is_unknown(),
-            Body::None | Body::ByMethod => false,
-        };
-        is_in_body && self.carries(attribute) && self.goes(&attribute.kind, inside)
+        let repeated = sent_unchanged(operation, self.attributes, self.content);
+        let sent = self.attributes.iter().filter(|attribute| {
+            let [value, prior] =
+                [&wanted, self.content.prior].map(|object| member(object, attribute.name));
+            let has_value = !value.is_null() && !value.is_unknown();
+            let is_in_body = match kind(operation) {
+                Body::Changed | Body::JsonPatch | Body::Echo => {
+                    changed(attribute, value, prior)
+                        || has_value && repeated.contains(&attribute.name)
+                }
+                Body::Full | Body::Only(_) | Body::Fixed(_) => has_value,
+                Body::None | Body::ByMethod => false,
+            };
+            is_in_body && self.carries(attribute)
+        });
+        sent.map(|attribute| attribute.name).collect()
     }
 
     fn carries(&self, attribute: &Attribute) -> bool {

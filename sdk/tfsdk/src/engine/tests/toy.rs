@@ -199,6 +199,7 @@ impl<'a> Run<'a> {
             version,
             json.as_bytes(),
         ))
+        .map(|upgraded| upgraded.state)
     }
 
     pub(super) fn validate(&self, write_only: WriteOnlySupport, config: &Value) -> Diagnostics {

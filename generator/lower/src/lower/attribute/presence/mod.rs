@@ -379,5 +379,15 @@ pub fn keep_prior(attribute: &mut Attribute) {
     }
 }
 
+/// Applies the mapping's `volatile: false`.
+pub fn keep_as_mapped(attribute: &mut Attribute) {
+    keep_prior(attribute);
+    if attribute.presence == Presence::Computed && attribute.kind == Kind::String {
+        let because = "it stays even if it resembles a name that changes";
+        attribute
+            .reasons
+            .push(Fact::SurvivesRenames.because(because));
+    }
+}
 #[cfg(test)]
 mod tests;

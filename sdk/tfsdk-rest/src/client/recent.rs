@@ -1,0 +1,48 @@
+//! The objects that this run of Terraform has created or adopted, and not read since.
+
+use std::collections::BTreeMap;
+use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
+
+#[derive(Debug, Default)]
+pub(crate) struct Recent(Mutex<Creates>);
+
+#[derive(Debug, Default)]
+struct Creates {
+    last: Option<Instant>,
+    /// Unix times in microseconds, which also distinguish the instances that have had one object.
+    by_object: BTreeMap<String, u64>,
+}
+
+impl Recent {
+    /// Returns the time of the create. `object` is `None` if nothing identifies it.
+    pub(crate) fn add(&self, object: Option<String>) -> u64 {
+        let since = SystemTime::now()
+            .duration_since(UNIX_EPOCH)
+            .unwrap_or_default();
+        let time = u64::try_from(since.as_micros()).unwrap_or_default();
+        let mut creates = self.lock();
+        creates.last = Some(Instant::now());
+        creates
+            .by_object
+            .extend(object.map(|object| (object, time)));
+        time
+    }
+
+    pub(crate) fn has_any_within(&self, duration: Duration) -> bool {
+        self.lock()
+            .last
+            .is_some_and(|last| last.elapsed() < duration)
+    }
+
+    /// Removes an object, and returns the time of its create.
+    pub(crate) fn take(&self, object: impl FnOnce() -> Option<String>) -> Option<u64> {
+        let mut creates = self.lock();
+        creates.last?;
+        creates.by_object.remove(&object()?)
+    }
+
+    fn lock(&self) -> MutexGuard<'_, Creates> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}

@@ -1,0 +1,84 @@
+//! Which values a write has carried. Any other value may have been changed by someone else since the plan, so the
+//! write proves nothing about it.
+
+use super::Comparison;
+use super::node::{Node, Step};
+use crate::convergence::plan::stale_members;
+use crate::declaration::Kind;
+use std::collections::BTreeSet;
+
+#[derive(Clone, Debug)]
+pub(crate) enum Carried {
+    /// A create: nobody else has had the object yet.
+    Everything,
+    Update {
+        /// The top-level attributes in its requests.
+        names: BTreeSet<&'static str>,
+        /// Whether the server may merge the body into the object.
+        is_partial: bool,
+        /// Whether the body lacks the unchanged members of objects too.
+        has_only_changes: bool,
+        /// The top-level attributes that someone else had changed before the update.
+        contested: BTreeSet<&'static str>,
+    },
+}
+
+impl Carried {
+    pub(crate) fn has(&self, attribute: &str) -> bool {
+        match self {
+            Self::Everything => true,
+            Self::Update { names, .. } => names.contains(attribute),
+        }
+    }
+
+    pub(super) fn is_partial(&self) -> bool {
+        matches!(
+            self,
+            Self::Update {
+                is_partial: true,
+                ..
+            }
+        )
+    }
+}
+
+impl Comparison<'_> {
+    /// Whether the write left out `node`, a member of an object or an entry of a map.
+    pub(super) fn omits(&self, node: &Node<'_>) -> bool {
+        let (
+            Carried::Update {
+                has_only_changes,
+                contested,
+                ..
+            },
+            Some((parent, step)),
+        ) = (self.carried, node.parent)
+        else {
+            return false;
+        };
+        // What the plan leaves to the server may then be theirs.
+        if node.config.is_null() && contested.contains(node.outermost().name) {
+            return true;
+        }
+        if parent.parent.is_none() {
+            return !self.carried.has(node.attribute.name);
+        }
+        // A list is always sent whole.
+        if parent.within.omitted || parent.within.list {
+            return parent.within.omitted;
+        }
+        let is_new_object = matches!(parent.kind, Kind::Object(_)) && parent.prior.is_null();
+        let is_left_to_derive = || {
+            let mut stale = stale_members(parent.attribute, parent.expected, parent.prior);
+            matches!(step, Step::Attribute) && stale.any(|one| one.name == node.attribute.name)
+        };
+        let is_sent_back = || {
+            let keys = node.keys.as_ref();
+            keys.is_some_and(|keys| self.memory.filled(&keys.old, node.kind).is_some())
+        };
+        let is_open = node.expected.is_unknown() && node.prior.is_null();
+        let is_sent = node.expected != node.prior
+            || !has_only_changes && (!node.expected.is_null() || is_sent_back());
+        !(is_new_object || is_sent && !is_open || is_left_to_derive())
+    }
+}

@@ -1,0 +1,102 @@
+//! Lists that come back in another order with each read. One read cannot distinguish that from a new order that
+//! someone has set, but two reads can.
+
+use super::compare_read;
+use super::memory::{Fact, Memory};
+use super::visit::{Beside, entry_key, visit};
+use crate::declaration::{Attribute, Equality, Kind};
+use crate::value::{View, canonical, elements, member};
+use tfsdk::Value;
+
+/// Whether `read`, the state for `stored`, differs from `state` by the order of a list.
+pub(crate) fn is_in_doubt(
+    attributes: &'static [Attribute],
+    memory: &Memory,
+    [state, read, stored]: [&Value; 3],
+) -> bool {
+    if state == read {
+        return false;
+    }
+    let mut assumed = memory.clone();
+    each_list(
+        attributes,
+        [state, read, state],
+        &mut |key, _, [read, state]| {
+            if read != state && !elements(state).is_empty() {
+                assumed.mark(key, Fact::Unordered);
+            }
+        },
+    );
+    assumed != *memory && compare_read(attributes, &assumed, state, stored) != *read
+}
+
+/// Marks the lists that two responses have in different orders. Returns whether any is new.
+pub(crate) fn learn_shuffled(
+    attributes: &'static [Attribute],
+    memory: &mut Memory,
+    objects: [&Value; 3],
+) -> bool {
+    let mut has_learned = false;
+    each_list(attributes, objects, &mut |key, kind, lists| {
+        let [mut first, mut second] = lists.map(|list| {
+            let list = canonical(kind, Equality::Exact, list, View::Returned);
+            Vec::from_iter(elements(&list).iter().map(sorted))
+        });
+        if first != second && !memory.has(key, Fact::Unordered) {
+            first.sort();
+            second.sort();
+            if first == second {
+                memory.mark(key, Fact::Unordered);
+                has_learned = true;
+            }
+        }
+    });
+    has_learned
+}
+
+/// Visits the lists among the arguments of two objects, with the keys that they have in the memory of `state`.
+fn each_list(
+    attributes: &'static [Attribute],
+    [state, first, second]: [&Value; 3],
+    visitor: &mut dyn FnMut(&str, &Kind, [&Value; 2]),
+) {
+    visit(
+        attributes,
+        &mut first.clone(),
+        &Beside::root(state, second),
+        &mut |attribute, value, beside| {
+            if !attribute.is_argument() || attribute.is_strict() || value == beside.other {
+                return false;
+            }
+            match (&attribute.kind, &*value) {
+                (kind @ Kind::List(_), list) => visitor(&beside.key, kind, [list, beside.other]),
+                (Kind::Map(kind @ Kind::List(_)), Value::Map(entries)) => {
+                    for (name, list) in entries {
+                        visitor(
+                            &entry_key(&beside.key, name),
+                            kind,
+                            [list, member(beside.other, name)],
+                        );
+                    }
+                }
+                _ => {}
+            }
+            true
+        },
+    );
+}
+
+/// The value with every list inside it sorted.
+fn sorted(value: &Value) -> Value {
+    match value {
+        Value::List(all) => {
+            let mut all: Vec<_> = all.iter().map(sorted).collect();
+            all.sort();
+            Value::List(all)
+        }
+        Value::Object(all) | Value::Map(all) => {
+            Value::map(all.iter().map(|(name, one)| (name.clone(), sorted(one))))
+        }
+        other => other.clone(),
+    }
+}

@@ -1,0 +1,53 @@
+//! The pauses between requests to a server whose replicas may lag behind a write.
+
+use super::Exchange;
+use std::time::{Duration, Instant};
+
+const LONGEST: Duration = Duration::from_secs(5);
+
+/// Three pauses, unless there is a time limit.
+pub(crate) struct Retries<'a> {
+    exchange: &'a Exchange<'a>,
+    started: Instant,
+    limit: Option<Duration>,
+    count: u32,
+    next: Duration,
+}
+
+impl<'a> Retries<'a> {
+    pub(crate) fn new(exchange: &'a Exchange<'a>, limit: Option<Duration>) -> Self {
+        Self {
+            exchange,
+            started: Instant::now(),
+            limit,
+            count: 0,
+            next: exchange.client.first_pause(),
+        }
+    }
+
+    /// Goes on until `limit` after the start. Returns false if the retries had that long already.
+    pub(crate) fn extend(&mut self, limit: Duration) -> bool {
+        let is_longer = self.limit < Some(limit);
+        self.limit = self.limit.max(Some(limit));
+        is_longer
+    }
+
+    /// Waits before the next request; false if there is to be none.
+    pub(crate) async fn pause(&mut self) -> bool {
+        let Exchange {
+            client, context, ..
+        } = self.exchange;
+        let left = self
+            .limit
+            .map(|limit| limit.saturating_sub(self.started.elapsed()));
+        if left.map_or(self.count >= 3, |left| left.is_zero()) || context.is_cancelled() {
+            return false;
+        }
+        client
+            .pause_for(context, self.next.min(left.unwrap_or(LONGEST)))
+            .await;
+        self.count += 1;
+        self.next = (self.next * 2).min(LONGEST);
+        true
+    }
+}

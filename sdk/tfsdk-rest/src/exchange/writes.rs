@@ -1,0 +1,120 @@
+//! What the writes of one RPC share: the members that they send back, what they have carried, and their patience with 404.
+
+use super::{Exchange, Reply, Retries};
+use crate::declaration::{Method, Operation};
+use crate::failure::Failure;
+use crate::value::undocumented;
+use crate::wire::request::Request;
+use crate::wire::request::kept::Kept;
+use crate::wire::response::{Decoded, Response};
+use std::collections::BTreeSet;
+use std::sync::{MutexGuard, PoisonError};
+use std::time::Duration;
+use tfsdk::value::json::Json;
+use tfsdk_conventions::fold;
+
+#[derive(Debug, Default)]
+pub(crate) struct Writes {
+    /// The members that the create or the main update sends back.
+    pub kept: Vec<Kept>,
+    /// Those that it cannot send, or that the server rejects.
+    pub withheld: Vec<Kept>,
+    /// Whether a write with members that were sent back has failed with 500.
+    pub has_failed: bool,
+    /// Whether the body has only changes, and so replaces only the objects in it.
+    pub is_partial: bool,
+    /// Whether a partial update also sends the unchanged arguments.
+    pub sends_all: bool,
+    /// The attributes in the accepted updates.
+    pub carried: BTreeSet<&'static str>,
+    /// The attributes that a read before the update has found changed since the plan.
+    pub contested: BTreeSet<&'static str>,
+    /// For how long a write is repeated after a 404, because its object or parent is new.
+    pub patience: Option<Duration>,
+    /// Receives the next object that is decoded, unless it is `None`.
+    pub object: Option<Json>,
+    /// The folded words of the last error response.
+    rejection: BTreeSet<String>,
+}
+
+impl Writes {
+    /// Whether the last error response mentions a property.
+    pub(crate) fn is_named(&self, property: &str) -> bool {
+        self.rejection.contains(&fold(property))
+    }
+
+    /// Stops sending back the members that the last error response names. Returns whether there were any.
+    pub(crate) fn withhold_named(&mut self) -> bool {
+        let (named, others): (Vec<_>, _) = std::mem::take(&mut self.kept)
+            .into_iter()
+            .partition(|one| self.is_named(&one.name()));
+        self.kept = others;
+        self.withheld.extend_from_slice(&named);
+        !named.is_empty()
+    }
+
+    pub(crate) fn withhold_all(&mut self) -> bool {
+        let has_any = !self.kept.is_empty();
+        self.withheld.append(&mut self.kept);
+        has_any
+    }
+}
+
+impl Exchange<'_> {
+    /// Locks them, so a statement must not call this twice.
+    pub(crate) fn writes(&self) -> MutexGuard<'_, Writes> {
+        self.writes.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Looks at the JSON of a resource's object for members that a write could erase.
+    pub(crate) fn inspect(&self, object: &Json, decoded: &mut Decoded) {
+        if self.object.is_some() {
+            decoded.has_undocumented = undocumented::has_any(self.attributes, object);
+            if let Some(wanted) = &mut self.writes().object {
+                wanted.clone_from(object);
+            }
+        }
+    }
+
+    pub(super) fn note_rejection(&self, response: &Response) {
+        let message = self.message(response).map(|said| said.as_str().to_owned());
+        let is_separator = |sign: char| !sign.is_alphanumeric() && !matches!(sign, '_' | '-');
+        self.writes().rejection = message
+            .unwrap_or_default()
+            .split(is_separator)
+            .map(fold)
+            .collect();
+    }
+
+    pub(super) fn keep_members(&self, operation: &Operation, request: &mut Request) {
+        let writes = self.writes();
+        let mut main = self
+            .object
+            .iter()
+            .flat_map(|(binding, _)| binding.create.iter().chain(&binding.update));
+        if !writes.kept.is_empty() && main.any(|one| std::ptr::eq(one, operation)) {
+            request.keep(operation, &writes.kept, writes.is_partial);
+        }
+    }
+
+    /// Sends a request about the object. A write that gets a 404 has changed nothing, so it can be repeated.
+    pub(super) async fn send_patiently(
+        &self,
+        operation: &Operation,
+        request: Request,
+    ) -> Result<Reply, Failure> {
+        let mut reads = self.object.iter().flat_map(|(binding, _)| &binding.read);
+        let is_write = !matches!(operation.method, Method::Get | Method::Delete)
+            && !reads.any(|one| std::ptr::eq(one, operation));
+        let Some(patience) = self.writes().patience.filter(|_| is_write) else {
+            return self.send_about(operation, request).await;
+        };
+        let mut retries = Retries::new(self, Some(patience));
+        loop {
+            match self.send_about(operation, request.clone()).await? {
+                Reply::Gone(_) if !self.is_doubtful() && retries.pause().await => {}
+                reply => return Ok(reply),
+            }
+        }
+    }
+}

@@ -1,0 +1,124 @@
+//! Creates that may have returned an existing object, as a get-or-create does without saying so.
+
+use super::Creation;
+use super::conflict::Before;
+use super::identify::NewObject;
+use crate::declaration::{Attribute, Kind};
+use crate::failure::Failure;
+use crate::resource::RestResource;
+use crate::resource::evidence::Likeness;
+use crate::value::time::creation_time;
+use crate::value::{View, decode_quietly, enum_members, equal, is_zero, member};
+use crate::wire::response::{parse_quietly, rate_limit, unwrap};
+use std::time::Duration;
+use tfsdk::Value;
+use tfsdk::resource::CreateResponse;
+
+/// For clocks that differ between the API's hosts.
+const MARGIN: Duration = Duration::from_secs(30);
+
+impl Creation<'_> {
+    /// Whether `object` was created before the request, by the server's clock if the response has a `Date`.
+    pub(super) fn is_older(&self, object: &Value) -> bool {
+        creation_time(object).is_some_and(|created| {
+            let now = rate_limit::server_time(&self.accepted.response.headers);
+            created.is_before(now, self.sent.elapsed() + MARGIN)
+                && creation_time(self.request.config).is_none()
+        })
+    }
+
+    /// The object in the response, with the members that no attribute stands for.
+    fn whole_response(&self) -> Option<Value> {
+        let json = parse_quietly(&self.accepted.response.body)?;
+        Some(decode_quietly(
+            &Kind::Dynamic,
+            unwrap(&json, self.operation.unwraps)?,
+        ))
+    }
+}
+
+impl RestResource {
+    /// Warns if the object is older than the request or has other values, and fails if it is both.
+    pub(super) fn check_origin(
+        &self,
+        creation: &Creation<'_>,
+        object: &NewObject,
+        response: &mut CreateResponse,
+    ) -> Result<(), Failure> {
+        let may_exist = creation.before != Before::Vacant
+            && self.needs_free_id()
+            && !object.underway.has_operations();
+        let Some(found) = object
+            .returned
+            .iter()
+            .chain(&object.read)
+            .last()
+            .filter(|_| may_exist)
+        else {
+            return Ok(());
+        };
+        let whole = found
+            .has_undocumented
+            .then(|| creation.whole_response())
+            .flatten();
+        let dated = [&found.value]
+            .into_iter()
+            .chain(&whole)
+            .find(|one| creation_time(one).is_some());
+        let is_older = dated.is_some_and(|one| creation.is_older(one));
+        // A get-or-create finds its object by one of the values. In a new object, the create has ignored the others.
+        let (attributes, config) = (self.declaration.attributes, creation.request.config);
+        let may_be_found = is_older
+            || dated.is_none() && Likeness::of(attributes, "", config, &found.value).same > 0;
+        let other = attributes
+            .iter()
+            .filter(|one| may_be_found && has_other_value(one, config, &found.value));
+        let other = Vec::from_iter(other.map(|one| one.name)).join("`, `");
+        let sign = match (is_older, other.as_str()) {
+            (false, "") => return Ok(()),
+            (true, "") => "is older than the request".to_owned(),
+            (false, other) => format!("has other values in `{other}`"),
+            (true, other) => format!("is older than the request and has other values in `{other}`"),
+        };
+        let which = self.told(creation.exchange, &object.state);
+        let failure = Failure::new(format!("{} returned an object{which} that {sign}.", creation.accepted.call)).for_maintainer(
+            "if this create can return an existing object, add `find: {where: {PROPERTY: ATTRIBUTE}}` and \
+             `on_conflict: error` or `adopt` to the mapping.",
+        );
+        if is_older && !other.is_empty() {
+            response.created(Value::Null);
+            return Err(failure.advise(&format!(
+                "It existed before, so the provider has neither updated nor saved it. To manage it, import it{}.",
+                self.import_hint(creation.exchange, std::slice::from_ref(&object.state))
+            )));
+        }
+        let failure = failure.advise(
+            "It may have existed before. Terraform now manages it, and destroying the resource deletes it. If it belongs to \
+             someone else, run `terraform state rm`.",
+        );
+        response.diagnostics.warning(
+            format!("{} may not be new", self.declaration.type_name),
+            failure.to_string(),
+        );
+        Ok(())
+    }
+}
+
+/// Whether `found` has a value that someone must have chosen. A create that ignores an argument leaves a zero value, a
+/// default or a member of an enum.
+fn has_other_value(attribute: &'static Attribute, config: &Value, found: &Value) -> bool {
+    let [configured, stored] = [config, found].map(|object| member(object, attribute.name));
+    configured != stored
+        && !is_zero(stored)
+        && enum_members(attribute).is_empty()
+        && attribute.returned
+        && Likeness::of(std::slice::from_ref(attribute), "", config, found).unrelated > 0
+        && !equal(
+            &attribute.kind,
+            attribute.sameness(),
+            configured,
+            stored,
+            View::Whole,
+        )
+        && matches!(attribute.kind, Kind::String | Kind::Integer | Kind::Number)
+}

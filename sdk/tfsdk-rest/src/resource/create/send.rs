@@ -1,0 +1,119 @@
+//! Sending a create, and looking for its object if the outcome is unknown.
+
+use super::LOOK;
+use super::conflict::Before;
+use crate::declaration::Operation;
+use crate::exchange::{Exchange, Refusal, Reply, Retries};
+use crate::failure::Failure;
+use crate::resource::RestResource;
+use crate::resource::evidence::Likeness;
+use crate::value::fill;
+use crate::wire::request::Content;
+use tfsdk::Value;
+
+impl RestResource {
+    pub(super) async fn request_create(
+        &self,
+        exchange: &Exchange<'_>,
+        create: &'static Operation,
+        content: Content<'_>,
+        before: &Before,
+    ) -> Result<Reply, Failure> {
+        if *before == Before::Unknown && self.is_created_in_place() && !self.needs_free_id() {
+            Box::pin(self.read_singleton(exchange, create, content)).await?;
+        }
+        // The parent in the path may be new.
+        if create.path.contains('{') && exchange.client.recent.has_any_within(self.lag(exchange)) {
+            exchange.writes().patience = Some(exchange.client.first_pause() * 7);
+        }
+        let failure = loop {
+            match self.send_create(exchange, create, content).await {
+                Ok(Reply::Refused(_, Refusal::Other)) if exchange.writes().withhold_named() => {}
+                Ok(reply) if self.simplifies(exchange, create, content, &reply) => {}
+                Ok(Reply::Refused(failure, Refusal::Fault)) => {
+                    break failure.and(&format!(
+                        "The API may have created the object despite the error: {LOOK}."
+                    ));
+                }
+                Err(failure) if failure.is_unanswered() => break failure,
+                reply => {
+                    exchange.writes().patience = Some(self.lag(exchange));
+                    return reply;
+                }
+            }
+        };
+        Err(Box::pin(self.with_orphans(exchange, content.plan, before, failure)).await)
+    }
+
+    /// The object exists already, and its first write must keep what is not configured, as every later one does.
+    async fn read_singleton(
+        &self,
+        exchange: &Exchange<'_>,
+        create: &'static Operation,
+        content: Content<'_>,
+    ) -> Result<(), Failure> {
+        match self
+            .read_before_write(exchange, create, content.plan, content)
+            .await
+        {
+            Err(failure)
+                if failure.is_passing() && self.is_unavailable(exchange, content.plan).await =>
+            {
+                Err(failure)
+            }
+            // APIs refuse to read what was never written with all kinds of statuses.
+            _ => Ok(()),
+        }
+    }
+
+    /// Adds the import IDs of the objects that the failed create may have left.
+    async fn with_orphans(
+        &self,
+        exchange: &Exchange<'_>,
+        plan: &Value,
+        before: &Before,
+        failure: Failure,
+    ) -> Failure {
+        if !self.is_keyed() || exchange.context.is_cancelled() {
+            return failure;
+        }
+        // After a timeout, the API may still be at work.
+        let can_look = self.collection().is_some() || self.missing_identity(plan).is_empty();
+        let may_come = can_look && matches!(failure.status(), None | Some(504));
+        let mut retries = Retries::new(exchange, None);
+        loop {
+            let mut found = self.objects_like(exchange, plan).await;
+            found.retain(|one| {
+                !before
+                    .namesake()
+                    .is_some_and(|other| self.has_same_id(other, one))
+            });
+            if !found.is_empty() {
+                let count = match found.len() {
+                    1 => "an object".to_owned(),
+                    count => format!("{count} objects"),
+                };
+                return failure.advise(&format!(
+                    "The API now has {count} with the configured values. Before you apply again, import the one that this \
+                     request created{}.",
+                    self.import_hint(exchange, &found)
+                ));
+            }
+            if !may_come || !retries.pause().await {
+                return failure;
+            }
+        }
+    }
+
+    async fn objects_like(&self, exchange: &Exchange<'_>, plan: &Value) -> Vec<Value> {
+        if !self.missing_identity(plan).is_empty() {
+            let fits = |likeness: Likeness| likeness.same > 0 && !likeness.is_another();
+            return self.look_alikes(exchange, plan, fits).await;
+        }
+        let found = self.fetch_main(exchange, plan).await.ok().flatten();
+        Vec::from_iter(found.map(|mut found| {
+            fill(&mut found.value, &self.identity(), plan);
+            found.value
+        }))
+    }
+}

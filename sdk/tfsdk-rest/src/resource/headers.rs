@@ -1,0 +1,113 @@
+//! Arguments that are only sent as headers or cookies. They may describe the request, like `From`, or select the object,
+//! like a tenant.
+
+use super::RestResource;
+use crate::declaration::{Attribute, Operation, Plan, Resource, Sent};
+use crate::failure::Failure;
+use crate::hooks::Known;
+use crate::value::{changed, member, put};
+use crate::wire::identity;
+use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
+use tfsdk::{AttributePath, Diagnostics, Value};
+
+fn takes(operation: &Operation, attribute: &Attribute) -> bool {
+    let mut headers = operation.headers.iter().chain(operation.cookies);
+    headers.any(|(_, argument)| argument.source() == Some(attribute.name))
+}
+
+/// Whether the read takes `attribute` as a header, and in no other way.
+pub(super) fn is_only_header(resource: &Resource, attribute: &Attribute) -> bool {
+    let in_query = |read: &Operation| {
+        read.query
+            .iter()
+            .any(|(_, one)| one.source() == Some(attribute.name))
+    };
+    (attribute.sent, attribute.returned) == (Sent::Never, false)
+        && resource
+            .binding
+            .read
+            .as_ref()
+            .is_some_and(|read| takes(read, attribute) && !in_query(read))
+        && !identity(resource).contains(&attribute.name)
+}
+
+impl RestResource {
+    /// Withdraws a replacement for new header values if a read with them returns the same object.
+    pub(super) async fn spare_for_headers(
+        &self,
+        request: &ModifyPlanRequest<'_>,
+        response: &mut ModifyPlanResponse,
+    ) -> Result<(), Failure> {
+        let (attributes, prior) = (self.declaration.attributes, request.prior);
+        let mut arguments = prior.clone();
+        for path in &response.requires_replace {
+            let attribute = attributes
+                .iter()
+                .find(|one| *path == AttributePath::root().attribute(one.name));
+            let header = attribute.filter(|one| is_only_header(self.declaration, one));
+            match header.map(|one| (one.name, member(&response.plan, one.name))) {
+                Some((name, planned)) if planned.is_wholly_known() => {
+                    put(&mut arguments, name, planned.clone())
+                }
+                _ => return Ok(()),
+            }
+        }
+        let Some(client) = self.client.as_deref().filter(|_| arguments != *prior) else {
+            return Ok(());
+        };
+        let exchange = self.exchange(client, request.context, Known::nothing().prior(&arguments));
+        match self.fetch(&exchange, &arguments).await {
+            Ok(Some(mut found)) => {
+                self.keep_identity(&mut found.value, prior);
+                let state = self.refreshed(prior, found.value);
+                let mut stable = attributes
+                    .iter()
+                    .filter(|one| one.plan != Plan::ChangesOnUpdate);
+                if stable.all(|one| member(&state, one.name) == member(prior, one.name)) {
+                    response.requires_replace.clear();
+                }
+                Ok(())
+            }
+            Err(failure) if failure.is_passing() => Err(failure.and(
+                "The provider cannot check whether the new header value selects another object.",
+            )),
+            Ok(None) | Err(_) => Ok(()),
+        }
+    }
+
+    /// Warns of a new value for a header that only the create sends.
+    pub(super) fn warn_of_unsent_headers(
+        &self,
+        [plan, prior]: [&Value; 2],
+        diagnostics: &mut Diagnostics,
+    ) {
+        let binding = self.declaration.binding;
+        let later = [&binding.read, &binding.update, &binding.delete];
+        let unsent = self.declaration.attributes.iter().filter(|one| {
+            let [plan, prior] = [plan, prior].map(|object| member(object, one.name));
+            binding
+                .create
+                .as_ref()
+                .is_some_and(|create| takes(create, one))
+                && (one.sent, one.replaces) == (Sent::Never, false)
+                && !later
+                    .iter()
+                    .copied()
+                    .flatten()
+                    .any(|operation| takes(operation, one))
+                && !prior.is_null()
+                && changed(one, plan, prior)
+        });
+        for attribute in unsent {
+            diagnostics.attribute_warning(
+                AttributePath::root().attribute(attribute.name),
+                "A new header value is not sent",
+                format!(
+                    "`{}` is a header of the create request, so its new value only changes the state. If it should \
+                     apply to the object, use `terraform apply -replace`.",
+                    attribute.name
+                ),
+            );
+        }
+    }
+}

@@ -1,0 +1,163 @@
+//! The list of a resource as evidence: whether it has an object, and which of its objects have given values.
+
+use super::RestResource;
+use super::evidence::Likeness;
+use crate::convergence::is_respelled;
+use crate::declaration::Operation;
+use crate::exchange::Exchange;
+use crate::exchange::elements::{Elements, Found};
+use crate::value::{at, fill, put};
+use crate::wire::request::{parameter_attribute, path};
+use crate::wire::response;
+use tfsdk::Value;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Listed {
+    Yes,
+    /// The complete list lacks it.
+    No,
+    /// There is no list, it cannot be read to its end, or its elements do not show their ids.
+    Unknown,
+}
+
+impl RestResource {
+    pub(super) fn collection(&self) -> Option<&'static Operation> {
+        let binding = self.declaration.binding;
+        binding.list.as_ref().or(binding.find)
+    }
+
+    /// `known` without the values that would only filter `list`. Those that locate the object, such as a
+    /// project, stay.
+    pub(super) fn without_filters(&self, list: &Operation, known: &Value) -> Value {
+        let (binding, attributes) = (self.declaration.binding, self.declaration.attributes);
+        let in_path = path::parameters(list.path)
+            .filter_map(|name| parameter_attribute(name, attributes, binding.path_parameters));
+        let scope: Vec<_> = self.scope().chain(in_path).collect();
+        let mut arguments = known.clone();
+        let filters = list
+            .query
+            .iter()
+            .filter_map(|(_, argument)| argument.source());
+        for name in filters.filter(|name| !scope.contains(name)) {
+            put(&mut arguments, name, Value::Null);
+        }
+        arguments
+    }
+
+    /// The attributes that locate the object without being in its path.
+    pub(super) fn scope(&self) -> impl Iterator<Item = &'static str> + use<> {
+        let binding = self.declaration.binding;
+        let of_item = binding
+            .read
+            .iter()
+            .chain(&binding.delete)
+            .flat_map(|item| item.query);
+        let provided = binding.from_provider.iter().map(|(name, _)| *name);
+        of_item
+            .filter_map(|(_, argument)| argument.source())
+            .chain(provided)
+    }
+
+    /// Whether the list has the object that `known` identifies. It is no evidence beside a read that is that list.
+    pub(super) async fn listed(&self, exchange: &Exchange<'_>, known: &Value) -> Listed {
+        let (identity, read) = (self.identity(), self.declaration.binding.read.as_ref());
+        let is_apart = read.is_some_and(|read| read.among.is_empty());
+        let Some(id) = identity
+            .last()
+            .filter(|id| is_apart && !at(known, id).is_null())
+        else {
+            return Listed::Unknown;
+        };
+        let mut listed = Listed::No;
+        let is_complete = self.each_listed(exchange, known, |element| {
+            let is_elsewhere = |name: &str| {
+                let [own, other] = [known, &element].map(|object| at(object, name));
+                !own.is_null() && !other.is_null() && !is_respelled(own, other)
+            };
+            let [own, other] = [known, &element].map(|object| at(object, id));
+            if own == other
+                && !identity
+                    .iter()
+                    .copied()
+                    .chain(self.scope())
+                    .any(is_elsewhere)
+            {
+                listed = Listed::Yes;
+            } else if other.is_null() || is_respelled(own, other) {
+                listed = Listed::Unknown;
+            }
+            listed != Listed::Yes
+        });
+        match (is_complete.await, listed) {
+            (false, Listed::No) => Listed::Unknown,
+            (_, listed) => listed,
+        }
+    }
+
+    /// The listed objects whose likeness to the configured values of `expected` `fits`, with their whole identity.
+    pub(super) async fn look_alikes(
+        &self,
+        exchange: &Exchange<'_>,
+        expected: &Value,
+        fits: fn(Likeness) -> bool,
+    ) -> Vec<Value> {
+        let identity = self.identity();
+        let Some((id, parents)) = identity.split_last() else {
+            return Vec::new();
+        };
+        let (mut found, scope) = (
+            Vec::new(),
+            Vec::from_iter(self.scope().chain(parents.iter().copied())),
+        );
+        self.each_listed(exchange, expected, |mut element| {
+            if fits(Likeness::of(
+                self.declaration.attributes,
+                id,
+                expected,
+                &element,
+            )) {
+                fill(&mut element, &scope, expected);
+                let is_new = !found.iter().any(|other| self.has_same_id(other, &element));
+                if is_new && self.missing_identity(&element).is_empty() {
+                    found.push(element);
+                }
+            }
+            true
+        })
+        .await;
+        found
+    }
+
+    /// Visits objects while `goes_on`. Returns whether it has seen all of them.
+    async fn each_listed(
+        &self,
+        exchange: &Exchange<'_>,
+        known: &Value,
+        mut goes_on: impl FnMut(Value) -> bool,
+    ) -> bool {
+        let (attributes, deleted) = (
+            self.declaration.attributes,
+            self.declaration.binding.soft_delete,
+        );
+        let open =
+            |list| Elements::new(exchange, list, &self.without_filters(list, known), None).ok();
+        let Some(mut elements) = self.collection().and_then(open) else {
+            return false;
+        };
+        loop {
+            match elements.next().await {
+                Ok(Found::Element(one))
+                    if response::is_excluded(attributes, deleted, &one.json) => {}
+                Ok(Found::Element(one)) => {
+                    if !goes_on(response::decode(attributes, &one.json, "").value) {
+                        return false;
+                    }
+                }
+                Ok(Found::End) => {
+                    return elements.unread().is_none() && !elements.may_have_shifted();
+                }
+                Ok(Found::Gone(_)) | Err(_) => return false,
+            }
+        }
+    }
+}

@@ -1,0 +1,88 @@
+//! Two instances that end up with one object, and two objects that have had one id. Neither may lead to a delete.
+
+use super::RestResource;
+use super::evidence::Likeness;
+use crate::client::Client;
+use crate::declaration::{Method, Presence};
+use crate::exchange::Exchange;
+use crate::value::time::creation_time;
+use crate::value::{at, declared, untyped};
+use tfsdk::value::json::Json;
+use tfsdk::{Diagnostics, Value};
+
+impl RestResource {
+    /// The values by which the read addresses the object; `None` if they may address several.
+    fn object_key(&self, state: &Value) -> Option<String> {
+        let binding = self.declaration.binding;
+        let read = binding
+            .read
+            .as_ref()
+            .filter(|read| read.method == Method::Get && binding.owns_listed.is_empty())?;
+        let parameters = read.query.iter().chain(read.headers).chain(read.cookies);
+        let names = self
+            .identity()
+            .into_iter()
+            .chain(parameters.filter_map(|(_, one)| one.source()));
+        let values =
+            Json::from_iter(names.map(|name| untyped::json(at(state, name)).unwrap_or_default()));
+        Some(format!("{} {values}", self.declaration.type_name))
+    }
+
+    /// Records that this instance has just created or adopted the object.
+    pub(super) fn note_created(&self, client: &Client, state: &Value) {
+        self.private.get().unread_since = Some(client.recent.add(self.object_key(state)));
+    }
+
+    pub(super) fn note_read(&self, client: &Client, state: &Value) {
+        client.recent.take(|| self.object_key(state));
+        self.private.get().unread_since = None;
+    }
+
+    /// Whether another instance has taken the object over in this run, as the replacement does under
+    /// `create_before_destroy` if its create adopts. Warns if so.
+    pub(super) fn is_taken_over(&self, prior: &Value, diagnostics: &mut Diagnostics) -> bool {
+        let created = self
+            .client
+            .as_ref()
+            .and_then(|client| client.recent.take(|| self.object_key(prior)));
+        let is_taken_over = created.is_some() && created != self.private.get().unread_since;
+        if is_taken_over {
+            diagnostics.warning(
+                format!("{} was not destroyed", self.declaration.type_name),
+                "A create in this run has returned the same object, which the new instance now manages. To replace \
+                 the object itself, remove `create_before_destroy` or give the new object another name.",
+            );
+        }
+        is_taken_over
+    }
+
+    /// Whether the server has given the id of a deleted object to `found`: it is younger, and has another name.
+    /// Warns if so.
+    pub(super) fn is_successor(
+        &self,
+        exchange: &Exchange<'_>,
+        prior: &Value,
+        found: &Value,
+        diagnostics: &mut Diagnostics,
+    ) -> bool {
+        let attributes = self.declaration.attributes;
+        let times = creation_time(prior).and_then(|own| Some((own, creation_time(found)?)));
+        let is_successor = times.is_some_and(|(own, other)| {
+            own.is_before(other.time, std::time::Duration::from_secs(1))
+        }) && self.identity().last().is_some_and(|id| {
+            declared(attributes, id).is_some_and(|one| one.presence == Presence::Computed)
+                && Likeness::of(attributes, id, prior, found).is_another()
+        });
+        if is_successor {
+            diagnostics.warning(
+                format!("{} counts as deleted", self.declaration.type_name),
+                format!(
+                    "The object with its ID{} was created later and has other values, so the API has reused the ID. The \
+                     resource was removed from the state. If it is the same object, import it before you apply.",
+                    self.told(exchange, prior)
+                ),
+            );
+        }
+        is_successor
+    }
+}

@@ -1,0 +1,132 @@
+//! Keeps the members of an object that a replacing body would erase: reads them first, and sends them back.
+
+use super::RestResource;
+use crate::declaration::{Body, Kind, Operation};
+use crate::exchange::Exchange;
+use crate::failure::Failure;
+use crate::value::{changed, decode_quietly, is_zero, member};
+use crate::wire::request::kept::{self, Kept};
+use crate::wire::request::{Content, carries, is_json_object, kind};
+use crate::wire::response::Decoded;
+use tfsdk::value::json::Json;
+use tfsdk::{Diagnostics, Value};
+
+impl RestResource {
+    /// Records whether the next update must read first.
+    pub(super) fn note_undocumented(&self, read: &Decoded) {
+        let may_erase = self
+            .declaration
+            .binding
+            .update
+            .as_ref()
+            .is_some_and(is_json_object);
+        self.private.get().undocumented = may_erase && read.has_undocumented;
+    }
+
+    /// Gives `exchange` the members to send back, if `write` could erase any. Returns the object if it was read.
+    pub(super) async fn read_before_write(
+        &self,
+        exchange: &Exchange<'_>,
+        write: &'static Operation,
+        arguments: &Value,
+        content: Content<'_>,
+    ) -> Result<Option<Value>, Failure> {
+        let attributes = self.declaration.attributes;
+        let is_partial = kind(write) == Body::Changed && !self.memory().blanks_omitted();
+        let replaces_any = attributes.iter().any(|one| {
+            let [plan, prior] =
+                [content.plan, content.prior].map(|object| member(object, one.name));
+            carries(write, one, content.phase)
+                && (!is_partial || !one.kind.members().is_empty() && changed(one, plan, prior))
+        });
+        if !replaces_any || !is_json_object(write) || self.declaration.binding.element.is_some() {
+            return Ok(None);
+        }
+        let current = self
+            .read_whole(exchange, arguments)
+            .await
+            .map_err(|failure| {
+                failure.and(
+                    "The provider must read the object before updating it. Nothing was changed.",
+                )
+            })?;
+        let Some((current, json)) = current else {
+            return Ok(None);
+        };
+        let all = kept::of(attributes, content, &json).into_iter();
+        let (withheld, kept) =
+            all.partition(|one| one.is_masked() || one.is_outdated(attributes, content));
+        let mut writes = exchange.writes();
+        (writes.kept, writes.withheld, writes.is_partial) = (kept, withheld, is_partial);
+        Ok(Some(current))
+    }
+
+    /// The object without further reads, and its JSON.
+    pub(super) async fn read_whole(
+        &self,
+        exchange: &Exchange<'_>,
+        known: &Value,
+    ) -> Result<Option<(Value, Json)>, Failure> {
+        // The state has not seen a later version that this read may find.
+        let planned = self.private.etag();
+        exchange.writes().object = Some(Json::Null);
+        let found = self.fetch_main(exchange, known).await;
+        if planned.is_some() {
+            self.private.get().etag = planned;
+        }
+        let json = exchange.writes().object.take();
+        Ok(found?.map(|found| (found.value, json.unwrap_or_default())))
+    }
+
+    /// Names the members that the write could not send back, and that the object has lost.
+    pub(super) async fn warn_of_erased(
+        &self,
+        exchange: &Exchange<'_>,
+        known: &Value,
+        content: Content<'_>,
+        diagnostics: &mut Diagnostics,
+    ) {
+        let mut erased = std::mem::take(&mut exchange.writes().withheld);
+        if erased.is_empty() {
+            return;
+        }
+        let attributes = self.declaration.attributes;
+        if let Ok(Some((_, current))) = Box::pin(self.read_whole(exchange, known)).await {
+            let now = kept::of(attributes, content, &current);
+            erased.retain(|before| {
+                let after = now.iter().find(|one| one.pointer == before.pointer);
+                is_erased(
+                    before,
+                    after.map_or(&Json::Null, |one| &one.value),
+                    before.is_outdated(attributes, content),
+                )
+            });
+        }
+        if !erased.is_empty() {
+            let names = Vec::from_iter(erased.iter().map(|one| &one.pointer[1..])).join("`, `");
+            let failure = Failure::new(format!(
+                "The request replaced the object, and the provider could not send back `{}`, which Terraform does not \
+                 manage. Check these values in the API, and set them again there.",
+                exchange.shown_text(&names)
+            ))
+            .for_maintainer("describe them in an overlay, or name a partial `update` in the mapping.");
+            diagnostics.warning(
+                "The API has reset values that are not configured",
+                failure.to_string(),
+            );
+        }
+    }
+}
+
+/// Counters, times, tags and values that are derived from an argument change with every write.
+fn is_erased(before: &Kept, after: &Json, is_derived: bool) -> bool {
+    let is_unset = |json| is_zero(&decode_quietly(&Kind::Dynamic, json));
+    match (&before.value, after) {
+        (before, after) if before == after => false,
+        (before, after) if is_unset(after) => !is_unset(before),
+        (Json::Number(before), Json::Number(after)) => after < before,
+        (Json::String(before), _) => !is_derived && !before.contains(char::is_numeric),
+        (Json::Object(_), _) => false,
+        _ => !is_derived,
+    }
+}

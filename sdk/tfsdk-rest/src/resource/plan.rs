@@ -1,0 +1,121 @@
+//! The plan of a change to an existing object: corrections from its private state, and warnings.
+
+use super::{RestResource, replacement};
+use crate::convergence::{Memory, is_unchanged_import, plan, resets, substitutes};
+use crate::failure::{FOR_MAINTAINER, Failure};
+use crate::private_state::Record;
+use crate::value::plain_text::one_line;
+use crate::value::secrets::Secrets;
+use crate::value::{at, put};
+use tfsdk::resource::{ModifyPlanRequest, ModifyPlanResponse};
+use tfsdk::{AttributePath, Value};
+
+impl RestResource {
+    pub(super) async fn plan_update(
+        &self,
+        record: &Record,
+        request: &ModifyPlanRequest<'_>,
+        response: &mut ModifyPlanResponse,
+    ) -> Result<(), Failure> {
+        let (attributes, memory) = (self.declaration.attributes, &record.memory);
+        let objects = [request.config, request.prior];
+        replacement::spare_unchanged(self.declaration, record, request, response);
+        plan::reset_removed(attributes, memory, objects, &mut response.plan);
+        for name in plan::removed_create_only(attributes, memory, objects) {
+            put(&mut response.plan, name, Value::unknown());
+            response
+                .requires_replace
+                .push(AttributePath::root().attribute(name));
+        }
+        if memory.is_imported() && is_unchanged_import(attributes, objects, &response.plan) {
+            response.plan.clone_from(request.prior);
+            response.requires_replace.clear();
+        }
+        plan::predict_computed(self.declaration, objects, &mut response.plan);
+        if !response.requires_replace.is_empty() {
+            self.private.get().clone_from(record);
+            Box::pin(self.spare_for_headers(request, response)).await?;
+        }
+        if !response.requires_replace.is_empty() {
+            self.warn_of_unused_updates(response);
+            return Ok(());
+        }
+        self.warn_of_substitutes(memory, request.prior, response);
+        if response.plan != *request.prior {
+            self.warn_of_resets(memory, objects, response);
+            self.warn_of_unsent_headers([&response.plan, request.prior], &mut response.diagnostics);
+        }
+        Ok(())
+    }
+
+    fn warn_of_unused_updates(&self, response: &mut ModifyPlanResponse) {
+        let Some(operations) = self.unused_updates else {
+            return;
+        };
+        response.diagnostics.warning(
+            format!("{} may not need to be replaced", self.declaration.type_name),
+            format!(
+                "The plan destroys the object, although the API may be able to update it: the provider does not use {}. To \
+                 keep the object, make the change outside Terraform first.\n\n{FOR_MAINTAINER} `gen coverage` gives the \
+                 reason. Name the operation under `update` or `then` in the mapping, or list it under `ignore`.",
+                one_line(operations, 300)
+            ),
+        );
+    }
+
+    fn warn_of_substitutes(
+        &self,
+        memory: &Memory,
+        prior: &Value,
+        response: &mut ModifyPlanResponse,
+    ) {
+        let attributes = self.declaration.attributes;
+        for one in substitutes::recorded(attributes, memory) {
+            let (address, configured) = (&one.address, at(prior, &one.address));
+            if at(&response.plan, address) != configured {
+                continue;
+            }
+            let secrets = Secrets::of(attributes);
+            let values = one.stored(memory).map_or_else(
+                || "has another value in the API than in the state".to_owned(),
+                |stored| {
+                    let [configured, stored] =
+                        [configured, &stored].map(|value| secrets.shown_value(value, 200));
+                    format!("is {configured} in the state, but the API has stored {stored}")
+                },
+            );
+            response.diagnostics.warning(
+                "The API did not store a value as configured",
+                format!(
+                    "`{address}` {values}. Only a create can set it, and a replacement would end the same way. Configure \
+                     the API's value, which keeps the object, or another value that the API accepts.\n\n{FOR_MAINTAINER} if \
+                     both values mean the same, add `attributes: {{{address}: {{read: never}}}}` to the mapping of {}.",
+                    self.declaration.type_name
+                ),
+            );
+        }
+    }
+
+    /// An import cannot distinguish the server's defaults from values that someone has set.
+    fn warn_of_resets(
+        &self,
+        memory: &Memory,
+        objects: [&Value; 2],
+        response: &mut ModifyPlanResponse,
+    ) {
+        if !memory.is_imported() {
+            return;
+        }
+        let names = Vec::from_iter(resets(self.declaration.attributes, objects, &response.plan));
+        if !names.is_empty() {
+            response.diagnostics.warning(
+                "The plan resets values of an imported object",
+                format!(
+                    "The configuration does not set `{}`, so the apply resets what the object has there. These may be the \
+                     API's own defaults. To keep a value, configure it or add it to `ignore_changes`.",
+                    names.join("`, `")
+                ),
+            );
+        }
+    }
+}

@@ -1,0 +1,149 @@
+//! Adapts the body of an update to a server that rejects it: without the members that were sent back, or with the
+//! unchanged arguments that a partial body lacks.
+
+use crate::convergence::drop_masks;
+use crate::declaration::{Attribute, Body, Operation};
+use crate::exchange::{Exchange, Refusal, Reply};
+use crate::failure::Failure;
+use crate::resource::RestResource;
+use crate::resource::etag::Write;
+use crate::value::{is_zero, member, pointer, put};
+use crate::wire::request::{Content, Phase, Sending, carries, kind};
+use tfsdk::Value;
+
+impl RestResource {
+    /// Sends an update, and again if the rejection names a property that can be dropped or added.
+    pub(in crate::resource) async fn send_update(
+        &self,
+        exchange: &Exchange<'_>,
+        update: &'static Operation,
+        arguments: &Value,
+        content: Content<'_>,
+    ) -> Result<Reply, Failure> {
+        let attributes = self.declaration.attributes;
+        let [mut plan, mut prior] = [content.plan.clone(), content.prior.clone()];
+        for object in [&mut plan, &mut prior] {
+            drop_masks(attributes, content.config, object);
+        }
+        loop {
+            if exchange.writes().sends_all {
+                for attribute in self.unsent(
+                    update,
+                    Content {
+                        plan: &plan,
+                        ..content
+                    },
+                ) {
+                    put(&mut prior, attribute.name, Value::Null);
+                }
+            }
+            let content = Content {
+                plan: &plan,
+                prior: &prior,
+                ..content
+            };
+            let reply = self
+                .send_write(exchange, Write::Update(update), arguments, content)
+                .await?;
+            match &reply {
+                Reply::Accepted(_) => {
+                    let sending = Sending {
+                        operation: Some(update),
+                        attributes,
+                        content,
+                    };
+                    exchange.writes().carried.extend(sending.names());
+                }
+                Reply::Refused(failure, Refusal::Other)
+                    if self.follows_rejection(exchange, update, content, failure) =>
+                {
+                    continue;
+                }
+                _ => {}
+            }
+            return Ok(reply);
+        }
+    }
+
+    fn follows_rejection(
+        &self,
+        exchange: &Exchange<'_>,
+        update: &'static Operation,
+        content: Content<'_>,
+        failure: &Failure,
+    ) -> bool {
+        let is_named = self
+            .unsent(update, content)
+            .into_iter()
+            .any(|one| is_named(exchange, one));
+        let mut writes = exchange.writes();
+        writes.withhold_named()
+            || is_named
+                && failure.is_invalid_request()
+                && !std::mem::replace(&mut writes.sends_all, true)
+    }
+
+    /// After a rejection that names no such property, switches to the plainest body: the whole object, and nothing sent
+    /// back. Returns whether to send the write again.
+    pub(in crate::resource) fn simplifies(
+        &self,
+        exchange: &Exchange<'_>,
+        write: &'static Operation,
+        content: Content<'_>,
+        reply: &Reply,
+    ) -> bool {
+        let Reply::Refused(failure, refusal) = reply else {
+            return false;
+        };
+        let sending = Sending {
+            operation: Some(write),
+            attributes: self.declaration.attributes,
+            content,
+        };
+        let sent = sending.names();
+        let mut arguments = self.declaration.attributes.iter();
+        let may_lack = failure.is_invalid_request()
+            && !self.unsent(write, content).is_empty()
+            && !arguments.any(|one| sent.contains(&one.name) && is_named(exchange, one));
+        let mut writes = exchange.writes();
+        // Some frameworks fail with 500 on a property that they do not know. A single failure may have any cause.
+        let has_failed = failure.status() == Some(500) && !writes.kept.is_empty();
+        if has_failed && !std::mem::replace(&mut writes.has_failed, true) {
+            return true;
+        }
+        let drops = (*refusal == Refusal::Other || has_failed) && writes.withhold_all();
+        let adds = may_lack && !std::mem::replace(&mut writes.sends_all, true);
+        drops || adds
+    }
+
+    /// The arguments with a value that a partial body leaves out.
+    fn unsent(&self, update: &'static Operation, content: Content<'_>) -> Vec<&'static Attribute> {
+        if kind(update) != Body::Changed || content.phase == Phase::Create {
+            return Vec::new();
+        }
+        let attributes = self.declaration.attributes;
+        let sent = Sending {
+            operation: Some(update),
+            attributes,
+            content,
+        }
+        .names();
+        let unsent = attributes.iter().filter(|one| {
+            let has_value = !member(content.config, one.name).is_null()
+                || !is_zero(member(content.plan, one.name));
+            one.is_argument()
+                && !one.write_only
+                && has_value
+                && !member(content.plan, one.name).is_unknown()
+                && carries(update, one, Phase::Update)
+                && !sent.contains(&one.name)
+        });
+        unsent.collect()
+    }
+}
+
+fn is_named(exchange: &Exchange<'_>, attribute: &Attribute) -> bool {
+    let pointer = pointer::in_request(attribute);
+    let property = pointer.rsplit('/').next().unwrap_or_default();
+    !property.is_empty() && exchange.writes().is_named(property)
+}

@@ -1,0 +1,71 @@
+//! The read before an update. Most updates need none.
+
+use crate::declaration::{Attribute, Kind, Operation};
+use crate::exchange::Exchange;
+use crate::failure::Failure;
+use crate::resource::RestResource;
+use crate::value::{changed, is_empty, member};
+use crate::wire::request::Content;
+use tfsdk::Value;
+
+impl RestResource {
+    /// Reads if the update could erase undocumented members, or leaves a value to the server. Such a value is the
+    /// server's default afterwards only if nobody else has set it since the plan.
+    pub(super) async fn read_first(
+        &self,
+        exchange: &Exchange<'_>,
+        update: &'static Operation,
+        arguments: &Value,
+        content: Content<'_>,
+    ) -> Result<(), Failure> {
+        let mut current = None;
+        if self.private.get().undocumented {
+            current = self
+                .read_before_write(exchange, update, arguments, content)
+                .await?;
+        }
+        // A conditional update notices other changes by itself.
+        let attributes = self
+            .declaration
+            .attributes
+            .iter()
+            .filter(|_| update.if_match.is_none());
+        let open: Vec<_> = attributes
+            .filter(|one| leaves_to_server(one, [content.plan, content.prior], true))
+            .collect();
+        if current.is_none() && !open.is_empty() {
+            // The update may succeed all the same.
+            current = self
+                .read_whole(exchange, arguments)
+                .await
+                .ok()
+                .flatten()
+                .map(|(value, _)| value);
+        }
+        if let Some(current) = current.filter(|_| !open.is_empty()) {
+            let current = self.refreshed(content.prior, current);
+            let contested = open.iter().filter(|one| {
+                let [current, prior] =
+                    [&current, content.prior].map(|object| member(object, one.name));
+                !is_empty(current) && changed(one, current, prior)
+            });
+            exchange.writes().contested = contested.map(|one| one.name).collect();
+        }
+        Ok(())
+    }
+}
+
+/// Whether the plan removes the value of `attribute` or of a member, or sets an object without all its members.
+fn leaves_to_server(attribute: &Attribute, objects: [&Value; 2], has_existed: bool) -> bool {
+    let [plan, prior] = objects.map(|object| member(object, attribute.name));
+    attribute.is_argument()
+        && attribute.returned
+        && match (attribute.kind, plan) {
+            (Kind::Object(members), Value::Object(_)) => members
+                .iter()
+                .any(|one| leaves_to_server(one, [plan, prior], !prior.is_null())),
+            _ if attribute.is_form() => false,
+            _ if !has_existed => plan.is_null() || plan.is_unknown(),
+            _ => plan.is_null() && !prior.is_null(),
+        }
+}

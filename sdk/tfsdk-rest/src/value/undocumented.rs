@@ -1,0 +1,106 @@
+//! Finds the members of a response that no attribute stands for.
+
+use super::pointer;
+use crate::declaration::{Attribute, Kind, Wire};
+use tfsdk::value::json::Json;
+
+/// What the declaration makes of a member, in ascending order of detail.
+#[derive(Clone, Copy)]
+pub(crate) enum Claim {
+    Undocumented,
+    /// An attribute is derived from it, or takes all members without one.
+    Converted,
+    /// Attributes are inside it, at the same places in requests and responses.
+    Around,
+    Attribute(&'static Attribute),
+}
+
+/// The claim on the member at `path` of an object.
+pub(crate) fn claim(attributes: &'static [Attribute], path: &[&str]) -> Claim {
+    let mut best = Claim::Undocumented;
+    for attribute in attributes {
+        let own = match (attribute.kind, attribute.wire) {
+            (Kind::Object(members), _) if attribute.inline && !attribute.whole => {
+                claim(members, path)
+            }
+            _ if attribute.inline => Claim::Converted,
+            (_, Wire::Same(wire)) => match rest(attribute, wire, path) {
+                None => continue,
+                Some("") => Claim::Attribute(attribute),
+                Some(rest) if rest.contains(['*', '{']) => Claim::Converted,
+                Some(_) => Claim::Around,
+            },
+            (_, Wire::Different(wires)) => match wires
+                .iter()
+                .any(|wire| rest(attribute, wire, path).is_some())
+            {
+                true => Claim::Converted,
+                false => continue,
+            },
+        };
+        match (own, best) {
+            (Claim::Attribute(_), _) => return own,
+            (Claim::Undocumented, _) | (_, Claim::Around) => {}
+            _ => best = own,
+        }
+    }
+    best
+}
+
+/// The steps of `wire` after `path`; `None` if it leads elsewhere.
+fn rest(attribute: &Attribute, wire: &'static str, path: &[&str]) -> Option<&'static str> {
+    let Some(mut rest) = wire.strip_prefix('/') else {
+        let name = if wire.is_empty() {
+            attribute.name
+        } else {
+            wire
+        };
+        return (path == [name]).then_some("");
+    };
+    for name in path {
+        let (step, after) = rest.split_once('/').unwrap_or((rest, ""));
+        if step != *name && !(step.contains('~') && pointer::unescape(step) == *name) {
+            return None;
+        }
+        rest = after;
+    }
+    Some(rest)
+}
+
+/// Whether `object` has such a member that is not null, at any depth of its arguments.
+pub(crate) fn has_any(attributes: &'static [Attribute], object: &Json) -> bool {
+    has_any_at(attributes, object, &mut Vec::new())
+}
+
+fn has_any_at<'a>(
+    attributes: &'static [Attribute],
+    object: &'a Json,
+    path: &mut Vec<&'a str>,
+) -> bool {
+    let mut members = object.as_object().into_iter().flatten();
+    members.any(|(name, member)| {
+        path.push(name);
+        let has_any = !member.is_null()
+            && match claim(attributes, path) {
+                Claim::Undocumented => true,
+                Claim::Converted => false,
+                Claim::Around => has_any_at(attributes, member, path),
+                Claim::Attribute(attribute) => {
+                    attribute.is_argument() && is_inside(&attribute.kind, member)
+                }
+            };
+        path.pop();
+        has_any
+    })
+}
+
+fn is_inside(kind: &Kind, json: &Json) -> bool {
+    match (kind, json) {
+        (Kind::Object(attributes), _) => has_any(attributes, json),
+        (Kind::List(element) | Kind::Set(element), Json::Array(all)) => {
+            all.iter().any(|one| is_inside(element, one))
+        }
+        (Kind::Map(element), Json::Object(all)) => all.values().any(|one| is_inside(element, one)),
+        _ => false,
+    }
+}

@@ -1,0 +1,242 @@
+//! The members of an object that a body would erase although Terraform never set them: undocumented ones, and arguments
+//! that have a value on the server alone.
+
+use super::{Content, Phase, Request, encode};
+use crate::declaration::{Attribute, Kind, Operation, Validator};
+use crate::value::secrets::mask;
+use crate::value::undocumented::{Claim, claim};
+use crate::value::{
+    changed, decode_quietly, elements, is_empty, is_zero, member, pair, pointer, projection, put,
+};
+use tfsdk::Value;
+use tfsdk::value::json::Json;
+use tfsdk_conventions::id;
+
+/// A member of the object, as a request has it.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Kept {
+    pub pointer: String,
+    pub value: Json,
+}
+
+impl Kept {
+    pub(crate) fn name(&self) -> String {
+        pointer::unescape(self.pointer.rsplit('/').next().unwrap_or_default())
+    }
+
+    pub(crate) fn is_masked(&self) -> bool {
+        self.value
+            .as_str()
+            .is_some_and(|text| mask::covers(text, "") || text.contains("***"))
+    }
+
+    /// Whether it repeats a value that the write changes. An alias that is sent back could undo the change.
+    pub(crate) fn is_outdated(&self, attributes: &[Attribute], content: Content<'_>) -> bool {
+        let is_distinctive = matches!(
+            self.value,
+            Json::String(_) | Json::Array(_) | Json::Object(_)
+        );
+        is_distinctive
+            && attributes.iter().any(|one| {
+                let [plan, prior] =
+                    [content.plan, content.prior].map(|object| member(object, one.name));
+                !is_empty(prior)
+                    && changed(one, plan, prior)
+                    && encode::json(&one.kind, prior, content.phase).as_ref() == Ok(&self.value)
+            })
+    }
+}
+
+/// The members to keep of `current`, the object as it was just read.
+pub(crate) fn of(
+    attributes: &'static [Attribute],
+    content: Content<'_>,
+    current: &Json,
+) -> Vec<Kept> {
+    let mut finder = Finder {
+        phase: content.phase,
+        found: Vec::new(),
+    };
+    let mut plan = content.plan.clone();
+    let stored = decode_quietly(&Kind::Object(attributes), current);
+    finder.unconfigured(attributes, "", [content.prior, &stored], &mut plan);
+    finder.object(attributes, current, &[], "", [&plan, content.prior]);
+    finder.found
+}
+
+struct Finder {
+    phase: Phase,
+    found: Vec<Kept>,
+}
+
+impl Finder {
+    /// Finds the arguments that only `stored` has, and adds them to `plan`.
+    fn unconfigured(
+        &mut self,
+        attributes: &[Attribute],
+        at: &str,
+        [prior, stored]: [&Value; 2],
+        plan: &mut Value,
+    ) {
+        let (phase, is_create) = (self.phase, self.phase == Phase::Create);
+        let sendable = attributes.iter().filter(|one| {
+            one.is_argument()
+                && one.returned
+                && !one.inline
+                && encode::is_sendable(one, phase)
+                && !has_rivals(one)
+        });
+        for attribute in sendable {
+            let [prior, stored] = [prior, stored].map(|object| member(object, attribute.name));
+            let at = format!("{at}{}", pointer::in_request(attribute));
+            let mut planned = member(plan, attribute.name).clone();
+            // An update has the nested values of the server from the memory, and leaves out zeros on purpose.
+            let has_value = if is_create {
+                !is_empty(stored)
+            } else {
+                !is_zero(stored)
+            };
+            if let (Kind::Object(members), Value::Object(_), true) =
+                (attribute.kind, &planned, is_create)
+            {
+                self.unconfigured(members, &at, [prior, stored], &mut planned);
+            } else if (planned.is_null() || planned.is_unknown())
+                && prior.is_null()
+                && has_value
+                && let Ok(json) = encode::json(&attribute.kind, stored, phase)
+            {
+                self.add(at, projection::written(attribute, json));
+                planned = stored.clone();
+            }
+            put(plan, attribute.name, planned);
+        }
+    }
+
+    /// Finds the undocumented members of `json`, which is at `path` in an object with `attributes`.
+    fn object(
+        &mut self,
+        attributes: &'static [Attribute],
+        json: &Json,
+        path: &[&str],
+        at: &str,
+        values: [&Value; 2],
+    ) {
+        for (name, json) in json.as_object().into_iter().flatten() {
+            let (path, at) = (
+                [path, &[name]].concat(),
+                format!("{at}/{}", pointer::escape(name)),
+            );
+            match claim(attributes, &path) {
+                Claim::Undocumented if !json.is_null() && !changes_variant(attributes, values) => {
+                    self.add(at, json.clone())
+                }
+                Claim::Around => self.object(attributes, json, &path, &at, values),
+                Claim::Attribute(own)
+                    if own.is_argument() && encode::is_sendable(own, self.phase) =>
+                {
+                    self.inside(
+                        &own.kind,
+                        json,
+                        &at,
+                        values.map(|object| member(object, own.name)),
+                    );
+                }
+                _ => {}
+            }
+        }
+    }
+
+    fn inside(&mut self, kind: &Kind, json: &Json, at: &str, [plan, prior]: [&Value; 2]) {
+        match (kind, json) {
+            (Kind::Object(members), _) if !is_another(members, [plan, prior]) => {
+                self.object(members, json, &[], at, [plan, prior]);
+            }
+            (
+                Kind::List(element @ Kind::Object(_)) | Kind::Set(element @ Kind::Object(_)),
+                Json::Array(all),
+            ) => {
+                let stored = Vec::from_iter(all.iter().map(|one| decode_quietly(element, one)));
+                let planned = elements(plan);
+                for (index, partner) in pair(planned, &stored).into_iter().enumerate() {
+                    if let Some(other) = partner {
+                        self.inside(
+                            element,
+                            &all[other],
+                            &format!("{at}/{index}"),
+                            [&planned[index], &stored[other]],
+                        );
+                    }
+                }
+            }
+            (Kind::Map(element), Json::Object(all)) => {
+                for (key, json) in all.iter().filter(|(key, _)| !member(plan, key).is_null()) {
+                    let at = format!("{at}/{}", pointer::escape(key));
+                    self.inside(
+                        element,
+                        json,
+                        &at,
+                        [plan, prior].map(|map| member(map, key)),
+                    );
+                }
+            }
+            _ => {}
+        }
+    }
+
+    fn add(&mut self, pointer: String, value: Json) {
+        self.found.push(Kept { pointer, value });
+    }
+}
+
+fn has_rivals(attribute: &Attribute) -> bool {
+    let is_exclusive = |rule: &Validator| {
+        matches!(
+            rule,
+            Validator::ConflictsWith(_) | Validator::ExactlyOneOf(_) | Validator::OnlyWith(..)
+        )
+    };
+    attribute.validators.iter().any(is_exclusive)
+}
+
+fn changes_variant(attributes: &[Attribute], [plan, prior]: [&Value; 2]) -> bool {
+    let mut variants = attributes.iter().filter(|one| one.is_form());
+    variants.any(|one| member(plan, one.name).is_null() != member(prior, one.name).is_null())
+}
+
+/// Whether the plan removes a nested object, or makes it stand for something else.
+fn is_another(members: &[Attribute], [plan, prior]: [&Value; 2]) -> bool {
+    let mut keys = members
+        .iter()
+        .filter(|one| id::KEYS.contains(&one.name) || matches!(one.name, "type" | "kind"));
+    !prior.is_null()
+        && (plan.is_null()
+            || keys.any(|one| {
+                let [plan, prior] = [plan, prior].map(|object| member(object, one.name));
+                !plan.is_null() && changed(one, plan, prior)
+            }))
+}
+
+impl Request {
+    /// Adds the members that the JSON body lacks. A partial body only replaces the objects that it has.
+    pub(crate) fn keep(&mut self, operation: &Operation, members: &[Kept], is_partial: bool) {
+        let Some(mut body) = self
+            .body
+            .as_ref()
+            .and_then(|body| Json::parse_bytes(body).ok())
+        else {
+            return;
+        };
+        let Some(object) = body.pointer_mut(&pointer::of(operation.wraps)) else {
+            return;
+        };
+        for Kept { pointer, value } in members {
+            let parent = pointer.rsplit_once('/').map_or("", |(parent, _)| parent);
+            let is_replaced = !is_partial
+                || !parent.is_empty() && object.pointer(parent).is_some_and(|one| !one.is_null());
+            if is_replaced && object.pointer(pointer).is_none_or(Json::is_null) {
+                object.insert(pointer, value.clone());
+            }
+        }
+        self.body = Some(body.to_string().into());
+    }
+}

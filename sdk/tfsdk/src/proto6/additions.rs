@@ -1,0 +1,36 @@
+//! Carries the attributes that a stored state lacked from its upgrade to the read that follows. The protocol has no
+//! place for them: an upgrade can only return the state, in which they are null.
+
+use crate::Value;
+use std::collections::HashMap;
+use std::sync::{Mutex, MutexGuard, PoisonError};
+
+/// By type name and upgraded state.
+type Pending = HashMap<(String, Value), Vec<String>>;
+
+#[derive(Debug, Default)]
+pub(super) struct Additions(Mutex<Pending>);
+
+impl Additions {
+    pub(super) fn note(&self, type_name: &str, state: &Value, added: Vec<String>) {
+        self.take(type_name, state);
+        if !added.is_empty() {
+            self.lock()
+                .insert((type_name.to_owned(), state.clone()), added);
+        }
+    }
+
+    pub(super) fn take(&self, type_name: &str, state: &Value) -> Vec<String> {
+        let mut pending = self.lock();
+        if pending.is_empty() {
+            return Vec::new();
+        }
+        pending
+            .remove(&(type_name.to_owned(), state.clone()))
+            .unwrap_or_default()
+    }
+
+    fn lock(&self) -> MutexGuard<'_, Pending> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}

@@ -1,0 +1,172 @@
+//! Values that were never configured: undocumented ones, those of a singleton, of a new attribute and of an import.
+
+use super::api::{Store, api, content, document, text_of};
+use super::mismatches::text;
+use super::{WIDGET, attach};
+use serde_json::{Value as Json, json};
+
+fn object(properties: Json) -> Json {
+    json!({"type": "object", "properties": properties})
+}
+
+#[tokio::test]
+async fn undocumented_members_survive_at_any_depth() {
+    let properties = json!({"access": object(json!({"reason": text()})),
+        "rules": {"type": "array", "items": object(json!({"port": text(), "note": text()}))}});
+    for update in ["put", "patch"] {
+        let mut api = api(&document(update, properties.clone()), "", Store::respond).await;
+        api.converges(&json!({"name": "a", "access": {"reason": "r"}, "rules": [{"port": "1"}, {"port": "2"}]})).await;
+        api.set("networks", json!(["10.0.0.0/8"]));
+        api.set("access", json!({"reason": "r", "audited": false}));
+        api.set(
+            "rules",
+            json!([{"port": "1"}, {"port": "2", "source": "s"}]),
+        );
+        api.converges(
+            &json!({"name": "b", "access": {"reason": "q"}, "rules": [{"port": "2", "note": "n"}]}),
+        )
+        .await;
+        let expected = json!({"id": "w1", "name": "b", "networks": ["10.0.0.0/8"],
+            "access": {"reason": "q", "audited": false}, "rules": [{"port": "2", "note": "n", "source": "s"}]});
+        assert_eq!(api.first(), expected);
+    }
+}
+
+#[tokio::test]
+async fn an_update_reads_first_only_if_reads_have_shown_such_members() {
+    let mut api = api(&document("put", json!({})), "", Store::respond).await;
+    api.apply(&json!({"name": "a"})).await;
+    api.apply(&json!({"name": "b"})).await;
+    assert_eq!(
+        api.lines(),
+        ["POST /widgets", "GET /widgets/w1", "PUT /widgets/w1"]
+    );
+}
+
+#[tokio::test]
+async fn members_that_the_server_rejects_are_dropped_and_named_if_they_are_lost() {
+    for (status, message, is_kept) in [
+        (400, "`revision` is read-only", true),
+        (400, "malformed", false),
+        (500, "oops", false),
+    ] {
+        let mut api = api(&document("put", json!({})), "", move |store, line, body| {
+            if body.get("revision").is_some() {
+                return (status, json!({"message": message}));
+            }
+            store.count += 1;
+            let revision = store.count;
+            store.editing(line, body, |widget| widget["revision"] = json!(revision))
+        })
+        .await;
+        api.converges(&json!({"name": "a"})).await;
+        api.set("networks", json!(["n"]));
+        let warnings = api.apply(&json!({"name": "b"})).await;
+        assert_eq!(api.first().get("networks").is_some(), is_kept);
+        assert_eq!(warnings.contains("`networks`"), !is_kept, "{warnings}");
+        assert!(!warnings.contains("revision"), "{warnings}");
+    }
+}
+
+#[tokio::test]
+async fn masks_aliases_and_the_details_of_an_old_reference_are_not_sent_back() {
+    let properties = json!({"roles": {"type": "array", "items": text()}, "shelf": object(json!({"id": text(), "note": text()}))});
+    let mut api = api(&document("put", properties), "", Store::respond).await;
+    api.converges(&json!({"name": "a", "roles": ["r"], "shelf": {"id": "top"}}))
+        .await;
+    api.set("pin", json!("****"));
+    api.set("legacy_roles", json!(["r"]));
+    api.set("shelf", json!({"id": "top", "url": "/top"}));
+    let warnings = api
+        .apply(&json!({"name": "a", "roles": ["s"], "shelf": {"id": "low"}}))
+        .await;
+    assert_eq!(
+        api.first(),
+        json!({"id": "w1", "name": "a", "roles": ["s"], "shelf": {"id": "low"}})
+    );
+    assert!(warnings.contains("`pin`"), "{warnings}");
+}
+
+#[tokio::test]
+async fn the_first_write_of_a_singleton_keeps_its_other_values() {
+    let number = json!({"type": "integer"});
+    let settings = content(&object(
+        json!({"theme": text(), "motto": text(), "limit": number, "open": {"type": "boolean"},
+        "mail": object(json!({"host": text(), "port": number}))}),
+    ));
+    let document = json!({"openapi": "3.0.3", "info": {"title": "Acme", "version": "1"}, "paths": {"/settings": {
+        "get": {"responses": {"200": settings}}, "put": {"requestBody": settings, "responses": {"200": settings}}}}});
+    let mut expected = json!({"theme": "light", "motto": "m", "limit": 50, "open": true, "mail": {"host": "h", "port": 25}, "extra": 1});
+    let mut api = api(&document, "", |store, _, body| {
+        if !body.is_null() {
+            store.widgets.insert("w1".to_owned(), body.clone());
+        }
+        (200, store.widgets["w1"].clone())
+    })
+    .await;
+    api.store()
+        .widgets
+        .insert("w1".to_owned(), expected.clone());
+    for theme in ["dark", "blue"] {
+        let config = json!({"theme": theme, "mail": {"host": theme}});
+        api.core
+            .apply("acme_settings.s", config.clone())
+            .await
+            .unwrap();
+        (expected["theme"], expected["mail"]["host"]) = (json!(theme), json!(theme));
+        assert_eq!(api.first(), expected);
+        api.core
+            .plan("acme_settings.s", config)
+            .await
+            .unwrap()
+            .expect_empty();
+    }
+}
+
+#[tokio::test]
+async fn an_attribute_that_a_regeneration_adds_keeps_its_value_and_hides_no_other_drift() {
+    let rules = |properties| json!({"type": "array", "items": object(properties)});
+    let old = json!({"note": text(), "rules": rules(json!({"port": text()}))});
+    let new = json!({"note": text(), "rules": rules(json!({"port": text(), "source": text()})), "contact": text(),
+        "encrypted": {"type": "boolean"}, "level": {"type": "integer", "default": 1}});
+    let mut api = api(&document("put", old), "", Store::respond).await;
+    let mut config = json!({"name": "a", "rules": [{"port": "1"}]});
+    api.converges(&config).await;
+    let mut stored = json!({"id": "w1", "name": "a", "rules": [{"port": "1", "source": "s"}], "contact": "ops", "encrypted": true, "level": 3});
+    api.store().widgets.insert("w1".to_owned(), stored.clone());
+    api.set("note", json!("drift"));
+
+    let instance = api.core.state(WIDGET).cloned();
+    api.core = attach(&document("put", new), "", &api.server.url).await;
+    api.core.set_state(WIDGET, instance);
+    api.converges(&config).await;
+    assert_eq!(api.first(), stored);
+
+    config["contact"] = json!("dev");
+    api.converges(&config).await;
+    config["contact"] = Json::Null;
+    api.converges(&config).await;
+    stored.as_object_mut().unwrap().remove("contact");
+    assert_eq!(api.first(), stored);
+}
+
+#[tokio::test]
+async fn a_plan_after_an_import_names_what_it_resets() {
+    let properties = json!({"contact": text(), "encrypted": {"type": "boolean"}, "size": {"type": "integer"},
+        "access": object(json!({"reason": text(), "owner": text()}))});
+    let mut api = api(&document("patch", properties), "", Store::respond).await;
+    let widget = json!({"id": "w1", "name": "a", "contact": "ops", "encrypted": true, "size": 3, "access": {"reason": "r", "owner": "o"}});
+    api.store().widgets.insert("w1".to_owned(), widget);
+    api.import("w1").await;
+    let warnings = text_of(
+        &api.plan(&json!({"name": "b", "access": {"reason": "q"}}))
+            .await
+            .warnings,
+    );
+    assert!(
+        warnings.contains("does not set `access.owner`, `contact`, `encrypted`, so"),
+        "{warnings}"
+    );
+    let complete = json!({"name": "b", "contact": "dev", "encrypted": true, "access": {"reason": "r", "owner": "o"}});
+    assert_eq!(api.plan(&complete).await.warnings, []);
+}

@@ -1,0 +1,318 @@
+//! What a write may teach the provider, and what stays a diff.
+
+use super::WIDGET;
+use super::api::{Store, api, document, text_of};
+use super::mismatches::text;
+use serde_json::{Value as Json, json};
+use tfsdk_testing::Action;
+
+fn texts() -> Json {
+    json!({"type": "array", "items": text()})
+}
+
+fn labels() -> Json {
+    json!({"type": "object", "additionalProperties": text()})
+}
+
+/// Also merges the members of objects.
+fn merging(store: &mut Store, line: &str, body: &Json) -> (u16, Json) {
+    let before = store.widgets.get("w1").cloned().unwrap_or_default();
+    store.editing(line, body, |widget| {
+        for (name, old) in before.as_object().into_iter().flatten() {
+            for (key, value) in old.as_object().into_iter().flatten() {
+                if body[name].is_object() && body[name].get(key).is_none() {
+                    widget[name][key] = value.clone();
+                }
+            }
+        }
+    })
+}
+
+#[tokio::test]
+async fn a_change_between_plan_and_apply_is_drift_and_is_not_overwritten() {
+    let access =
+        json!({"type": "object", "properties": {"reason": text(), "public": {"type": "boolean"}}});
+    let properties = json!({"admins": texts(), "labels": labels(), "note": text(), "open": {"type": "boolean"},
+        "access": access, "options": {"type": "object"}, "title": text()});
+    let before = json!({"name": "a", "admins": ["ann"], "labels": {"team": "x"}, "options": r#"{"a":1}"#, "title": "t"});
+    for (planned, name, theirs) in [
+        (json!({}), "admins", json!(["ann", "bob"])),
+        (json!({}), "note", json!("theirs")),
+        (json!({}), "title", json!("theirs")),
+        (json!({}), "open", json!(true)),
+        (
+            json!({"labels": {"team": "y"}}),
+            "labels",
+            json!({"team": "y", "open": "yes"}),
+        ),
+        (
+            json!({"options": r#"{"a":2}"#}),
+            "options",
+            json!({"a": 2, "open": true}),
+        ),
+        (
+            json!({"access": {"reason": "r"}}),
+            "access",
+            json!({"reason": "r", "public": true}),
+        ),
+    ] {
+        let mut api = api(&document("patch", properties.clone()), "", merging).await;
+        api.converges(&before).await;
+        let mut config = before.clone();
+        config["name"] = json!("b");
+        config
+            .as_object_mut()
+            .unwrap()
+            .extend(planned.as_object().unwrap().clone());
+        let plan = api.plan(&config).await;
+        api.set(name, theirs.clone());
+        api.core.apply_plan(&plan, config.clone()).await.unwrap();
+        assert_eq!(api.first()[name], theirs);
+        assert_eq!(api.plan(&config).await.action, Action::Update, "{name}");
+    }
+}
+
+#[tokio::test]
+async fn a_key_that_an_update_adds_is_the_servers_once_it_survives_its_removal() {
+    let mut api = api(
+        &document("patch", json!({"labels": labels()})),
+        "",
+        |store, line, body| {
+            store.editing(line, body, |widget| {
+                if line.starts_with("PATCH") {
+                    widget["labels"]["edited"] = json!("yes");
+                }
+            })
+        },
+    )
+    .await;
+    api.converges(&json!({"name": "a", "labels": {"a": "1"}}))
+        .await;
+    let config = json!({"name": "b", "labels": {"a": "1"}});
+    assert!(api.apply(&config).await.contains("edited"));
+    assert!(api.apply(&config).await.contains("does not remove"));
+    api.plan(&config).await.expect_empty();
+}
+
+#[tokio::test]
+async fn a_stale_response_teaches_nothing() {
+    let mut api = api(
+        &document("put", json!({"admins": texts()})),
+        "",
+        |store, line, body| {
+            let old = store.widgets.get("w1").cloned();
+            let (status, new) = store.respond(line, body);
+            (
+                status,
+                old.filter(|_| line.starts_with("PUT")).unwrap_or(new),
+            )
+        },
+    )
+    .await;
+    api.converges(&json!({"name": "a", "admins": ["ann"]}))
+        .await;
+    let config = json!({"name": "b", "admins": ["ann"]});
+    let plan = api.plan(&config).await;
+    api.set("admins", json!(["ann", "bob"]));
+    api.core.apply_plan(&plan, config.clone()).await.unwrap();
+    api.set("admins", json!(["ann", "bob"]));
+    assert_eq!(api.plan(&config).await.action, Action::Update);
+}
+
+#[tokio::test]
+async fn a_fallback_or_a_truncation_is_a_warning_and_stays_a_diff() {
+    for (sent, stored) in [
+        ("Eruope/Rome", "UTC"),
+        ("a long text", "a long"),
+        ("eu-9", "eu-1"),
+    ] {
+        for mapping in ["version: 1", "version: 2"] {
+            let mut api = api(
+                &document("put", json!({"zone": text()})),
+                mapping,
+                move |store, line, body| {
+                    store.editing(line, body, |widget| {
+                        widget["zone"] =
+                            json!(widget["zone"].as_str().unwrap().replace(sent, stored))
+                    })
+                },
+            )
+            .await;
+            api.converges(&json!({"name": "a", "zone": "first"})).await;
+            let config = json!({"name": "a", "zone": sent});
+            let warnings = api.apply(&config).await;
+            for part in [
+                &format!("{sent:?}"),
+                &format!("{stored:?}"),
+                "{zone: {read: never}}",
+            ] {
+                assert!(warnings.contains(part), "{warnings}");
+            }
+            assert_eq!(api.plan(&config).await.action, Action::Update);
+        }
+    }
+}
+
+#[tokio::test]
+async fn exact_means_exact() {
+    let document = document("put", json!({"code": text(), "steps": texts()}));
+    let respelling = |store: &mut Store, line: &str, body: &Json| {
+        store.editing(line, body, |widget| {
+            (widget["code"], widget["steps"]) = (json!("abc"), json!(["a", "b"]))
+        })
+    };
+    let config = json!({"name": "a", "code": "ABC", "steps": ["b", "a"]});
+    api(&document, "", respelling)
+        .await
+        .converges(&config)
+        .await;
+    for name in ["code", "steps"] {
+        let mapping =
+            format!("resources: {{widget: {{attributes: {{{name}: {{equal: exact}}}}}}}}");
+        let mut api = api(&document, &mapping, respelling).await;
+        assert!(api.apply(&config).await.contains(&format!("`{name}")));
+        assert_eq!(api.plan(&config).await.action, Action::Update);
+    }
+}
+
+#[tokio::test]
+async fn a_replaced_create_only_value_warns_in_every_plan() {
+    let properties = json!({"region": text(), "size": {"type": "integer"}, "zones": texts()});
+    for (name, sent, stored) in [
+        ("region", json!("moon"), json!("earth")),
+        ("size", json!(7), json!(8)),
+        ("zones", json!(["a", "b"]), json!(["a"])),
+    ] {
+        let instead = stored.clone();
+        let mut api = api(
+            &document("", properties.clone()),
+            "",
+            move |store, line, body| {
+                store.editing(line, body, |widget| widget[name] = instead.clone())
+            },
+        )
+        .await;
+        let config = json!({"name": "a", name: sent});
+        assert!(api.apply(&config).await.contains("was planned"));
+        for _ in 0..2 {
+            let plan = api.plan(&config).await;
+            plan.expect_empty();
+            assert!(
+                text_of(&plan.warnings).contains(&format!("has stored {stored}")),
+                "{:?}",
+                plan.warnings
+            );
+        }
+        api.converges(&json!({"name": "a", name: stored})).await;
+        assert_eq!(api.ids(), ["w1"]);
+    }
+}
+
+#[tokio::test]
+async fn a_removed_value_never_becomes_one_that_the_plan_did_not_show() {
+    let properties =
+        json!({"days": {"type": "integer"}, "ratio": {"type": "number"}, "mode": text()});
+    for update in ["patch", "put"] {
+        let mut api = api(
+            &document(update, properties.clone()),
+            "",
+            |store, line, body| {
+                let mut body = body.clone();
+                body.as_object_mut()
+                    .into_iter()
+                    .for_each(|body| body.retain(|_, value| !value.is_null()));
+                store.respond(&line.replace("PUT", "PATCH"), &body)
+            },
+        )
+        .await;
+        let mut config = json!({"name": "a", "days": 90, "ratio": 0.5, "mode": "fast"});
+        api.converges(&config).await;
+        let warnings = api.apply(&json!({"name": "a"})).await;
+        assert!(
+            ["`days`", "`ratio`", "`mode`"]
+                .iter()
+                .all(|name| warnings.contains(name)),
+            "{warnings}"
+        );
+        config["id"] = json!("w1");
+        assert_eq!(api.first(), config);
+    }
+}
+
+#[tokio::test]
+async fn null_keys_are_no_drift() {
+    let properties = json!({"labels": labels(), "options": {"type": "object"}});
+    let mut api = api(&document("patch", properties), "", Store::respond).await;
+    let config = json!({"name": "a", "labels": {"a": "1"}, "options": r#"{"a":{"b":1}}"#});
+    api.converges(&config).await;
+    api.set("labels", json!({"a": "1", "b": null}));
+    api.set("options", json!({"a": {"b": 1, "c": null}, "d": null}));
+    api.plan(&config).await.expect_empty();
+    api.import("w1").await;
+    api.plan(&config).await.expect_empty();
+    api.set("labels", json!({"a": null}));
+    assert_eq!(api.plan(&config).await.action, Action::Update);
+}
+
+#[tokio::test]
+async fn a_shuffled_list_is_no_drift_and_a_reordered_one_is() {
+    let rules = json!({"type": "array", "items": {"type": "object", "properties": {"port": text(), "hosts": texts()}}});
+    let config = json!({"name": "a", "steps": ["x", "y"], "rules": [{"port": "1", "hosts": ["a", "b"]}, {"port": "2", "hosts": ["c"]}]});
+    let mut api = api(
+        &document("put", json!({"steps": texts(), "rules": rules})),
+        "",
+        |store, line, body| {
+            if let Some(rules) = store
+                .widgets
+                .get_mut("w1")
+                .and_then(|one| one["rules"].as_array_mut())
+            {
+                rules.reverse();
+                rules
+                    .iter_mut()
+                    .for_each(|rule| rule["hosts"].as_array_mut().unwrap().reverse());
+            }
+            store.respond(line, body)
+        },
+    )
+    .await;
+    api.converges(&config).await;
+    api.lines();
+    for _ in 0..2 {
+        api.core.refresh(WIDGET).await.unwrap();
+    }
+    assert_eq!(api.lines().len(), 2);
+    api.set("steps", json!(["y", "x"]));
+    assert_eq!(api.plan(&config).await.action, Action::Update);
+}
+
+#[tokio::test]
+async fn a_partial_update_is_repeated_once_with_the_whole_object() {
+    let properties = json!({"path": text(), "note": text()});
+    for (message, attempts) in [
+        ("path must be set", 2),
+        ("a field is missing", 2),
+        ("name is taken", 1),
+    ] {
+        let mut api = api(
+            &document("patch", properties.clone()),
+            "",
+            move |store, line, body| match line.starts_with("PATCH") && body.get("path").is_none() {
+                true => (422, json!({"message": message})),
+                false => store.respond(line, body),
+            },
+        )
+        .await;
+        api.converges(&json!({"name": "a", "path": "/p"})).await;
+        let result = api.try_apply(&json!({"name": "b", "path": "/p"})).await;
+        assert_eq!(result.is_ok(), attempts == 2, "{result:?}");
+        assert_eq!(
+            api.lines()
+                .iter()
+                .filter(|line| line.starts_with("PATCH"))
+                .count(),
+            attempts,
+            "{message}"
+        );
+    }
+}

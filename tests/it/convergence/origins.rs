@@ -1,0 +1,217 @@
+//! Creates whose response does not prove which object they made, and ids that change or are reused.
+
+use super::WIDGET;
+use super::api::{Store, api, document};
+use super::mismatches::text;
+use serde_json::{Value as Json, json};
+use tfsdk_testing::Action;
+
+const OLD: &str = "2020-01-01T00:00:00Z";
+
+fn dated() -> Json {
+    document(
+        "put",
+        json!({"note": text(), "created_at": {"type": "string", "readOnly": true}}),
+    )
+}
+
+#[tokio::test]
+async fn an_id_from_a_response_of_another_type_is_checked_against_the_configuration() {
+    for (response, has_list) in [
+        (json!({"id": "8"}), true),
+        (json!({"id": "8", "name": "a", "revision": 1}), true),
+        (json!({"id": "missing", "revision": 1}), true),
+        (json!({"id": "8", "revision": 1}), false),
+    ] {
+        let (shown, foreign) = (
+            response.clone(),
+            json!({"id": "8", "name": "foreign", "note": "n"}),
+        );
+        let mut api = api(
+            &document("put", json!({"note": text()})),
+            "",
+            move |store, line, body| match (line, store.respond(line, body)) {
+                ("POST /widgets", _) => (201, shown.clone()),
+                ("GET /widgets", _) if !has_list => (500, json!({})),
+                (_, response) => response,
+            },
+        )
+        .await;
+        api.store().widgets.insert("8".to_owned(), foreign.clone());
+        let result = api.try_apply(&json!({"name": "a", "note": "n"})).await;
+        assert_eq!(
+            result.is_ok_and(|warnings| warnings.contains("\"w1\"")),
+            has_list,
+            "{response}"
+        );
+        api.core.destroy(WIDGET).await.unwrap();
+        assert_eq!(api.store().widgets.get("8"), Some(&foreign));
+        assert_eq!(api.ids().len(), if has_list { 1 } else { 2 });
+    }
+}
+
+#[tokio::test]
+async fn a_get_or_create_is_noticed() {
+    for (existing, is_refused) in [
+        (json!({"note": "mine", "created_at": OLD}), false),
+        (
+            json!({"note": "mine", "creationTimestamp": 1_600_000_000}),
+            false,
+        ),
+        (json!({"note": "theirs"}), false),
+        (json!({"note": "theirs", "created_at": OLD}), true),
+    ] {
+        let mut api = api(&dated(), "", |store, line, body| match line {
+            "POST /widgets" => (201, store.widgets["w1"].clone()),
+            _ => store.respond(line, body),
+        })
+        .await;
+        api.store()
+            .widgets
+            .insert("w1".to_owned(), existing.clone());
+        api.set("id", json!("w1"));
+        api.set("name", json!("a"));
+        match api.try_apply(&json!({"name": "a", "note": "mine"})).await {
+            Ok(warnings) => assert!(
+                !is_refused && warnings.contains("may have existed"),
+                "{existing}: {warnings}"
+            ),
+            Err(error) => {
+                assert!(
+                    is_refused && error.contains("the import ID is \"w1\""),
+                    "{error}"
+                );
+                assert_eq!(
+                    (api.core.state(WIDGET), &api.first()["note"]),
+                    (None, &json!("theirs"))
+                );
+            }
+        }
+    }
+}
+
+#[tokio::test]
+async fn a_create_that_fails_after_it_was_stored_gives_the_import_id() {
+    for status in [500, 504] {
+        let mut api = api(&dated(), "", move |store, line, body| {
+            match (line, store.respond(line, body)) {
+                ("POST /widgets", _) => (status, json!({})),
+                (_, response) => response,
+            }
+        })
+        .await;
+        api.store()
+            .widgets
+            .insert("other".to_owned(), json!({"id": "other", "name": "b"}));
+        let error = api.try_apply(&json!({"name": "a"})).await.unwrap_err();
+        assert!(error.contains("the import ID is \"w1\"."), "{error}");
+    }
+}
+
+#[tokio::test]
+async fn the_old_instance_of_an_adopted_object_is_not_deleted() {
+    const NEW: &str = "acme_widget.new";
+    let mapping = "resources: {widget: {find: {where: {name: name}}, on_conflict: adopt}}";
+    let mut api = api(&dated(), mapping, Store::respond).await;
+    let config = json!({"name": "a"});
+    api.converges(&config).await;
+    let mut destroy = api.plan(&config).await;
+    destroy.action = Action::Delete;
+    api.core.apply(NEW, config.clone()).await.unwrap();
+    api.core.apply_plan(&destroy, config).await.unwrap();
+    assert_eq!(api.ids(), ["w1"]);
+    api.core.destroy(NEW).await.unwrap();
+    assert_eq!(api.ids(), [""; 0]);
+}
+
+#[tokio::test]
+async fn a_reused_id_is_not_the_object_and_a_renamed_object_is() {
+    let mut api = api(&dated(), "", Store::respond).await;
+    api.store().widgets.insert(
+        "w1".to_owned(),
+        json!({"id": "w1", "name": "a", "created_at": OLD}),
+    );
+    api.import("w1").await;
+    api.set("name", json!("renamed"));
+    assert_eq!(api.plan(&json!({"name": "a"})).await.action, Action::Update);
+    api.set("name", json!("stranger"));
+    api.set("created_at", json!("2021-01-01T00:00:00Z"));
+    assert_eq!(api.plan(&json!({"name": "a"})).await.action, Action::Create);
+}
+
+#[tokio::test]
+async fn an_id_that_follows_the_name_is_followed() {
+    for (returns_object, has_list) in [(true, false), (false, true), (false, false)] {
+        let mut document = document("patch", json!({}));
+        if !has_list {
+            document["paths"]["/widgets"]
+                .as_object_mut()
+                .unwrap()
+                .remove("get");
+        }
+        let mut api = api(&document, "", move |store, line, body| {
+            let (status, mut widget) = store.respond(line, body);
+            if let Some(name) = body["name"].as_str() {
+                let slug = name.to_lowercase().replace(' ', "-");
+                widget["id"] = json!(slug);
+                store.widgets = [(slug, widget.clone())].into();
+            }
+            (
+                status,
+                if returns_object || !line.starts_with("PATCH") {
+                    widget
+                } else {
+                    Json::Null
+                },
+            )
+        })
+        .await;
+        api.core.allow_identity_changes();
+        api.converges(&json!({"name": "Old Shop"})).await;
+        api.converges(&json!({"name": "New Shop"})).await;
+        assert_eq!(api.core.state(WIDGET).unwrap().get("/id"), "new-shop");
+    }
+}
+
+#[tokio::test]
+async fn the_mapping_can_state_that_an_id_survives_a_rename() {
+    let document = document("patch", json!({}));
+    for (mapping, is_known) in [
+        ("", false),
+        (
+            "resources: {widget: {attributes: {id: {volatile: false}}}}",
+            true,
+        ),
+    ] {
+        let mut api = api(&document, mapping, Store::respond).await;
+        api.converges(&json!({"name": "W1"})).await;
+        assert_eq!(
+            api.plan(&json!({"name": "b"}))
+                .await
+                .planned
+                .to_string()
+                .contains("w1"),
+            is_known
+        );
+        api.converges(&json!({"name": "b"})).await;
+    }
+}
+
+#[tokio::test]
+async fn the_name_that_reads_an_object_holds_whatever_the_response_calls_it() {
+    let mut document = document("patch", json!({"note": text()}));
+    let mut item = document["paths"]
+        .as_object_mut()
+        .unwrap()
+        .remove("/widgets/{id}")
+        .unwrap();
+    item["parameters"][0]["name"] = json!("name");
+    document["paths"]["/widgets/{name}"] = item;
+    let mut api = api(&document, "", |store, line, body| {
+        store.editing(line, body, |widget| widget["name"] = json!("3f0c1a52"))
+    })
+    .await;
+    for note in ["a", "b"] {
+        api.converges(&json!({"name": "w1", "note": note})).await;
+    }
+}

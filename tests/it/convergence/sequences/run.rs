@@ -1,0 +1,199 @@
+//! One sequence in progress, and what must hold for each of its plans and applies.
+
+use super::server::{Object, Omitted, Server, UNDOCUMENTED, without_zeros};
+use crate::convergence::WIDGET;
+use serde_json::{Value as Json, json};
+use std::sync::{Mutex, MutexGuard, PoisonError};
+use tfsdk_testing::{Action, Core, Failure, Message, Plan};
+
+/// The arguments that the server chooses unless they are configured, and whose defaults no document states.
+const CHOSEN: [&str; 2] = ["keep_days", "timezone"];
+
+pub fn foreign() -> Object {
+    json!({"name": "foreign", "description": "THEIRS", "admin": true})
+        .as_object()
+        .unwrap()
+        .clone()
+}
+
+pub struct Run<'a> {
+    pub core: &'a mut Core,
+    /// The provider of the second document, until the sequence switches to it.
+    pub regenerated: Option<&'a mut Core>,
+    pub server: &'a Mutex<Server>,
+    pub config: Json,
+    pub is_imported: bool,
+    /// Since the import, or a write whose response was lost.
+    pub is_unwritten: bool,
+}
+
+impl Run<'_> {
+    pub fn server(&self) -> MutexGuard<'_, Server> {
+        self.server.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    pub fn own_ids(&self) -> Vec<String> {
+        let server = self.server();
+        assert_eq!(
+            server.widgets.get("foreign"),
+            Some(&foreign()),
+            "the foreign object was touched"
+        );
+        let own = server
+            .widgets
+            .iter()
+            .filter(|(id, widget)| *id != "foreign" && widget["name"] != "stranger");
+        own.map(|(id, _)| id.clone()).collect()
+    }
+
+    pub fn own_id(&self) -> String {
+        let [id]: [String; 1] = self.own_ids().try_into().expect("one object and no orphan");
+        id
+    }
+
+    pub fn stored(&self) -> Json {
+        let id = self.own_id();
+        self.server().widgets[&id].clone().into()
+    }
+
+    /// Whenever the server differs from the configuration, the plan has a diff or a warning.
+    pub async fn plan(&mut self) -> Plan {
+        let plan = self.core.plan(WIDGET, self.config.clone()).await.unwrap();
+        if plan.action == Action::NoOp && plan.warnings.is_empty() {
+            self.check_server();
+        }
+        plan
+    }
+
+    /// An update changes no value in another way than its plan has shown.
+    pub async fn apply(&mut self, plan: &Plan) -> Result<Vec<Message>, Failure> {
+        let before = (plan.action == Action::Update).then(|| self.stored());
+        let result = self.core.apply_plan(plan, self.config.clone()).await;
+        if let (Some(before), Ok(warnings)) = (before, &result) {
+            self.check_changes(plan, &before, warnings);
+        }
+        result
+    }
+
+    fn check_changes(&self, plan: &Plan, before: &Json, warnings: &[Message]) {
+        let (after, intended) = (self.stored(), self.intended());
+        let names = [before, &after]
+            .into_iter()
+            .flat_map(|widget| widget.as_object().unwrap().keys());
+        for name in names {
+            let is_named = warnings
+                .iter()
+                .any(|one| one.detail.contains(name.as_str()));
+            let [was, is, meant] =
+                [before, &after, &intended].map(|widget| self.comparable(name, &widget[name]));
+            let is_removed =
+                CHOSEN.contains(&name.as_str()) && plan.planned.member(name).is_unknown();
+            // Nothing shows beforehand that a server's PATCH replaces the object.
+            let behaviour = self.server().behaviour;
+            let is_unforeseeable = name == UNDOCUMENTED && self.has_replacing_patch();
+            let is_shown = name != UNDOCUMENTED && is == meant;
+            let is_unstorable = is_named && !self.config[name].is_null();
+            let is_refused = is_named && name == UNDOCUMENTED && behaviour.rejects_undocumented;
+            // A server that merges keeps what someone has added since the plan.
+            let is_merged = is.is_object() && is_named;
+            assert!(
+                was == is
+                    || is_shown
+                    || is_unstorable
+                    || is_refused
+                    || is_merged
+                    || is_unforeseeable,
+                "`{name}` went from {was} to {is}, and the plan had {}",
+                plan.planned
+            );
+            assert!(
+                !is_removed || is == meant || is_named,
+                "`{name}` was kept without a warning"
+            );
+        }
+    }
+
+    pub async fn converge(&mut self) -> Action {
+        let plan = self.plan().await;
+        let mut warnings = self.apply(&plan).await.unwrap();
+        // `check_changes` has judged these.
+        warnings.retain(|one| {
+            let mut unset = CHOSEN
+                .into_iter()
+                .chain([UNDOCUMENTED])
+                .filter(|name| self.config[name].is_null());
+            !unset.any(|name| one.detail.contains(&format!("`{name}`")))
+        });
+        // A reset to a default that nobody has seen looks like someone else's change, which takes another apply.
+        if self.has_replacing_patch()
+            && !warnings.is_empty()
+            && warnings
+                .iter()
+                .all(|one| CHOSEN.contains(&one.path.as_str()))
+        {
+            let again = self.plan().await;
+            warnings = self.apply(again.expect(Action::Update)).await.unwrap();
+        }
+        // An import cannot know what the server filled in, so the first update tries to remove that.
+        let may_warn = self.is_unwritten && self.server().behaviour.fills;
+        assert!(warnings.is_empty() || may_warn, "{warnings:?}");
+        self.is_unwritten &= plan.action == Action::NoOp;
+        self.is_imported &= matches!(plan.action, Action::NoOp | Action::Update);
+        let next = self.plan().await;
+        next.expect_empty();
+        assert_eq!(next.warnings, []);
+        if !self.server().behaviour.tasks && !self.is_imported {
+            assert_eq!(
+                self.core.state(WIDGET).unwrap().get("/token"),
+                format!("secret-{}", self.own_id())
+            );
+        }
+        plan.action
+    }
+
+    fn has_replacing_patch(&self) -> bool {
+        let behaviour = self.server().behaviour;
+        behaviour.patch && behaviour.omitted == Omitted::Resets
+    }
+
+    /// The object that the configuration means.
+    fn intended(&self) -> Json {
+        let server = self.server();
+        let mut expected = server.complete(self.config.as_object().unwrap().clone());
+        if server.behaviour.fills {
+            expected.insert("comment".into(), json!("welcome"));
+        }
+        expected.into()
+    }
+
+    fn check_server(&self) {
+        let [stored, intended] = [self.stored(), self.intended()].map(|widget| {
+            let is_chosen = |name: &str| {
+                name == UNDOCUMENTED || CHOSEN.contains(&name) && self.config[name].is_null()
+            };
+            let managed = widget
+                .as_object()
+                .unwrap()
+                .iter()
+                .filter(|(name, _)| !is_chosen(name));
+            without_zeros(
+                &managed
+                    .map(|(name, value)| (name, self.comparable(name, value)))
+                    .collect(),
+            )
+        });
+        assert_eq!(stored, intended, "not as configured");
+    }
+
+    /// Without zero values, and without an order that the server does not keep.
+    pub fn comparable(&self, name: &str, value: &Json) -> Json {
+        let mut value = without_zeros(&json!({name: value}))[name].take();
+        if let Some(all) = value
+            .as_array_mut()
+            .filter(|_| self.server().behaviour.shuffles && matches!(name, "tags" | "rules"))
+        {
+            all.sort_by_key(|one| one.get("port").unwrap_or(one).to_string());
+        }
+        value
+    }
+}

@@ -1,0 +1,280 @@
+//! The events of a sequence. After each, one plan and apply must bring the server to the configuration.
+
+use super::run::Run;
+use super::server::{ADDED, Omitted, UNDOCUMENTED, now};
+use crate::convergence::WIDGET;
+use serde_json::{Value as Json, json};
+use tfsdk_testing::Action;
+
+const OTHER: &str = "acme_widget.other";
+
+/// Sets or changes arguments; null removes one.
+type Arguments = Vec<(&'static str, Json)>;
+
+/// A change that someone else makes.
+#[derive(Clone, Debug)]
+pub enum Outside {
+    Sets((&'static str, Json)),
+    /// Elements or keys, beside those that the value has.
+    Adds((&'static str, Json)),
+}
+
+#[derive(Clone, Debug)]
+pub enum Step {
+    Configure(Arguments),
+    Rename(&'static str),
+    Drift(Outside),
+    /// The outside change comes between the plan and the apply.
+    Race(Arguments, Outside),
+    /// The outside change is under `ignore_changes` for one apply.
+    Ignored(Arguments, Outside),
+    LaggingUpdate(Arguments),
+    LostUpdate(Arguments),
+    /// For one apply, a value that the server truncates or replaces by its default.
+    Unstorable(&'static str, &'static str),
+    DeleteOutside,
+    Import,
+    FailedCreate,
+    TakenName,
+    Misrouted,
+    LaggingCreate,
+    LostCreate,
+    GetOrCreate,
+    ReuseId,
+    AddUndocumented,
+    Regenerate,
+}
+
+impl Run<'_> {
+    pub async fn take(&mut self, step: Step) {
+        let id = self.own_id();
+        let may_replace = matches!(step, Step::Rename(_)) && self.server().behaviour.tasks
+            || matches!(step, Step::Unstorable("zone", _));
+        match step {
+            Step::Configure(arguments) => self.configure(arguments),
+            Step::Rename(name) => self.config["name"] = json!(name),
+            Step::Drift(outside) => _ = self.change_outside(outside),
+            Step::Race(arguments, outside) => self.race(arguments, outside).await,
+            Step::Ignored(arguments, outside) => self.ignore(arguments, outside).await,
+            Step::LaggingUpdate(arguments) => {
+                self.configure(arguments);
+                self.lagging_apply().await;
+            }
+            Step::LostUpdate(arguments) => self.lose_update(arguments).await,
+            Step::Unstorable(name, value) => self.try_unstorable(name, value).await,
+            Step::DeleteOutside => drop(self.server().widgets.remove(&id)),
+            Step::Import => self.import(&id).await,
+            Step::FailedCreate => {
+                self.server().fails = true;
+                self.refused_create("other").await;
+            }
+            Step::TakenName => self.refused_create("foreign").await,
+            Step::Misrouted => {
+                self.server().misrouted = true;
+                assert!(
+                    self.core.refresh(WIDGET).await.is_err(),
+                    "a proxy's 404 counted as gone"
+                );
+                self.server().misrouted = false;
+            }
+            Step::LaggingCreate => {
+                self.server().widgets.remove(&id);
+                self.lagging_apply().await;
+                self.is_imported = false;
+            }
+            Step::LostCreate => self.lose_create().await,
+            Step::GetOrCreate => self.get_or_create().await,
+            Step::ReuseId => self.reuse_id(&id).await,
+            Step::AddUndocumented => {
+                _ = self.change_outside(Outside::Sets((UNDOCUMENTED, json!(["10.0.0.0/8"]))))
+            }
+            Step::Regenerate => self.regenerate().await,
+        }
+        assert!(
+            self.converge().await != Action::Replace || may_replace,
+            "the object was replaced"
+        );
+    }
+
+    fn configure(&mut self, arguments: Arguments) {
+        for (name, value) in arguments {
+            self.config[name] = value;
+        }
+    }
+
+    /// Returns the name of the property.
+    fn change_outside(&mut self, outside: Outside) -> &'static str {
+        let (id, mut widget) = (self.own_id(), self.stored());
+        let (Outside::Sets((name, value)) | Outside::Adds((name, value))) = outside.clone();
+        match (outside, &mut widget[name], value) {
+            (Outside::Adds(_), Json::Array(all), Json::Array(more)) => all.extend(more),
+            (Outside::Adds(_), Json::Object(all), Json::Object(more)) => all.extend(more),
+            (_, own, value) => *own = value,
+        }
+        let mut server = self.server();
+        let widget = server.complete(widget.as_object().unwrap().clone());
+        server.widgets.insert(id, widget);
+        name
+    }
+
+    async fn race(&mut self, arguments: Arguments, outside: Outside) {
+        self.configure(arguments);
+        let plan = self.plan().await;
+        self.change_outside(outside);
+        self.apply(&plan).await.unwrap();
+    }
+
+    /// For `ignore_changes`, Terraform puts the value of the state into the configuration.
+    async fn ignore(&mut self, mut arguments: Arguments, outside: Outside) {
+        let name = self.change_outside(outside);
+        arguments.retain(|(other, _)| *other != name);
+        self.configure(arguments);
+        let theirs = self.comparable(name, &self.stored()[name]);
+        self.core.refresh(WIDGET).await.unwrap();
+        let state = self.core.state(WIDGET).unwrap().json();
+        let configured = std::mem::replace(&mut self.config[name], state[name].clone());
+        let plan = self.plan().await;
+        self.apply(&plan).await.unwrap();
+        assert_eq!(
+            self.comparable(name, &self.stored()[name]),
+            theirs,
+            "the ignored `{name}` was changed"
+        );
+        self.config[name] = configured;
+        // The values that the server had filled in were configured, as they are after an import.
+        self.is_unwritten = true;
+    }
+
+    /// Also the refresh after the apply may lag.
+    async fn lagging_apply(&mut self) {
+        let plan = self.plan().await;
+        // A 403 for a missing object does not pass, so it cannot be waited for.
+        if plan.action == Action::Update || !self.server().behaviour.hides_missing {
+            self.server().lag = 2;
+        }
+        self.apply(&plan).await.unwrap();
+        self.core.refresh(WIDGET).await.unwrap();
+        assert!(
+            self.core.state(WIDGET).is_some(),
+            "a lagging read counted as gone"
+        );
+        let mut server = self.server();
+        (server.lag, server.replica) = (0, None);
+    }
+
+    async fn lose_update(&mut self, arguments: Arguments) {
+        self.configure(arguments);
+        let plan = self.plan().await;
+        // What a PATCH erases of the server's own values can only be put back by the apply that sees its response.
+        let behaviour = self.server().behaviour;
+        let erases = behaviour.patch
+            && behaviour.fills
+            && matches!(behaviour.omitted, Omitted::Resets | Omitted::BlanksStrings);
+        self.server().loses_response = !erases;
+        self.is_unwritten |= self.apply(&plan).await.is_err();
+        self.server().loses_response = false;
+    }
+
+    async fn try_unstorable(&mut self, name: &str, value: &str) {
+        let storable = std::mem::replace(&mut self.config[name], json!(value));
+        let plan = self.plan().await;
+        let warnings = self.apply(&plan).await.unwrap();
+        assert!(
+            warnings.iter().any(|one| one.detail.contains(value)),
+            "{warnings:?}"
+        );
+        assert_ne!(
+            self.plan().await.action,
+            Action::Replace,
+            "it is replaced forever"
+        );
+        self.is_imported &= plan.action == Action::Update;
+        self.config[name] = storable;
+    }
+
+    /// As with `-generate-config-out`, the configuration takes over the values that only a create sets.
+    async fn import(&mut self, id: &str) {
+        self.core.set_state(WIDGET, None);
+        self.core.import(WIDGET, id).await.unwrap();
+        let mut generated = self.core.state(WIDGET).unwrap().json();
+        let arguments = generated.as_object_mut().unwrap();
+        arguments.retain(|name, _| !["id", "token", "created_at"].contains(&name.as_str()));
+        self.core
+            .plan(WIDGET, generated.clone())
+            .await
+            .unwrap()
+            .expect_empty();
+        for name in ["zone", "comment"].into_iter().chain(ADDED) {
+            if let Some(value) = generated.get(name) {
+                self.config[name] = value.clone();
+            }
+        }
+        (self.is_imported, self.is_unwritten) = (true, true);
+    }
+
+    async fn refused_create(&mut self, name: &str) {
+        let created = self
+            .core
+            .apply(OTHER, json!({"name": name, "description": "mine"}))
+            .await;
+        assert!(created.is_err(), "the create of {name} succeeded");
+        if self.core.state(OTHER).is_some() {
+            self.core.destroy(OTHER).await.unwrap();
+        }
+    }
+
+    /// Only its age shows that the object existed.
+    async fn get_or_create(&mut self) {
+        let config = json!({"name": "foreign"});
+        let plan = self.core.plan(OTHER, config.clone()).await.unwrap();
+        let created = self.core.apply_plan(&plan, config).await;
+        assert_ne!(
+            created,
+            Ok(Vec::new()),
+            "the foreign object was taken over in silence"
+        );
+        self.core.set_state(OTHER, None);
+    }
+
+    async fn lose_create(&mut self) {
+        self.server().loses_response = true;
+        let failure = self
+            .core
+            .apply(OTHER, json!({"name": "other"}))
+            .await
+            .unwrap_err()
+            .to_string();
+        let id = failure
+            .split("the import ID is \"")
+            .nth(1)
+            .and_then(|rest| rest.split('"').next());
+        self.core.import(OTHER, id.expect(&failure)).await.unwrap();
+        self.core.destroy(OTHER).await.unwrap();
+    }
+
+    async fn reuse_id(&mut self, id: &str) {
+        if self.server().behaviour.tasks {
+            return;
+        }
+        let stranger = self
+            .server()
+            .complete(json!({"name": "stranger"}).as_object().unwrap().clone());
+        self.server()
+            .widgets
+            .insert(id.to_owned(), stranger.clone());
+        self.server()
+            .creation_times
+            .insert(id.to_owned(), now() + 10);
+        assert_eq!(self.converge().await, Action::Create);
+        assert_eq!(self.server().widgets.remove(id), Some(stranger));
+    }
+
+    async fn regenerate(&mut self) {
+        let Some(regenerated) = self.regenerated.take() else {
+            return;
+        };
+        regenerated.set_state(WIDGET, self.core.state(WIDGET).cloned());
+        self.core = regenerated;
+        self.plan().await.expect_empty();
+    }
+}
