@@ -246,6 +246,28 @@ async fn members_change_one_at_a_time_and_the_state_survives_a_failure() {
     assert_eq!(bench.team.lock().unwrap().users, ["ann".to_owned()].into());
 }
 
+#[tokio::test]
+async fn a_member_added_between_plan_and_apply_stays_a_diff() -> Result<(), Failure> {
+    let team = Arc::new(Mutex::new(Team::default()));
+    let shared = Arc::clone(&team);
+    let server =
+        Scripted::start(move |line, body| shared.lock().unwrap().respond(line, body)).await;
+    let provider = declared::provider(&model(&document(), MAPPING).0);
+    let mut core = Core::direct(tfsdk::serve::service(RestProvider::new(provider))).await?;
+    core.configure(json!({"endpoint": server.url})).await?;
+    core.apply(TEAM, json!({"name": "a", "users": ["ann"]}))
+        .await?;
+    let config = json!({"name": "a", "users": ["ann", "bob"]});
+    let plan = core.plan(TEAM, config.clone()).await?;
+    team.lock().unwrap().users.insert("zoe".to_owned());
+    core.apply_plan(&plan, config.clone()).await?;
+    assert!(team.lock().unwrap().users.contains("zoe"));
+    core.refresh(TEAM).await?;
+    core.apply(TEAM, config).await?.expect(Action::Update);
+    assert!(!team.lock().unwrap().users.contains("zoe"));
+    Ok(())
+}
+
 #[test]
 fn the_element_is_placed_in_the_path_or_the_only_required_property() {
     let (model, _) = model(&document(), MAPPING);

@@ -170,3 +170,131 @@ async fn a_plan_after_an_import_names_what_it_resets() {
     let complete = json!({"name": "b", "contact": "dev", "encrypted": true, "access": {"reason": "r", "owner": "o"}});
     assert_eq!(api.plan(&complete).await.warnings, []);
 }
+
+#[tokio::test]
+async fn an_element_that_may_be_another_inherits_nothing() {
+    for (required, planned, inherits) in [
+        (
+            json!([]),
+            json!({"user": "bob", "team": "x", "level": 1}),
+            false,
+        ),
+        (
+            json!([]),
+            json!({"user": "ann", "team": "x", "level": 2}),
+            true,
+        ),
+        (
+            json!(["user"]),
+            json!({"user": "ann", "team": "y", "level": 1}),
+            true,
+        ),
+        (
+            json!(["user"]),
+            json!({"user": "bob", "team": "x", "level": 1}),
+            false,
+        ),
+    ] {
+        let mut member =
+            object(json!({"user": text(), "team": text(), "level": {"type": "integer"}}));
+        member["required"] = required;
+        let mut api = api(
+            &document(
+                "put",
+                json!({"members": {"type": "array", "items": member}}),
+            ),
+            "",
+            Store::respond,
+        )
+        .await;
+        api.converges(&json!({"name": "a", "members": [{"user": "ann", "team": "x", "level": 1}]}))
+            .await;
+        api.set(
+            "members",
+            json!([{"user": "ann", "team": "x", "level": 1, "is_admin": true}]),
+        );
+        let warnings = api.apply(&json!({"name": "a", "members": [planned]})).await;
+        assert_eq!(
+            api.first()["members"][0].get("is_admin").is_some(),
+            inherits,
+            "{planned}"
+        );
+        assert_eq!(warnings.contains("is_admin"), !inherits, "{warnings}");
+    }
+}
+
+#[tokio::test]
+async fn a_secret_is_sent_back_unless_it_is_a_placeholder() {
+    for (shown, is_sent) in [
+        ("sk-...a1b2", false),
+        ("xxxxxxxx", false),
+        ("[FILTERED]", false),
+        ("$encrypted$", false),
+        ("hunter2", true),
+    ] {
+        for (name, value) in [
+            ("password", json!(shown)),
+            ("mail", json!({"password": shown})),
+        ] {
+            let mut api = api(&document("put", json!({})), "", Store::respond).await;
+            api.converges(&json!({"name": "a"})).await;
+            api.set(name, value);
+            api.apply(&json!({"name": "b"})).await;
+            assert_eq!(api.first().get(name).is_some(), is_sent, "{name}: {shown}");
+        }
+    }
+}
+
+#[tokio::test]
+async fn an_alias_that_undoes_the_change_is_found_and_nothing_else_is_lost() {
+    for is_alias in [true, false] {
+        let properties = json!({"enabled": {"type": "boolean"}});
+        let mut api = api(
+            &document("put", properties),
+            "",
+            move |store, line, body| {
+                store.editing(line, body, |widget| {
+                    if let Some(disabled) = body["disabled"].as_bool() {
+                        widget["enabled"] = json!(!disabled);
+                    }
+                    match is_alias {
+                        true => widget["disabled"] = json!(widget["enabled"] != true),
+                        false => widget["enabled"] = json!(true),
+                    }
+                })
+            },
+        )
+        .await;
+        api.converges(&json!({"name": "a", "enabled": true})).await;
+        api.set("audited", json!(true));
+        let warnings = api.apply(&json!({"name": "a", "enabled": false})).await;
+        assert_eq!(warnings.is_empty(), is_alias, "{warnings}");
+        assert_eq!(
+            [&api.first()["enabled"], &api.first()["audited"]],
+            [!is_alias, true]
+        );
+    }
+}
+
+#[tokio::test]
+async fn a_rejected_member_that_the_server_derives_is_no_loss() {
+    for (status, message) in [(400, "unknown property state"), (409, "already draft")] {
+        let mut api = api(
+            &document("put", json!({})),
+            "",
+            move |store, line, body| match body.get("state") {
+                Some(_) => (status, json!({"message": message})),
+                None => store.editing(line, body, |widget| {
+                    widget["state"] = json!(if body["name"] == "a" {
+                        "draft"
+                    } else {
+                        "edited"
+                    })
+                }),
+            },
+        )
+        .await;
+        api.converges(&json!({"name": "a"})).await;
+        api.converges(&json!({"name": "b"})).await;
+    }
+}

@@ -287,6 +287,29 @@ async fn a_shuffled_list_is_no_drift_and_a_reordered_one_is() {
 }
 
 #[tokio::test]
+async fn a_merge_patch_is_preferred_and_removes_by_null() {
+    let mut document = document("patch", json!({"options": {"type": "object"}}));
+    let offered = &mut document["paths"]["/widgets/{id}"]["patch"]["requestBody"]["content"];
+    offered["application/merge-patch+json"] = offered["application/json"].clone();
+    for mapping in ["version: 1", "version: 2"] {
+        let mut api = api(&document, mapping, merging).await;
+        api.converges(&json!({"name": "a", "options": r#"{"a":1,"b":2}"#}))
+            .await;
+        api.lines();
+        assert_eq!(
+            api.apply(&json!({"name": "a", "options": r#"{"a":1}"#}))
+                .await,
+            ""
+        );
+        let mut requests = api.server.take().into_iter();
+        let (_, body) = requests
+            .find(|(line, _)| line.starts_with("PATCH"))
+            .unwrap();
+        assert_eq!(body["options"], json!({"a": 1, "b": null}));
+    }
+}
+
+#[tokio::test]
 async fn a_partial_update_is_repeated_once_with_the_whole_object() {
     let properties = json!({"path": text(), "note": text()});
     for (message, attempts) in [
@@ -315,4 +338,43 @@ async fn a_partial_update_is_repeated_once_with_the_whole_object() {
             "{message}"
         );
     }
+}
+
+#[tokio::test]
+async fn a_number_that_stays_in_a_removed_object_is_named() {
+    let backup =
+        json!({"type": "object", "properties": {"days": {"type": "integer"}, "note": text()}});
+    let mut api = api(
+        &document("patch", json!({"backup": backup})),
+        "",
+        |store, line, body| {
+            let mut body = body.clone();
+            if let Some(backup) = body.get_mut("backup").filter(|_| line.starts_with("PATCH")) {
+                *backup = json!({"days": 9, "note": backup["note"].as_str().unwrap_or("n")});
+            }
+            store.respond(line, &body)
+        },
+    )
+    .await;
+    api.converges(&json!({"name": "a", "backup": {"days": 9, "note": "n"}}))
+        .await;
+    let warnings = api.apply(&json!({"name": "a"})).await;
+    assert!(warnings.contains("`backup`"), "{warnings}");
+}
+
+#[tokio::test]
+async fn a_warning_hides_the_password_in_a_url() {
+    let mut api = api(
+        &document("put", json!({"source": text()})),
+        "",
+        |store, line, body| store.editing(line, body, |widget| widget["source"] = json!("none")),
+    )
+    .await;
+    let warnings = api
+        .apply(&json!({"name": "a", "source": "postgres://ann:hunter2@db/main"}))
+        .await;
+    assert!(
+        warnings.contains("@db/main") && !warnings.contains("hunter2"),
+        "{warnings}"
+    );
 }

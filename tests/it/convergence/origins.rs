@@ -215,3 +215,55 @@ async fn the_name_that_reads_an_object_holds_whatever_the_response_calls_it() {
         api.converges(&json!({"name": "w1", "note": note})).await;
     }
 }
+
+#[tokio::test]
+async fn a_rename_does_not_choose_between_twins() {
+    let mut api = api(&document("patch", json!({})), "", |store, line, body| {
+        let (status, mut widget) = store.respond(line, body);
+        if !line.starts_with("PATCH") {
+            return (status, widget);
+        }
+        widget["id"] = json!("b-2");
+        store.widgets = [
+            ("b".to_owned(), json!({"id": "b", "name": "B"})),
+            ("b-2".to_owned(), widget),
+        ]
+        .into();
+        (204, Json::Null)
+    })
+    .await;
+    api.converges(&json!({"name": "W1"})).await;
+    api.try_apply(&json!({"name": "B"})).await.unwrap_err();
+    api.core.destroy(WIDGET).await.unwrap();
+    assert_eq!(api.ids(), ["b", "b-2"]);
+}
+
+#[tokio::test]
+async fn an_old_namesake_is_not_offered_for_import() {
+    let mut api = api(&dated(), "", |store, line, body| match line {
+        "POST /widgets" => (500, json!({})),
+        _ => store.respond(line, body),
+    })
+    .await;
+    api.store().widgets.insert(
+        "old".to_owned(),
+        json!({"id": "old", "name": "a", "created_at": OLD}),
+    );
+    let error = api.try_apply(&json!({"name": "a"})).await.unwrap_err();
+    assert!(!error.contains("\"old\""), "{error}");
+}
+
+#[tokio::test]
+async fn a_slow_or_coarse_clock_loses_no_new_object() {
+    let now = std::time::UNIX_EPOCH.elapsed().unwrap().as_secs();
+    for (created, note) in [(now - 3600, "other"), (now - now % 86_400, "mine")] {
+        let mut api = api(&dated(), "", move |store, line, body| {
+            store.editing(line, body, |widget| {
+                (widget["created_at"], widget["note"]) = (json!(created.to_string()), json!(note))
+            })
+        })
+        .await;
+        let warnings = api.apply(&json!({"name": "a", "note": "mine"})).await;
+        assert_eq!(warnings.is_empty(), note == "mine", "{warnings}");
+    }
+}

@@ -120,3 +120,17 @@ async fn a_replacement_names_an_update_that_the_provider_does_not_use() {
         );
     }
 }
+
+#[tokio::test]
+async fn another_letter_case_after_an_import_replaces_nothing() {
+    let mut api = api(&document("", json!({"zone": text()})), "", Store::respond).await;
+    api.store().widgets.insert(
+        "old".to_owned(),
+        json!({"id": "old", "name": "a", "zone": "eu"}),
+    );
+    api.import("old").await;
+    let [other, same] = ["us", "EU"].map(|zone| json!({"name": "a", "zone": zone}));
+    assert_eq!(api.plan(&other).await.action, Action::Replace);
+    api.converges(&same).await;
+    assert_eq!(api.ids(), ["old"]);
+}

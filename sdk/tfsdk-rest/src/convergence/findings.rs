@@ -4,6 +4,8 @@ use crate::declaration::{Attribute, Kind, Presence, Resource};
 use crate::failure::FOR_MAINTAINER;
 use tfsdk::{AttributePath, Step, Value};
 
+const NEVER_READ: &str = "{read: never}";
+
 /// How a response differs from the plan.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -61,11 +63,11 @@ impl Finding {
             (Some((Presence::Computed, _)), _) => "{volatile: true}",
             (_, Mismatch::Kept) => "{default: server}",
             _ if !is_configured => "{volatile: true}",
-            (_, Mismatch::Missing) => "{read: never}",
+            (_, Mismatch::Missing) => NEVER_READ,
             (Some((_, Kind::Json | Kind::Dynamic)), _) => "{equal: subset}",
             (Some((_, Kind::List(_) | Kind::Set(_))), _) => "{own: listed}",
             _ if is_ignored && !chain.iter().any(|one| one.replaces) => "{replace: true}",
-            _ => "{read: never}",
+            _ => NEVER_READ,
         };
         Self {
             attribute: names.join("."),
@@ -76,9 +78,13 @@ impl Finding {
 
     /// The sentence that ends a warning.
     pub(crate) fn advice(&self, resource: &Resource) -> String {
+        let cost = match self.mapping == NEVER_READ {
+            true => " Plans then show no drift in it.",
+            false => "",
+        };
         format!(
             "{FOR_MAINTAINER} if the API always does this, add `attributes: {{{}: {}}}` to the \
-             mapping of {}.",
+             mapping of {}.{cost}",
             self.attribute, self.mapping, resource.type_name
         )
     }

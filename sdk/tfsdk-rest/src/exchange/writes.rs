@@ -19,6 +19,8 @@ pub(crate) struct Writes {
     pub kept: Vec<Kept>,
     /// Those that it cannot send, or that the server rejects.
     pub withheld: Vec<Kept>,
+    /// The pointers of those that a rejection has named.
+    pub rejected: BTreeSet<String>,
     /// Whether a write with members that were sent back has failed with 500.
     pub has_failed: bool,
     /// Whether the body has only changes, and so replaces only the objects in it.
@@ -43,12 +45,19 @@ impl Writes {
         self.rejection.contains(&fold(property))
     }
 
-    /// Stops sending back the members that the last error response names. Returns whether there were any.
+    /// Stops sending back the members that the last error response names, or whose values it names. Returns whether there were any.
     pub(crate) fn withhold_named(&mut self) -> bool {
-        let (named, others): (Vec<_>, _) = std::mem::take(&mut self.kept)
-            .into_iter()
-            .partition(|one| self.is_named(&one.name()));
+        let (named, others): (Vec<_>, _) =
+            std::mem::take(&mut self.kept).into_iter().partition(|one| {
+                self.is_named(&one.name())
+                    || one
+                        .value
+                        .as_str()
+                        .is_some_and(|value| value.len() > 3 && self.is_named(value))
+            });
         self.kept = others;
+        self.rejected
+            .extend(named.iter().map(|one| one.pointer.clone()));
         self.withheld.extend_from_slice(&named);
         !named.is_empty()
     }

@@ -54,8 +54,9 @@ impl RestResource {
             return Ok(None);
         };
         let all = kept::of(attributes, content, &json).into_iter();
-        let (withheld, kept) =
-            all.partition(|one| one.is_masked() || one.is_outdated(attributes, content));
+        let (withheld, kept) = all.partition(|one| {
+            one.is_doubtful || one.is_masked() || one.is_outdated(attributes, content)
+        });
         let mut writes = exchange.writes();
         (writes.kept, writes.withheld, writes.is_partial) = (kept, withheld, is_partial);
         Ok(Some(current))
@@ -93,13 +94,17 @@ impl RestResource {
         let attributes = self.declaration.attributes;
         if let Ok(Some((_, current))) = Box::pin(self.read_whole(exchange, known)).await {
             let now = kept::of(attributes, content, &current);
+            let rejected = std::mem::take(&mut exchange.writes().rejected);
             erased.retain(|before| {
                 let after = now.iter().find(|one| one.pointer == before.pointer);
-                is_erased(
-                    before,
-                    after.map_or(&Json::Null, |one| &one.value),
-                    before.is_outdated(attributes, content),
-                )
+                // What the server refuses in a request, it derives.
+                let is_derived = rejected.contains(&before.pointer) && after.is_some();
+                !is_derived
+                    && is_erased(
+                        before,
+                        after.map_or(&Json::Null, |one| &one.value),
+                        before.is_outdated(attributes, content),
+                    )
             });
         }
         if !erased.is_empty() {

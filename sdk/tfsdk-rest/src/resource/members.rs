@@ -144,6 +144,10 @@ impl RestResource {
             )
         })?;
         fitting(exchange, &stored)?;
+        if content.phase == Phase::Update {
+            let sets = applied.0.iter().map(|(attribute, _)| *attribute);
+            self.mark_contested(exchange, sets, content.prior, stored.value.clone());
+        }
         for (attribute, applied) in &mut applied.0 {
             let stored = elements(member(&stored.value, attribute.name));
             let planned = elements(member(content.plan, attribute.name));

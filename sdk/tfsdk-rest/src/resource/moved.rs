@@ -5,6 +5,7 @@ use super::evidence::Likeness;
 use crate::declaration::Presence;
 use crate::exchange::Exchange;
 use crate::failure::Failure;
+use crate::value::time::creation_time;
 use crate::value::{at, declared, fill, put};
 use tfsdk::Value;
 
@@ -38,10 +39,16 @@ impl RestResource {
     ) -> Option<Value> {
         let (attributes, id) = (self.declaration.attributes, self.identity().pop()?);
         declared(attributes, id).filter(|one| one.presence == Presence::Computed)?;
-        if let Ok([only]) =
-            <[Value; 1]>::try_from(self.look_alikes(exchange, plan, Likeness::is_match).await)
-        {
-            return Some(only);
+        let since = prior.and_then(creation_time).map(|one| one.time);
+        let is_as_old = |found: &Value| {
+            since
+                .zip(creation_time(found))
+                .is_none_or(|(own, other)| own == other.time)
+        };
+        let mut listed = self.look_alikes(exchange, plan, Likeness::is_match).await;
+        listed.retain(is_as_old);
+        if !listed.is_empty() {
+            return listed.pop().filter(|_| listed.is_empty());
         }
         let prior = prior?;
         let old = at(prior, id).as_str()?;
@@ -61,6 +68,7 @@ impl RestResource {
             );
             if let Ok(Some(mut found)) = self.fetch_main(exchange, &moved).await
                 && Likeness::of(attributes, id, plan, &found.value).is_match()
+                && is_as_old(&found.value)
             {
                 fill(&mut found.value, &self.identity(), &moved);
                 return Some(found.value);

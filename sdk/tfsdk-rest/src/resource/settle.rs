@@ -3,13 +3,12 @@
 use super::RestResource;
 use crate::convergence::findings::Finding;
 use crate::convergence::{
-    Against, Carried, Compared, Difference, Leniency, Memory, compare, compare_read, compare_write,
+    Against, Compared, Difference, Leniency, Memory, compare, compare_read, compare_write,
     keep_secrets, substitutes,
 };
-use crate::declaration::Body;
 use crate::exchange::Exchange;
-use crate::value::{changed, declared, fill, member, put};
-use crate::wire::request::{Content, Phase, Sending, is_merge_patch, kind};
+use crate::value::{fill, is_zero, member, put};
+use crate::wire::request::{Content, Phase, Sending};
 use std::sync::Arc;
 use tfsdk::{Diagnostics, Value};
 
@@ -138,68 +137,6 @@ impl RestResource {
                 .await
     }
 
-    /// Whether the object lacks a change of the update. It may then be an older version, which shows nothing about the
-    /// values that were only sent along.
-    fn may_be_stale(&self, written: Written<'_>, observed: &Observed) -> bool {
-        let differences = &observed.compared.differences;
-        written.content.phase == Phase::Update
-            && !differences.is_empty()
-            && self
-                .planned_changes(written.content)
-                .any(|name| differences.iter().any(|one| one.is_in(name)))
-    }
-
-    /// Whether `stored`, from a read after an update, has none of its changes.
-    pub(super) fn lacks_update(&self, content: Content<'_>, stored: &Value) -> bool {
-        let is_returned = |name: &&str| {
-            declared(self.declaration.attributes, name)
-                .is_some_and(|one| one.returned && !one.sensitive)
-        };
-        let mut changes = self.planned_changes(content).filter(is_returned).peekable();
-        changes.peek().is_some() && {
-            let state = self.refreshed(content.prior, stored.clone());
-            let read = self.refreshed(content.plan, stored.clone());
-            let changes = Vec::from_iter(changes);
-            changes
-                .iter()
-                .all(|name| member(&state, name) == member(content.prior, name))
-                && changes
-                    .iter()
-                    .any(|name| member(&read, name) != member(content.plan, name))
-        }
-    }
-
-    fn planned_changes(&self, content: Content<'_>) -> impl Iterator<Item = &'static str> {
-        let plan = self.with_removals(content);
-        let attributes = self.declaration.attributes.iter();
-        let changing = attributes.filter(move |one| {
-            changed(
-                one,
-                member(&plan, one.name),
-                member(content.prior, one.name),
-            )
-        });
-        changing.map(|one| one.name)
-    }
-
-    /// What the requests so far have carried.
-    pub(super) fn carried_by(&self, written: Written<'_>) -> Carried {
-        if written.content.phase == Phase::Create {
-            return Carried::Everything;
-        }
-        let contested = written.exchange.writes().contested.clone();
-        let mut names = written.exchange.writes().carried.clone();
-        names.extend(self.planned_changes(written.content));
-        let update = self.declaration.binding.update.as_ref();
-        let body = update.map_or(Body::Changed, kind);
-        Carried::Update {
-            names,
-            contested,
-            is_partial: matches!(body, Body::Changed | Body::JsonPatch),
-            has_only_changes: body == Body::Echo || update.is_some_and(is_merge_patch),
-        }
-    }
-
     fn record_substitutes(&self, written: Written<'_>, observed: &mut Observed) {
         if observed.compared.differences.is_empty() {
             return;
@@ -288,10 +225,10 @@ impl RestResource {
         let mut kept =
             compare(self.declaration.attributes, &plan, &recalled, Against::Plan).differences;
         kept.retain(|one| {
-            let stored = recalled.get(&one.path);
+            let (stored, prior) = (recalled.get(&one.path), content.prior.get(&one.path));
             content.plan.get(&one.path).is_some_and(Value::is_unknown)
-                && stored == content.prior.get(&one.path)
-                && !stored.is_some_and(crate::value::is_zero)
+                && (stored == prior || stored.zip(prior).is_some_and(is_half_cleared))
+                && !stored.is_some_and(is_zero)
         });
         kept
     }
@@ -363,6 +300,15 @@ impl RestResource {
         diagnostics.attribute_warning(path.clone(), summary, detail);
         finding
     }
+}
+
+/// Whether an object has nothing but empty members and numbers from before, which have no empty value.
+fn is_half_cleared((stored, prior): (&Value, &Value)) -> bool {
+    stored.as_object().is_some_and(|members| {
+        members.iter().all(|(name, one)| {
+            is_zero(one) || matches!(one, Value::Number(_)) && one == member(prior, name)
+        })
+    })
 }
 
 /// Completes a sentence about an attribute. Responses often omit what is decoded as null.

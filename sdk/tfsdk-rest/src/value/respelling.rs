@@ -89,7 +89,13 @@ fn is_qualified(sent: &str, stored: &str) -> bool {
                 && is_boundary(stored[at + sent.len()..].trim_start().chars().next())
         });
     let prefix = sent.strip_suffix(stored).filter(|_| !stored.is_empty());
-    gains || prefix.is_some_and(|prefix| prefix.ends_with(['/', ':']))
+    let loses =
+        prefix.is_some_and(|prefix| prefix.ends_with(['/', ':']) || matches!(prefix, "#" | "@"));
+    // A wildcard or the length of a network widens a value.
+    let is_network = |text| format::canonical(Form::Cidr, &Value::string(text)).is_some();
+    let widens = sent.matches('*').count() != stored.matches('*').count()
+        || is_network(sent) && is_network(stored);
+    (gains || loses) && !widens
 }
 
 /// The same time, quantity, address or JSON document.
@@ -145,6 +151,8 @@ mod tests {
             ("www", "www.example.com."),
             ("nginx", "docker.io/library/nginx:latest"),
             ("ann@example.com", "Ann <ann@example.com>"),
+            ("#FFAA00", "ffaa00"),
+            ("10.0.0.1", "10.0.0.1/32"),
             ("10:00", "10:00:00"),
             ("90m", "1h30m0s"),
             ("1d", "86400"),
@@ -176,6 +184,9 @@ mod tests {
             ("read", "read,write"),
             ("public", "not public"),
             ("*.example.com", "example.com"),
+            ("/tmp", "/tmp/*"),
+            ("*/5 * * * *", "5 * * * *"),
+            ("0.0.0.0", "0.0.0.0/0"),
             ("C++", "C"),
             ("-5", "5"),
             ("1.5", "15"),

@@ -37,6 +37,8 @@ pub(crate) fn loose_moment(text: &str) -> Option<SystemTime> {
     moment(text).or_else(|| completed.find_map(|text| moment(&text)))
 }
 
+const DAY: Duration = Duration::from_secs(86_400);
+
 /// When an object says that it was created.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct CreationTime {
@@ -48,9 +50,20 @@ impl CreationTime {
     /// Whether it is earlier than `other` by more than `margin`, in whichever time zone it is.
     pub(crate) fn is_before(self, other: SystemTime, margin: Duration) -> bool {
         let zones = Duration::from_secs(if self.has_zone { 0 } else { 15 * 3600 });
+        let since = self
+            .time
+            .duration_since(SystemTime::UNIX_EPOCH)
+            .unwrap_or_default();
+        let is_date = since.as_secs().is_multiple_of(DAY.as_secs());
+        let doubt = zones + if is_date { DAY } else { Duration::ZERO };
         other
             .duration_since(self.time)
-            .is_ok_and(|age| age > margin + zones)
+            .is_ok_and(|age| age > margin + doubt)
+    }
+
+    /// Whether no wrong clock or time zone explains its age.
+    pub(crate) fn is_old(self) -> bool {
+        self.is_before(SystemTime::now(), DAY)
     }
 }
 

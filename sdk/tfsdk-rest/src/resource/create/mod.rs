@@ -5,6 +5,7 @@ mod confirm;
 mod conflict;
 mod identify;
 mod origin;
+mod other_type;
 mod response;
 mod send;
 mod store;

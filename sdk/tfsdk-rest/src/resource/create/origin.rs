@@ -7,7 +7,7 @@ use crate::declaration::{Attribute, Kind};
 use crate::failure::Failure;
 use crate::resource::RestResource;
 use crate::resource::evidence::Likeness;
-use crate::value::time::creation_time;
+use crate::value::time::{CreationTime, creation_time};
 use crate::value::{View, decode_quietly, enum_members, equal, is_zero, member};
 use crate::wire::response::{parse_quietly, rate_limit, unwrap};
 use std::time::Duration;
@@ -85,7 +85,10 @@ impl RestResource {
             "if this create can return an existing object, add `find: {where: {PROPERTY: ATTRIBUTE}}` and \
              `on_conflict: error` or `adopt` to the mapping.",
         );
-        if is_older && !other.is_empty() {
+        let is_old = dated
+            .and_then(creation_time)
+            .is_some_and(CreationTime::is_old);
+        if is_older && !other.is_empty() && (is_old || creation.accepted.response.status != 201) {
             response.created(Value::Null);
             return Err(failure.advise(&format!(
                 "It existed before, so the provider has neither updated nor saved it. To manage it, import it{}.",
@@ -93,8 +96,8 @@ impl RestResource {
             )));
         }
         let failure = failure.advise(
-            "It may have existed before. Terraform now manages it, and destroying the resource deletes it. If it belongs to \
-             someone else, run `terraform state rm`.",
+            "It may have existed before. Terraform now manages it: it gets the configured values, and destroying the resource \
+             deletes it. If it belongs to someone else, run `terraform state rm`.",
         );
         response.diagnostics.warning(
             format!("{} may not be new", self.declaration.type_name),

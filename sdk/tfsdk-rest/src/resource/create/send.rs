@@ -8,6 +8,7 @@ use crate::failure::Failure;
 use crate::resource::RestResource;
 use crate::resource::evidence::Likeness;
 use crate::value::fill;
+use crate::value::time::{CreationTime, creation_time};
 use crate::wire::request::Content;
 use tfsdk::Value;
 
@@ -80,13 +81,17 @@ impl RestResource {
         // After a timeout, the API may still be at work.
         let can_look = self.collection().is_some() || self.missing_identity(plan).is_empty();
         let may_come = can_look && matches!(failure.status(), None | Some(504));
+        let is_old = |object: &Value| {
+            creation_time(plan).is_none() && creation_time(object).is_some_and(CreationTime::is_old)
+        };
         let mut retries = Retries::new(exchange, None);
         loop {
             let mut found = self.objects_like(exchange, plan).await;
             found.retain(|one| {
-                !before
-                    .namesake()
-                    .is_some_and(|other| self.has_same_id(other, one))
+                !is_old(one)
+                    && !before
+                        .namesake()
+                        .is_some_and(|other| self.has_same_id(other, one))
             });
             if !found.is_empty() {
                 let count = match found.len() {

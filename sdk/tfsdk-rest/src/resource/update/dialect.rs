@@ -59,6 +59,9 @@ impl RestResource {
                 {
                     continue;
                 }
+                Reply::Refused(_, Refusal::Conflict) if exchange.writes().withhold_named() => {
+                    continue;
+                }
                 _ => {}
             }
             return Ok(reply);
@@ -111,7 +114,9 @@ impl RestResource {
         if has_failed && !std::mem::replace(&mut writes.has_failed, true) {
             return true;
         }
-        let drops = (*refusal == Refusal::Other || has_failed) && writes.withhold_all();
+        let is_about_body =
+            *refusal == Refusal::Other && !failure.is_passing() && failure.status() != Some(401);
+        let drops = (is_about_body || has_failed) && writes.withhold_all();
         let adds = may_lack && !std::mem::replace(&mut writes.sends_all, true);
         drops || adds
     }

@@ -1,5 +1,7 @@
 //! Updating an object: the main request, the wait, follow-up requests, and the state.
 
+mod aliases;
+mod carried;
 mod dialect;
 mod read_first;
 mod rename;
@@ -141,7 +143,7 @@ impl RestResource {
         let has_members = Box::pin(self.write_members(&exchange, planned, &known, members)).await?;
         let is_stale = has_members || self.has_further_reads();
         let returned = progress.returned.filter(|_| !is_stale);
-        let Some(stored) = self
+        let Some(mut stored) = self
             .read_updated(
                 &exchange,
                 (planned, &known),
@@ -154,6 +156,10 @@ impl RestResource {
             response.state = settled(attributes, request.plan, request.prior);
             return Ok(());
         };
+        if let Some(update) = sending.operation {
+            stored =
+                Box::pin(self.overcome_aliases(&exchange, update, (content, &known), stored)).await;
+        }
         fitting(&exchange, &stored)?;
         other_forms(&exchange, &stored, &mut response.diagnostics);
         let written = Written {

@@ -43,15 +43,28 @@ impl RestResource {
                 .map(|(value, _)| value);
         }
         if let Some(current) = current.filter(|_| !open.is_empty()) {
-            let current = self.refreshed(content.prior, current);
-            let contested = open.iter().filter(|one| {
-                let [current, prior] =
-                    [&current, content.prior].map(|object| member(object, one.name));
-                !is_empty(current) && changed(one, current, prior)
-            });
-            exchange.writes().contested = contested.map(|one| one.name).collect();
+            self.mark_contested(exchange, open, content.prior, current);
         }
         Ok(())
+    }
+
+    /// Records which of `attributes` someone else has changed since the plan.
+    pub(in crate::resource) fn mark_contested(
+        &self,
+        exchange: &Exchange<'_>,
+        attributes: impl IntoIterator<Item = &'static Attribute>,
+        prior: &Value,
+        current: Value,
+    ) {
+        let current = self.refreshed(prior, current);
+        let contested = attributes.into_iter().filter(|one| {
+            let [current, prior] = [&current, prior].map(|object| member(object, one.name));
+            !is_empty(current) && changed(one, current, prior)
+        });
+        exchange
+            .writes()
+            .contested
+            .extend(contested.map(|one| one.name));
     }
 }
 

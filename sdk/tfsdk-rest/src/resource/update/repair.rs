@@ -4,7 +4,7 @@ use crate::convergence::findings::Mismatch;
 use crate::convergence::plan::{follow_server, is_default};
 use crate::convergence::{Against, compare, restore_blanked, restore_filled};
 use crate::declaration::{Attribute, Body, Kind, Operation, Presence, Step};
-use crate::exchange::{Refusal, Reply, fitting};
+use crate::exchange::{Accepted, Exchange, Refusal, Reply, fitting};
 use crate::failure::Failure;
 use crate::resource::RestResource;
 use crate::resource::settle::{Observed, Written};
@@ -12,6 +12,7 @@ use crate::value::{changed, is_zero, member, put};
 use crate::wire::request::{
     Content, Phase, carries, explicit_null, is_merge_patch, kind, may_be_merged, with_nulls,
 };
+use crate::wire::response::Decoded;
 use tfsdk::{Diagnostics, Value};
 
 /// An update from `prior` to `plan`.
@@ -224,15 +225,27 @@ impl RestResource {
                 .send_update(exchange, repair.update, known, Content { plan, ..content })
                 .await?;
         }
-        let accepted = reply.carried_out()?;
-        let underway = self.underway(Step::Update, exchange, &accepted, known);
+        let found = self
+            .read_rewritten(exchange, &reply.carried_out()?, known)
+            .await?;
+        Ok(found.value)
+    }
+
+    /// The object after a further update.
+    pub(super) async fn read_rewritten(
+        &self,
+        exchange: &Exchange<'_>,
+        accepted: &Accepted,
+        known: &Value,
+    ) -> Result<Decoded, Failure> {
+        let underway = self.underway(Step::Update, exchange, accepted, known);
         let waited = self.wait(exchange, &underway, known, known).await;
         waited.map_err(|error| error.failure())?;
         let found = self.fetch(exchange, known).await?;
         let found =
             found.ok_or_else(|| Failure::new("The object was not found after the update."))?;
         let found = self.agreed(exchange, known, found).await?;
-        fitting(exchange, &found).map(|()| found.value)
+        fitting(exchange, &found).map(|()| found)
     }
 }
 

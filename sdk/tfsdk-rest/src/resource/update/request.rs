@@ -48,6 +48,18 @@ impl RestResource {
         content: Content<'_>,
     ) -> Result<Accepted, Failure> {
         Box::pin(self.read_first(exchange, update, arguments, content)).await?;
+        self.send_planned(exchange, update, arguments, content)
+            .await
+    }
+
+    /// The same with the members that were read before.
+    pub(super) async fn send_planned(
+        &self,
+        exchange: &Exchange<'_>,
+        update: &'static Operation,
+        arguments: &Value,
+        content: Content<'_>,
+    ) -> Result<Accepted, Failure> {
         let (attributes, memory) = (self.declaration.attributes, self.memory());
         let [mut plan, mut prior] = [content.plan, content.prior].map(|object| {
             let mut object = object.clone();

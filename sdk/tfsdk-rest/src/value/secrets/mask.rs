@@ -30,6 +30,31 @@ pub(crate) fn is_mask(text: &str) -> bool {
     is_word(text) || is_cut || pieces(text).len() > 1
 }
 
+/// Whether the value of a member that is named like a secret may be none: a mask, one repeated sign, or a word between
+/// signs, such as `$encrypted$`.
+pub(crate) fn may_be_placeholder(text: &str) -> bool {
+    let word = text.trim_matches(|sign: char| !sign.is_alphanumeric());
+    let is_enclosed = !text.starts_with(word)
+        && !text.ends_with(word)
+        && !word.contains(char::is_numeric)
+        && word.len() <= 24;
+    is_mask(text) || is_enclosed || text.len() >= 3 && abbreviates(text, "")
+}
+
+/// `text` with `mask` for the password of each URL in it.
+pub(crate) fn without_passwords(text: &str, mask: &str) -> String {
+    let parts = text.split("://").enumerate().map(|(index, part)| {
+        let authority = part.split(['/', '?', '#', ' ']).next().unwrap_or_default();
+        match (authority.find(':'), authority.rfind('@')) {
+            (Some(colon), Some(at)) if index > 0 && colon < at => {
+                format!("{}{mask}{}", &part[..=colon], &part[at..])
+            }
+            _ => part.to_owned(),
+        }
+    });
+    Vec::from_iter(parts).join("://")
+}
+
 /// Like [`covers`], and also for an ellipsis, a run of `x`, a bare word, or only the start or the end.
 pub(crate) fn abbreviates(shown: &str, secret: &str) -> bool {
     let same =

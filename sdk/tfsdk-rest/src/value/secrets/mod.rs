@@ -168,7 +168,7 @@ impl Secrets {
     fn masked_value(&self, value: &Value) -> Value {
         let named = |(name, value): (&String, &Value)| (self.mask(name), self.masked_value(value));
         match value {
-            Value::String(text) => Value::string(self.mask(text)),
+            Value::String(text) => Value::string(self.mask(&mask::without_passwords(text, MASK))),
             Value::Number(number) if self.mask(&number.to_string()) != number.to_string() => {
                 Value::string(MASK)
             }

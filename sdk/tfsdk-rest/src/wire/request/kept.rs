@@ -2,21 +2,24 @@
 //! that have a value on the server alone.
 
 use super::{Content, Phase, Request, encode};
-use crate::declaration::{Attribute, Kind, Operation, Validator};
+use crate::declaration::{Attribute, Kind, Operation, Presence, Validator};
 use crate::value::secrets::mask;
 use crate::value::undocumented::{Claim, claim};
 use crate::value::{
-    changed, decode_quietly, elements, is_empty, is_zero, member, pair, pointer, projection, put,
+    changed, decode_quietly, elements, enum_members, is_empty, is_zero, member, pair, pointer,
+    projection, put,
 };
 use tfsdk::Value;
 use tfsdk::value::json::Json;
-use tfsdk_conventions::id;
+use tfsdk_conventions::{id, secret};
 
 /// A member of the object, as a request has it.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Kept {
     pub pointer: String,
     pub value: Json,
+    /// Whether it is in an element that the plan may have replaced with another.
+    pub is_doubtful: bool,
 }
 
 impl Kept {
@@ -25,9 +28,7 @@ impl Kept {
     }
 
     pub(crate) fn is_masked(&self) -> bool {
-        self.value
-            .as_str()
-            .is_some_and(|text| mask::covers(text, "") || text.contains("***"))
+        has_mask(&self.name(), &self.value)
     }
 
     /// Whether it repeats a value that the write changes. An alias that is sent back could undo the change.
@@ -44,6 +45,19 @@ impl Kept {
                     && changed(one, plan, prior)
                     && encode::json(&one.kind, prior, content.phase).as_ref() == Ok(&self.value)
             })
+    }
+}
+
+fn has_mask(name: &str, json: &Json) -> bool {
+    match json {
+        Json::String(text) => {
+            mask::covers(text, "")
+                || text.contains("***")
+                || secret::is_likely(name) && mask::may_be_placeholder(text)
+        }
+        Json::Array(all) => all.iter().any(|one| has_mask(name, one)),
+        Json::Object(all) => all.iter().any(|(name, one)| has_mask(name, one)),
+        _ => false,
     }
 }
 
@@ -159,12 +173,13 @@ impl Finder {
                 let planned = elements(plan);
                 for (index, partner) in pair(planned, &stored).into_iter().enumerate() {
                     if let Some(other) = partner {
-                        self.inside(
-                            element,
-                            &all[other],
-                            &format!("{at}/{index}"),
-                            [&planned[index], &stored[other]],
-                        );
+                        let (values, start) = ([&planned[index], &stored[other]], self.found.len());
+                        self.inside(element, &all[other], &format!("{at}/{index}"), values);
+                        if may_be_another(element.members(), values) {
+                            self.found[start..]
+                                .iter_mut()
+                                .for_each(|one| one.is_doubtful = true);
+                        }
                     }
                 }
             }
@@ -184,7 +199,11 @@ impl Finder {
     }
 
     fn add(&mut self, pointer: String, value: Json) {
-        self.found.push(Kept { pointer, value });
+        self.found.push(Kept {
+            pointer,
+            value,
+            is_doubtful: false,
+        });
     }
 }
 
@@ -216,6 +235,26 @@ fn is_another(members: &[Attribute], [plan, prior]: [&Value; 2]) -> bool {
             }))
 }
 
+/// Whether the plan changes a string that may identify an element: its key, or else a required one, or else any.
+fn may_be_another(members: &[Attribute], [plan, stored]: [&Value; 2]) -> bool {
+    let values = |one: &Attribute| [plan, stored].map(|object| member(object, one.name));
+    let rank = |one: &Attribute| {
+        (
+            id::KEYS.contains(&one.name),
+            one.presence == Presence::Required,
+        )
+    };
+    let naming = members.iter().filter(|one| {
+        values(one)
+            .iter()
+            .all(|value| !value.is_null() && !value.is_unknown())
+            && (rank(one).0 || matches!(one.kind, Kind::String) && enum_members(one).is_empty())
+    });
+    let best = naming.clone().map(rank).max();
+    let mut identifying = naming.filter(|one| Some(rank(one)) == best);
+    identifying.any(|one| changed(one, values(one)[0], values(one)[1]))
+}
+
 impl Request {
     /// Adds the members that the JSON body lacks. A partial body only replaces the objects that it has.
     pub(crate) fn keep(&mut self, operation: &Operation, members: &[Kept], is_partial: bool) {
@@ -229,7 +268,7 @@ impl Request {
         let Some(object) = body.pointer_mut(&pointer::of(operation.wraps)) else {
             return;
         };
-        for Kept { pointer, value } in members {
+        for Kept { pointer, value, .. } in members {
             let parent = pointer.rsplit_once('/').map_or("", |(parent, _)| parent);
             let is_replaced = !is_partial
                 || !parent.is_empty() && object.pointer(parent).is_some_and(|one| !one.is_null());

@@ -1,0 +1,87 @@
+//! A create whose response describes something other than the new object, such as its first revision.
+
+use super::Creation;
+use super::confirm::expected;
+use super::identify::NewObject;
+use super::response::is_open;
+use crate::declaration::{Attribute, Sent};
+use crate::failure::Failure;
+use crate::resource::RestResource;
+use crate::resource::evidence::{Evidence, Likeness};
+use crate::value::{look_up, member, put_into};
+use tfsdk::Value;
+use tfsdk::resource::CreateResponse;
+
+impl RestResource {
+    /// Whether the id comes from a response that lacks attributes of the object, as its first revision would. If it has the
+    /// configured ones, the id is only checked where the read after the create is due anyway.
+    pub(super) fn may_be_of_other_type(
+        &self,
+        creation: &Creation<'_>,
+        evidence: &Evidence,
+        object: &NewObject,
+    ) -> bool {
+        let lacks = object.returned.as_ref().map_or(&[][..], |one| &one.lacks);
+        let attributes = self.declaration.attributes.iter();
+        let configured =
+            attributes.filter(|one| !member(creation.request.config, one.name).is_null());
+        let (late, sent): (Vec<&Attribute>, Vec<_>) =
+            configured.partition(|one| one.sent == Sent::OnUpdate);
+        let is_followed = !late.is_empty() || !self.declaration.binding.then.is_empty();
+        is_open(creation.request.plan, evidence.name)
+            && !lacks.is_empty()
+            && (!is_followed
+                || sent
+                    .iter()
+                    .any(|one| one.sent != Sent::Never && lacks.contains(&one.name)))
+    }
+
+    /// Gives an object whose returned id is wrong that of the only listed object with the configured values.
+    pub(super) async fn identify_by_values(
+        &self,
+        creation: &Creation<'_>,
+        evidence: &Evidence,
+        object: &mut NewObject,
+        response: &mut CreateResponse,
+    ) -> Option<()> {
+        let (exchange, plan) = (creation.exchange, creation.request.plan);
+        is_open(plan, evidence.name).then_some(())?;
+        let mut found =
+            Box::pin(self.look_alikes(exchange, &expected(creation, object), Likeness::is_match))
+                .await;
+        found.retain(|one| {
+            !creation
+                .before
+                .namesake()
+                .is_some_and(|other| self.has_same_id(other, one))
+        });
+        let [found] = <[Value; 1]>::try_from(found).ok()?;
+        // A match that is older than the request existed before it.
+        if self.has_same_id(&found, &object.state) || creation.is_older(&found) {
+            return None;
+        }
+        let returned = self.told(exchange, &object.state);
+        put_into(
+            self.declaration.attributes,
+            &mut object.state,
+            evidence.name,
+            look_up(&found, evidence.name)?.clone(),
+        );
+        (object.returned, object.read) = (None, None);
+        let note = Failure::new(format!(
+            "{} returned an ID{returned} that is not that of the new object. The provider has taken the only listed object \
+             with the configured values{}. If that object existed before, remove it with `terraform state rm`.",
+            creation.accepted.call,
+            self.told(exchange, &object.state)
+        ))
+        .for_maintainer(&self.mapping_help(exchange, None));
+        response.diagnostics.warning(
+            format!(
+                "{} was identified by its values",
+                self.declaration.type_name
+            ),
+            note.to_string(),
+        );
+        Some(())
+    }
+}

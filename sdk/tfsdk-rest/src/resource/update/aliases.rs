@@ -1,0 +1,95 @@
+//! Members that were sent back and have undone a planned change, as `disabled` does to `enabled`.
+
+use crate::declaration::{Attribute, Kind, Operation};
+use crate::exchange::Exchange;
+use crate::failure::Failure;
+use crate::resource::RestResource;
+use crate::wire::request::Content;
+use crate::wire::request::kept::Kept;
+use crate::wire::response::Decoded;
+use tfsdk::Value;
+use tfsdk::value::json::Json;
+use tfsdk_conventions::fold;
+
+/// Each costs a write and a read.
+const MOST_SUSPECTS: usize = 4;
+
+impl RestResource {
+    /// Repeats the update without one suspect at a time. A member whose absence changes nothing is sent back again.
+    pub(super) async fn overcome_aliases(
+        &self,
+        exchange: &Exchange<'_>,
+        update: &'static Operation,
+        (content, known): (Content<'_>, &Value),
+        mut stored: Decoded,
+    ) -> Decoded {
+        // A read that only lags would make any member look guilty.
+        let mut retries = self.read_retries(exchange);
+        while !self.suspects(exchange, content, &stored).is_empty() && retries.pause().await {
+            stored = self
+                .fetch(exchange, known)
+                .await
+                .ok()
+                .flatten()
+                .unwrap_or(stored);
+        }
+        let write = async || -> Result<Decoded, Failure> {
+            let accepted = self.send_planned(exchange, update, known, content).await?;
+            self.read_rewritten(exchange, &accepted, known).await
+        };
+        let mut missing = None;
+        for suspect in self.suspects(exchange, content, &stored) {
+            let ignored = self.ignored_changes(content, &stored.value).len();
+            if ignored == 0 {
+                break;
+            }
+            exchange.writes().kept.retain(|one| *one != suspect);
+            let Ok(found) = Box::pin(write()).await else {
+                exchange
+                    .writes()
+                    .withheld
+                    .extend(missing.into_iter().chain([suspect]));
+                return stored;
+            };
+            let is_alias = self.ignored_changes(content, &found.value).len() < ignored;
+            missing = (!is_alias).then_some(suspect);
+            exchange.writes().kept.extend(missing.clone());
+            stored = found;
+        }
+        if missing.is_some() {
+            match Box::pin(write()).await {
+                Ok(found) => return found,
+                Err(_) => exchange.writes().withheld.extend(missing),
+            }
+        }
+        stored
+    }
+
+    fn suspects(
+        &self,
+        exchange: &Exchange<'_>,
+        content: Content<'_>,
+        stored: &Decoded,
+    ) -> Vec<Kept> {
+        let mut kept = exchange.writes().kept.clone();
+        if !kept.is_empty() {
+            let ignored = self.ignored_changes(content, &stored.value);
+            kept.retain(|one| {
+                ignored
+                    .iter()
+                    .any(|attribute| may_stand_for(one, attribute))
+            });
+            kept.truncate(MOST_SUSPECTS);
+        }
+        kept
+    }
+}
+
+/// Whether both are flags, or one name contains the other, as in `ttl` and `ttl_ms`.
+fn may_stand_for(member: &Kept, attribute: &Attribute) -> bool {
+    let [own, other] = [fold(&member.name()), fold(attribute.name)];
+    matches!(
+        (&member.value, attribute.kind),
+        (Json::Bool(_), Kind::Boolean)
+    ) || own.len().min(other.len()) > 2 && (own.contains(&other) || other.contains(&own))
+}
