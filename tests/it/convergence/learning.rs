@@ -378,3 +378,24 @@ async fn a_warning_hides_the_password_in_a_url() {
         "{warnings}"
     );
 }
+
+#[tokio::test]
+async fn a_read_that_lags_behind_an_update_is_repeated() {
+    let mut api = api(&document("put", json!({})), "", |store, line, body| match (
+        line,
+        store.respond(line, body),
+    ) {
+        ("PUT /widgets/w1", _) => {
+            store.count = 2;
+            (204, Json::Null)
+        }
+        ("GET /widgets/w1", _) if store.count > 0 => {
+            store.count -= 1;
+            (200, json!({"id": "w1", "name": "a"}))
+        }
+        (_, response) => response,
+    })
+    .await;
+    api.converges(&json!({"name": "a"})).await;
+    api.converges(&json!({"name": "b"})).await;
+}
