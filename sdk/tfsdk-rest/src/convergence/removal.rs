@@ -158,6 +158,7 @@ impl Removal<'_> {
             .memory
             .value(&beside.key, Fact::Default, &attribute.kind);
         observed
+            .map(|default| clearing_others(attribute, default, beside.prior))
             .or_else(|| attribute.server_default())
             .or_else(|| empty(attribute, &Value::Null).filter(|_| needs_value && has_empty))
     }
@@ -190,6 +191,17 @@ impl Removal<'_> {
     fn is_partial(self) -> bool {
         matches!(kind(self.update), Body::Changed | Body::JsonPatch)
     }
+}
+
+/// The default of an object, and empty values for the other members of `prior`, which a server that merges would keep.
+fn clearing_others(attribute: &Attribute, mut default: Value, prior: &Value) -> Value {
+    let cleared = empty(attribute, prior).unwrap_or_default();
+    for (name, value) in default.as_object_mut().into_iter().flatten() {
+        if value.is_null() {
+            value.clone_from(member(&cleared, name));
+        }
+    }
+    default
 }
 
 /// For a server that accepts neither null nor omission: the empty value, or else the prior one. The rest of the update

@@ -15,7 +15,7 @@ use serde_json::{Value as Json, json};
 use server::{Behaviour, Null, Omitted, Server, document};
 use std::cell::RefCell;
 use std::sync::{Arc, Mutex, PoisonError};
-use steps::{Outside, Step};
+use steps::{Arguments, Outside, Step};
 use tests::scripted::Scripted;
 
 fn arguments() -> impl Strategy<Value = Vec<(&'static str, Json)>> {
@@ -135,12 +135,82 @@ fn the_server_ends_up_as_configured() {
     let count: u32 = std::env::var("SEQUENCES").map_or(200, |count| count.parse().unwrap());
     std::thread::scope(|scope| {
         for seed in 0..THREADS {
-            scope.spawn(move || run_sequences(seed.into(), count.div_ceil(THREADS)));
+            scope.spawn(move || {
+                let sequences = (
+                    behaviour(),
+                    arguments(),
+                    proptest::collection::vec(step(), 1..6),
+                );
+                run_sequences(seed.into(), count.div_ceil(THREADS), &sequences);
+            });
         }
     });
 }
 
-fn run_sequences(seed: u64, cases: u32) {
+#[test]
+fn rare_sequences_end_as_configured() {
+    let merging = Behaviour {
+        omitted: Omitted::KeepsNested,
+        ..Behaviour::default()
+    };
+    let ignoring = Behaviour {
+        null: Null::Ignores,
+        ..merging
+    };
+    let resetting = Behaviour {
+        patch: true,
+        ..Behaviour::default()
+    };
+    let public = Outside::Sets(("access", json!({"public": true})));
+    let viewer = Outside::Adds(("access", json!({"viewers": ["drift"]})));
+    let change = |note| vec![("note", json!(note))];
+    for (behaviour, steps) in [
+        (
+            merging,
+            vec![Step::Race(
+                vec![("access", json!({"reason": "r"}))],
+                public.clone(),
+            )],
+        ),
+        (
+            ignoring,
+            vec![Step::Drift(public.clone()), Step::Drift(viewer.clone())],
+        ),
+        (
+            ignoring,
+            vec![
+                Step::Race(change("a"), public),
+                Step::Race(change("b"), viewer),
+            ],
+        ),
+        (
+            resetting,
+            vec![Step::LaggingUpdate(vec![("tags", json!([]))])],
+        ),
+        (
+            Behaviour {
+                needs_note: true,
+                ..resetting
+            },
+            vec![Step::Race(
+                vec![("admin", json!(true))],
+                Outside::Sets(("note", json!("drift"))),
+            )],
+        ),
+    ] {
+        run_sequences(
+            0,
+            1,
+            &Just((behaviour, vec![("description", json!("one"))], steps)),
+        );
+    }
+}
+
+fn run_sequences(
+    seed: u64,
+    cases: u32,
+    sequences: &impl Strategy<Value = (Behaviour, Arguments, Vec<Step>)>,
+) {
     let runtime = tokio::runtime::Builder::new_current_thread()
         .enable_all()
         .build()
@@ -178,12 +248,7 @@ fn run_sequences(seed: u64, cases: u32) {
         failure_persistence: None,
         ..Config::default()
     };
-    let sequences = (
-        behaviour(),
-        arguments(),
-        proptest::collection::vec(step(), 1..6),
-    );
-    let result = TestRunner::new(config).run(&sequences, |(behaviour, arguments, steps)| {
+    let result = TestRunner::new(config).run(sequences, |(behaviour, arguments, steps)| {
         let mut cores =
             cores[usize::from(behaviour.patch)][usize::from(behaviour.tasks)].borrow_mut();
         let [core, regenerated] = &mut *cores;

@@ -95,7 +95,17 @@ impl Run<'_> {
             let is_unstorable = is_named && !self.config[name].is_null();
             let is_refused = is_named && name == UNDOCUMENTED && behaviour.rejects_undocumented;
             // A server that merges keeps what someone has added since the plan.
-            let is_merged = is.is_object() && is_named;
+            let is_merged = is.as_object().is_some_and(|members| {
+                is_named
+                    || members
+                        .iter()
+                        .all(|(key, one)| *one == was[key] || *one == meant[key])
+                        && meant
+                            .as_object()
+                            .into_iter()
+                            .flatten()
+                            .all(|(key, one)| is[key] == *one)
+            });
             assert!(
                 was == is
                     || is_shown
@@ -167,7 +177,17 @@ impl Run<'_> {
     }
 
     fn check_server(&self) {
-        let [stored, intended] = [self.stored(), self.intended()].map(|widget| {
+        let [stored, intended] = self.stored_and_intended();
+        assert_eq!(stored, intended, "not as configured");
+    }
+
+    pub fn is_as_configured(&self) -> bool {
+        let [stored, intended] = self.stored_and_intended();
+        stored == intended
+    }
+
+    fn stored_and_intended(&self) -> [Json; 2] {
+        [self.stored(), self.intended()].map(|widget| {
             let is_chosen = |name: &str| {
                 name == UNDOCUMENTED || CHOSEN.contains(&name) && self.config[name].is_null()
             };
@@ -181,8 +201,7 @@ impl Run<'_> {
                     .map(|(name, value)| (name, self.comparable(name, value)))
                     .collect(),
             )
-        });
-        assert_eq!(stored, intended, "not as configured");
+        })
     }
 
     /// Without zero values, and without an order that the server does not keep.

@@ -9,7 +9,7 @@ use tfsdk_testing::Action;
 const OTHER: &str = "acme_widget.other";
 
 /// Sets or changes arguments; null removes one.
-type Arguments = Vec<(&'static str, Json)>;
+pub type Arguments = Vec<(&'static str, Json)>;
 
 /// A change that someone else makes.
 #[derive(Clone, Debug)]
@@ -120,8 +120,15 @@ impl Run<'_> {
     async fn race(&mut self, arguments: Arguments, outside: Outside) {
         self.configure(arguments);
         let plan = self.plan().await;
-        self.change_outside(outside);
-        self.apply(&plan).await.unwrap();
+        let name = self.change_outside(outside);
+        if let Err(failure) = self.apply(&plan).await {
+            // The server needs a value that the provider has never seen.
+            let is_unknown = name == "note" && self.config[name].is_null();
+            assert!(
+                is_unknown && failure.to_string().contains("note is required"),
+                "{failure}"
+            );
+        }
     }
 
     /// For `ignore_changes`, Terraform puts the value of the state into the configuration.
@@ -149,7 +156,12 @@ impl Run<'_> {
     async fn lagging_apply(&mut self) {
         let plan = self.plan().await;
         // A 403 for a missing object does not pass, so it cannot be waited for.
-        if plan.action == Action::Update || !self.server().behaviour.hides_missing {
+        let can_wait = match plan.action {
+            // If the update has no effect of its own, as from null to `[]`, a stale read looks like a correct one.
+            Action::Update => !self.has_erasing_patch() || !self.is_as_configured(),
+            _ => !self.server().behaviour.hides_missing,
+        };
+        if can_wait {
             self.server().lag = 2;
         }
         self.apply(&plan).await.unwrap();
@@ -162,14 +174,16 @@ impl Run<'_> {
         (server.lag, server.replica) = (0, None);
     }
 
+    fn has_erasing_patch(&self) -> bool {
+        let behaviour = self.server().behaviour;
+        behaviour.patch && matches!(behaviour.omitted, Omitted::Resets | Omitted::BlanksStrings)
+    }
+
     async fn lose_update(&mut self, arguments: Arguments) {
         self.configure(arguments);
         let plan = self.plan().await;
         // What a PATCH erases of the server's own values can only be put back by the apply that sees its response.
-        let behaviour = self.server().behaviour;
-        let erases = behaviour.patch
-            && behaviour.fills
-            && matches!(behaviour.omitted, Omitted::Resets | Omitted::BlanksStrings);
+        let erases = self.has_erasing_patch() && self.server().behaviour.fills;
         self.server().loses_response = !erases;
         self.is_unwritten |= self.apply(&plan).await.is_err();
         self.server().loses_response = false;
