@@ -399,3 +399,23 @@ async fn a_read_that_lags_behind_an_update_is_repeated() {
     api.converges(&json!({"name": "a"})).await;
     api.converges(&json!({"name": "b"})).await;
 }
+
+#[tokio::test]
+async fn a_list_that_a_partial_update_resets_is_restored() {
+    let mut api = api(
+        &document("patch", json!({"events": texts(), "note": text()})),
+        "",
+        |store, line, body| {
+            store.editing(line, body, |widget| {
+                if body["events"].is_null() {
+                    widget["events"] = json!(["push"]);
+                }
+            })
+        },
+    )
+    .await;
+    for name in ["a", "b"] {
+        api.converges(&json!({"name": name, "note": "n", "events": ["create", "push"]}))
+            .await;
+    }
+}

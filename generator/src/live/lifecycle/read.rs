@@ -59,9 +59,12 @@ impl Lifecycle<'_> {
     async fn import_as(&mut self, address: &str) -> Checked<Vec<Failure>> {
         let id = import_id(&self.recipe.resource, &self.state());
         self.terraform.import(address, &id).await?;
-        let mut plan = self.terraform.plan(address, &self.subject.config).await?;
+        let (mut plan, warned) = self
+            .terraform
+            .plan_and_warning(address, &self.subject.config)
+            .await?;
         if plan.action == Action::NoOp {
-            return Ok(Vec::new());
+            return warned.map(|()| Vec::new());
         }
         let object = self.look().await.found().unwrap_or_default();
         let (mut failures, changes) = (Vec::new(), std::mem::take(&mut plan.changes));
@@ -76,6 +79,9 @@ impl Lifecycle<'_> {
         }
         if changes.is_empty() {
             failures.push(*self.unexpected(&plan, "after an import"));
+        }
+        if failures.is_empty() {
+            warned?;
         }
         Ok(failures)
     }

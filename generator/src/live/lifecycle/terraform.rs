@@ -48,6 +48,16 @@ impl Terraform {
     }
 
     pub async fn plan(&mut self, address: &str, config: &Json) -> Checked<Summary> {
+        let (summary, warned) = self.plan_and_warning(address, config).await?;
+        warned.map(|()| summary)
+    }
+
+    /// Returns the provider's first warning beside the plan, whose changes may explain it.
+    pub async fn plan_and_warning(
+        &mut self,
+        address: &str,
+        config: &Json,
+    ) -> Checked<(Summary, Checked)> {
         let (summary, warnings) = match &mut self.binary {
             Some(binary) => within(self.limit, binary.plan(address, config)).await?,
             None => {
@@ -55,7 +65,7 @@ impl Terraform {
                 (Summary::of(&plan), plan.warnings)
             }
         };
-        without(&warnings).map(|()| summary)
+        Ok((summary, without(&warnings)))
     }
 
     pub async fn validate(&mut self, address: &str, config: &Json) -> Checked {

@@ -118,7 +118,9 @@ impl Comparison<'_> {
         let (sent, stored, within) = (node.config, node.stored, node.within);
         let recalled = |state| self.memory.sent(&keys.old, node.kind, [state, stored]);
         if within.omitted {
-            return self.is_as_before(node, keys)
+            // A state that was taken over has null for the server's 0.
+            return sent.is_null() && node.prior.is_null() && is_zero(stored)
+                || self.is_as_before(node, keys)
                 || self.is_back_at_default(node, keys)
                 || self.was_in_filled_map(node);
         }

@@ -8,7 +8,7 @@ use crate::exchange::{Accepted, Exchange, Refusal, Reply, fitting};
 use crate::failure::Failure;
 use crate::resource::RestResource;
 use crate::resource::settle::{Observed, Written};
-use crate::value::{changed, is_zero, member, put};
+use crate::value::{changed, elements, is_zero, member, put};
 use crate::wire::request::{
     Content, Phase, carries, explicit_null, is_merge_patch, kind, may_be_merged, with_nulls,
 };
@@ -164,8 +164,13 @@ impl RestResource {
                 one.kind,
                 Kind::String | Kind::Integer | Kind::Number | Kind::Boolean
             );
-            is_default(one)
-                || is_scalar && !has_survivor && !member(written.content.config, one.name).is_null()
+            let is_configured = !member(written.content.config, one.name).is_null();
+            // Some servers reset a single list, to elements that no document states.
+            let stored = elements(member(recalled, one.name));
+            let has_lost_elements = elements(member(target, one.name))
+                .iter()
+                .any(|element| !stored.contains(element));
+            is_default(one) || is_configured && (is_scalar && !has_survivor || has_lost_elements)
         };
         match has_lost_filled || memory.blanks_omitted() || differing.iter().any(may_be_default) {
             true => Vec::new(),
