@@ -42,7 +42,8 @@ impl Draft {
     /// The least mapping under which the document is read as the other tool reads it.
     pub fn start(origin: Origin<'_>) -> Self {
         let mut root = Node::default();
-        root.entry("version").raw("2");
+        let version = crate::mapping::version::Version::default();
+        root.entry("version").raw(&(version as u8).to_string());
         root.entry("provider");
         match origin {
             Origin::Speakeasy => root.entry("extensions").list([speakeasy::FAMILY]),

@@ -20,7 +20,7 @@ use contradiction::Words;
 use std::collections::BTreeMap;
 
 /// What helps when a mapping says nothing.
-pub const NOTHING: &str = "begin with `version: 2`, or remove the file: a mapping is optional";
+pub const NOTHING: &str = "begin with `version: 3`, or remove the file: a mapping is optional";
 
 const TYPE: &str = "`json`, `dynamic`, `string`, `number`, `integer`, `bool`, or a collection such as \
                     `set` or `map(string)`";
@@ -50,7 +50,10 @@ impl Reader<'_> {
                     Tree::Number(digits) if digits.as_ref() == "2" => {
                         mapping.version = Some(Version::Two)
                     }
-                    _ => self.wrong(&place, value, "`1` or `2`"),
+                    Tree::Number(digits) if digits.as_ref() == "3" => {
+                        mapping.version = Some(Version::Three)
+                    }
+                    _ => self.wrong(&place, value, "`1`, `2` or `3`"),
                 },
                 "$schema" => drop(self.text(value, &place)),
                 "include" => {}

@@ -9,9 +9,10 @@ use super::Mapping;
 #[non_exhaustive]
 pub enum Version {
     One = 1,
+    Two = 2,
     /// The default for a new provider.
     #[default]
-    Two = 2,
+    Three = 3,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -53,6 +54,12 @@ pub enum Rule {
     CompleteRules,
     /// Digest and OpenID Connect schemes get their own attributes, and a SigV4 scheme is no API key.
     SchemeMechanisms,
+    /// Operations are also chosen by their verbs, nouns and schemas, and an id may be in the query or the body.
+    OperationsByEvidence,
+    /// Envelopes, references and untyped values are found by where the request's fields are in the response.
+    FieldsByEvidence,
+    /// Names are singular and repeat no word, and variants are named by their content.
+    PublishableNames,
 }
 
 impl Rule {
@@ -76,6 +83,9 @@ impl Rule {
             | Self::CompleteRules
             | Self::SchemeMechanisms
             | Self::SecretsInContext => Version::Two,
+            Self::OperationsByEvidence | Self::FieldsByEvidence | Self::PublishableNames => {
+                Version::Three
+            }
         }
     }
 }
@@ -93,7 +103,8 @@ impl Version {
     pub fn of_recorded(number: Option<u8>) -> Self {
         match number {
             None | Some(1) => Self::One,
-            Some(_) => Self::Two,
+            Some(2) => Self::Two,
+            Some(_) => Self::Three,
         }
     }
 }
