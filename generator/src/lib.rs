@@ -10,6 +10,7 @@ pub mod draft;
 pub mod lifecycle;
 mod live;
 pub mod mock_moves;
+mod mock_steps;
 mod provider_schema;
 mod remote;
 mod vendor;

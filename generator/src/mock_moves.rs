@@ -2,31 +2,41 @@
 //!
 //! A document does not say that `admin` comes back as `is_admin`, so the mock follows the model in this.
 
+use crate::mock_steps;
 use crate::model::{Attribute, AttributeMap, Presence, Provider, Resource, Sent};
 use serde_json::{Map, Value, json};
 
 const KEY: &str = "x-mock-moves";
 
-/// Adds the moves of `model` to a bundled document.
+/// Adds the moves and the steps of `model` to a bundled document.
 pub fn add(mut document: Value, model: &Provider) -> Value {
-    let moves = by_operation(model);
-    if !moves.is_empty() {
-        document[KEY] = moves.into();
+    for (key, by_operation) in extensions(model) {
+        document[key] = by_operation.into();
     }
     document
 }
 
 /// The same for the text of `tests/openapi.json`.
-pub fn add_to_text(document: String, model: &Provider) -> String {
-    let moves = by_operation(model);
-    let lines = moves
-        .iter()
-        .map(|(call, moves)| crate::source::visible_json(&format!("{}:{moves}", json!(call))));
-    let lines = lines.collect::<Vec<_>>().join(",\n");
-    match document.strip_suffix("\n}\n") {
-        Some(open) if !moves.is_empty() => format!("{open},\n\"{KEY}\":{{{lines}}}\n}}\n"),
-        _ => document,
+pub fn add_to_text(mut document: String, model: &Provider) -> String {
+    for (key, by_operation) in extensions(model) {
+        let lines = by_operation
+            .iter()
+            .map(|(call, value)| crate::source::visible_json(&format!("{}:{value}", json!(call))));
+        let lines = lines.collect::<Vec<_>>().join(",\n");
+        if let Some(open) = document.strip_suffix("\n}\n") {
+            document = format!("{open},\n\"{key}\":{{{lines}}}\n}}\n");
+        }
     }
+    document
+}
+
+fn extensions(model: &Provider) -> impl Iterator<Item = (&'static str, Map<String, Value>)> {
+    let all = [
+        (KEY, by_operation(model)),
+        (mock_steps::KEY, mock_steps::by_operation(model)),
+    ];
+    all.into_iter()
+        .filter(|(_, by_operation)| !by_operation.is_empty())
 }
 
 fn by_operation(model: &Provider) -> Map<String, Value> {

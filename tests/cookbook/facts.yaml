@@ -12,6 +12,10 @@ Bodies have an envelope that the document omits:
   /resources/hosting_site/operations/create/wraps: "site"
   /resources/hosting_site/operations/update/wraps: "site"
   /resources/hosting_site/operations/read/unwraps: "/data"
+The id is in the query or the body:
+  /resources/hosting_tunnel/operations/read/query/id/attribute: "id"
+  /resources/hosting_tunnel/operations/delete/body/fixed: '{"tunnelId":"{id}"}'
+  /resources/hosting_tunnel/import: ["id"]
 The new id is in a header:
   /resources/hosting_site/operations/create/told/header: "X-Site-Id"
 The object is not ready when the create returns:

@@ -73,6 +73,21 @@ paths:
     delete:
       tags: [sites]
       responses: {"204": {description: Removed.}}
+  /OpenTunnel:
+    post:
+      requestBody: {content: {application/json: {schema: {type: object, required: [port], properties: {port: {type: integer}}}}}}
+      responses: &tunnel
+        "200":
+          description: The tunnel.
+          content: {application/json: {schema: {type: object, properties: {id: {type: string}, port: {type: integer}}}}}
+  /InspectTunnel:
+    get:
+      parameters: [{name: id, in: query, schema: {type: string}}]
+      responses: *tunnel
+  /CloseTunnel:
+    post:
+      requestBody: {content: {application/json: {schema: {type: object, properties: {tunnelId: {type: string}}}}}}
+      responses: {"204": {description: Closed.}}
   /settings:
     get:
       tags: [settings]

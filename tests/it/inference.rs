@@ -1,7 +1,8 @@
 //! Scores, names, doubts and the threshold of confidence, on one document with a path family for each rule.
 
-mod conventions;
+pub mod conventions;
 mod large_apis;
+mod styles;
 mod truth;
 
 use generator::diagnostic::{Sink, Style, render};

@@ -80,7 +80,7 @@ fn unused(root: &mut Node, analysis: &Analysis, coverage: &Coverage) {
     );
     let section = root.entry("actions");
     section.introduce("Operations that could be actions (Terraform 1.14).");
-    let mut by_tag = BTreeMap::<&str, Vec<String>>::new();
+    let mut by_tag = BTreeMap::<&str, BTreeMap<&str, Vec<String>>>::new();
     for (index, operation) in analysis
         .api
         .operations
@@ -90,21 +90,25 @@ fn unused(root: &mut Node, analysis: &Analysis, coverage: &Coverage) {
     {
         let call = scalar(&operation.call());
         match actions.iter().find(|(_, own)| *own == index) {
-            Some((name, _)) => section.suggest(&format!("{name}: {call}")),
-            None => by_tag
-                .entry(&coverage.operations[index].tag)
-                .or_default()
-                .push(call),
+            Some((name, _)) => {
+                section.remark(&format!("{}.", coverage.operations[index].reason));
+                section.suggest(&format!("{name}: {call}"));
+            }
+            None => {
+                let covered = &coverage.operations[index];
+                let by_reason = by_tag.entry(&covered.tag).or_default();
+                by_reason.entry(&covered.reason).or_default().push(call);
+            }
         }
     }
     let ignore = root.entry("ignore");
-    ignore.introduce(
-        "These operations are unused; `gen coverage` shows why. List them here to pass `--strict`.",
-    );
-    for (tag, calls) in by_tag {
-        ignore.remark(tag);
-        for call in calls {
-            ignore.suggest(&format!("- {call}"));
+    ignore.introduce("These operations are unused. List them here to pass `--strict`.");
+    for (tag, by_reason) in by_tag {
+        for (reason, calls) in by_reason {
+            ignore.remark(&format!("{tag}: {reason}."));
+            for call in calls {
+                ignore.suggest(&format!("- {call}"));
+            }
         }
     }
 }

@@ -10,6 +10,7 @@ mod document;
 mod envelope;
 mod etag;
 mod faults;
+mod keyed;
 mod moves;
 mod page;
 pub mod patch;

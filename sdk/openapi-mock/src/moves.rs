@@ -8,10 +8,12 @@ use crate::schema::elements;
 use crate::store::Entry;
 use serde_json::{Value, json};
 
-/// Gives an object the moves of the operation that writes it.
+/// Gives an object its creator, and the moves of the operation that writes it.
 pub fn attach(request: &Request, entry: &mut Entry) {
-    let route = request.route;
-    let operation = format!("{} {}", route.method.to_uppercase(), route.template);
+    let operation = request.route.name();
+    if entry.creator.is_empty() {
+        entry.creator.clone_from(&operation);
+    }
     let moves = elements(&request.document.root["x-mock-moves"][operation]);
     if !entry.moves.is_empty() {
         return;

@@ -84,6 +84,11 @@ impl Route {
         })
     }
 
+    /// `POST /pets`
+    pub fn name(&self) -> String {
+        format!("{} {}", self.method, self.template)
+    }
+
     /// The still encoded values of the parameters, if `path` matches.
     pub fn capture(&self, path: &str) -> Option<Vec<String>> {
         let mut rest = path

@@ -274,6 +274,9 @@ impl Server {
             };
             return respond::error(&request, status, &violations.join("; "));
         }
+        if let Some(reply) = crate::keyed::reply(&request, &mut self.store) {
+            return reply;
+        }
         match request.route.verb {
             Verb::Get => read::read(&request, &mut self.store),
             _ => write::write(&request, &mut self.store),

@@ -15,6 +15,8 @@ pub struct Entry {
     pub serial: u64,
     /// The path that it was created at.
     pub collection: String,
+    /// The operation that created it, such as `POST /pets`.
+    pub creator: String,
     /// Transitional status fields as a merge patch, and how many reads still see them.
     pub pending: Option<(Value, u64)>,
     /// See [`crate::moves`].

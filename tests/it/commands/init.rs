@@ -15,7 +15,7 @@ fn the_draft_changes_nothing_and_is_not_overwritten() {
             "\n  bed: /v1/beds\n",
             "  tree:\n    at: /v1/trees\n    # Check: ",
             "\"bed:gate_pin\"",
-            "# Upkeep\n#   - DELETE /v1/weeds",
+            "# Upkeep: no resource uses this DELETE; the mapping can assign it to one.\n#   - DELETE /v1/weeds",
         ],
     );
     assert_has(

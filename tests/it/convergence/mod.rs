@@ -1,6 +1,7 @@
 //! Providers without a mapping, against servers that do more or less than their documents say.
 
 mod absence;
+mod addressing;
 mod api;
 mod identity;
 mod imports;

@@ -8,7 +8,7 @@ use generator::{Inputs, understand};
 use serde_json::{Value, json};
 use std::path::Path;
 
-/// The schema of `Name=a,b[],c!`: strings, lists and required properties. A leading `*` makes it a list of those.
+/// The schema of `Name=a,b[],c!,d@Other`: strings, lists, required properties and references. A leading `*` makes it a list of those.
 fn schema(text: &str, document: &mut Value) -> Value {
     if let Some(element) = text.strip_prefix('*') {
         return json!({"type": "array", "items": schema(element, document)});
@@ -19,6 +19,11 @@ fn schema(text: &str, document: &mut Value) -> Value {
     let (name, fields) = text.split_once('=').unwrap_or(("", text));
     let mut object = json!({"type": "object", "required": []});
     for field in fields.split(',') {
+        if let Some((property, schema)) = field.split_once('@') {
+            object["properties"][property] =
+                json!({"$ref": format!("#/components/schemas/{schema}")});
+            continue;
+        }
         let property = field.trim_end_matches(['!', '[', ']', '{', '}', '?']);
         object["properties"][property] = match field.trim_end_matches('!').chars().last() {
             Some(']') => json!({"type": "array", "items": {"type": "string"}}),
@@ -38,14 +43,15 @@ fn schema(text: &str, document: &mut Value) -> Value {
 }
 
 /// Each line has a method, a path, the request, the response and a summary, which may end in `#tag`.
-/// `-` is no body, and `crud` stands for the four usual operations.
-fn document(calls: &str) -> Value {
+/// `-` is no body, `crud` stands for the four usual operations, and a path may end in `?optional&required!`.
+pub fn document(calls: &str) -> Value {
     let mut document = json!({"openapi": "3.0.3", "info": {"title": "Garden", "version": "1"}});
     for call in calls.trim().lines() {
         let words: Vec<&str> = call.split_whitespace().collect();
         let [method, path, request, response, ref summary @ ..] = words[..] else {
             panic!("too few words in `{call}`");
         };
+        let (path, query) = path.split_once('?').unwrap_or((path, ""));
         let (summary, item) = (summary.join(" "), format!("{path}/{{id}}"));
         let operations = match method {
             "crud" => vec![
@@ -68,6 +74,12 @@ fn document(calls: &str) -> Value {
             if request != "-" {
                 operation["requestBody"] = body(request);
             }
+            if !query.is_empty() {
+                let parameters = query.split('&').map(|name| {
+                    json!({"name": name.trim_end_matches('!'), "in": "query", "required": name.ends_with('!'), "schema": {"type": "string"}})
+                });
+                operation["parameters"] = parameters.collect();
+            }
             document["paths"][path][method] = operation;
         }
     }
@@ -89,7 +101,7 @@ fn names(provider: &Provider) -> Vec<&str> {
 }
 
 /// Create, read, update and delete.
-fn operations(resource: &Resource) -> String {
+pub fn operations(resource: &Resource) -> String {
     let own = &resource.operations;
     let spelled = |call: Option<&Operation>| {
         call.map_or("-".to_owned(), |call| {

@@ -42,7 +42,12 @@ fn provider(api: &str, mapping: &str) -> Result<Provider, String> {
             .expect("a document")
     });
     let documents: Vec<usize> = documents.collect();
-    model(sources, &documents, &format!("version: 2\n{mapping}"))
+    let version = std::env::var("VERSION").unwrap_or_else(|_| "3".to_owned());
+    model(
+        sources,
+        &documents,
+        &format!("version: {version}\n{mapping}"),
+    )
 }
 
 fn manages(resource: &Resource, row: &Row) -> bool {

@@ -22,6 +22,7 @@ const CRATES: [(&str, &[&[&str]]); 5] = [
     (
         "generator/src/",
         &[
+            &["mock_steps"],
             &["declared", "mock_moves"],
             &["provider_schema"],
             &["draft", "lifecycle"],

@@ -1,13 +1,15 @@
 //! Proposals that can be created but are not what practitioners manage: events, jobs and second views of
 //! a resource. They get a doubt of low confidence, so the mapping has to list them.
 
+use super::evidence::rest_path;
 use super::paths::Paths;
 use super::request_fields::Taken;
 use super::{Form, Proposal, bulk, create, key, names, path, path_template, settings, wording};
 use crate::model::{Confidence, Doubt, Fact};
 use crate::naming;
 use crate::openapi::{Api, Method};
-use std::collections::BTreeMap;
+use std::cell::LazyCell;
+use std::collections::{BTreeMap, HashSet};
 
 /// Nouns for something that happened or that a user did, even where it can be edited.
 const OCCURRENCES: [&str; 12] = [
@@ -63,9 +65,11 @@ struct Document<'a> {
     /// Proposals with a create, by the key of their path.
     creatable: BTreeMap<String, &'a Proposal>,
     is_established: bool,
+    /// The folded names of the fields that the writes of other resources take; empty before mapping version 3.
+    references: LazyCell<HashSet<String>, Box<dyn FnOnce() -> HashSet<String> + 'a>>,
 }
 
-pub fn doubt(api: &Api, paths: &Paths<'_>, proposals: &mut [Proposal]) {
+pub fn doubt(api: &Api, paths: &Paths<'_>, proposals: &mut [Proposal], follows_references: bool) {
     let creatable = proposals.iter().filter(|one| one.create.is_some());
     let is_current = |index: usize| !api.operations[index].deprecated;
     let complete = creatable
@@ -74,13 +78,37 @@ pub fn doubt(api: &Api, paths: &Paths<'_>, proposals: &mut [Proposal]) {
     let document = Document {
         api,
         paths,
+        references: LazyCell::new(Box::new(|| match follows_references {
+            true => references(api, proposals),
+            false => HashSet::new(),
+        })),
         is_established: complete.count() >= ESTABLISHED,
         creatable: creatable.map(|one| (key(path(api, one)), one)).collect(),
     };
     let doubts: Vec<_> = proposals.iter().map(|one| document.doubt(one)).collect();
+    drop(document);
     for (proposal, doubt) in proposals.iter_mut().zip(doubts) {
         proposal.doubts.extend(doubt);
     }
+}
+
+/// The nouns of the ids that the writes of objects which can be changed take: `channel` for `audit_channel_ids`.
+fn references(api: &Api, proposals: &[Proposal]) -> HashSet<String> {
+    let managed = proposals
+        .iter()
+        .filter(|one| one.delete.or(one.update).is_some());
+    let writes = managed.flat_map(|one| [one.create, one.update]).flatten();
+    let mut nouns = HashSet::new();
+    for taken in writes.map(|index| Taken::of(api, index)) {
+        for words in taken.fields().iter().filter_map(|name| naming::words(name)) {
+            if let [noun @ .., last] = &words[..]
+                && matches!(last.as_str(), "id" | "ids")
+            {
+                nouns.extend((0..noun.len()).map(|start| noun[start..].join("_")));
+            }
+        }
+    }
+    nouns
 }
 
 pub fn is_candidate(proposal: &Proposal) -> bool {
@@ -123,7 +151,9 @@ impl Document<'_> {
 
     fn is_event(&self, proposal: &Proposal) -> bool {
         let path = path(self.api, proposal);
-        let noun = names::noun_of(path_template::without_format(path));
+        let noun = names::noun_of(path_template::without_format(&rest_path(
+            self.api, proposal,
+        )));
         let noun = noun.rsplit('_').next().unwrap_or_default();
         let has_progress = || {
             let read = proposal.read.map(|read| &self.api.operations[read]);
@@ -152,7 +182,16 @@ impl Document<'_> {
         let is_written = [Method::Put, Method::Patch]
             .iter()
             .any(|method| self.paths.at(&item, *method).is_some());
-        self.is_established && is_final && !is_written && proposal.form == Form::Item
+        // What other resources refer to is a part of the configuration.
+        let is_referenced = || {
+            self.references
+                .contains(&names::noun_of(&rest_path(self.api, proposal)))
+        };
+        self.is_established
+            && is_final
+            && !is_written
+            && proposal.form == Form::Item
+            && !is_referenced()
     }
 
     /// A singleton without a delete, whose fields the update of the resource above it takes too.

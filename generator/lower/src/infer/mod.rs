@@ -8,6 +8,7 @@ pub(crate) mod bulk;
 mod candidates;
 mod create;
 mod envelope;
+pub(crate) mod evidence;
 pub(crate) mod id_names;
 mod json_patch;
 pub(crate) mod json_pointer;
@@ -104,6 +105,7 @@ pub(crate) struct Conventions {
     pub operations: bool,
     pub names: bool,
     pub candidates: bool,
+    pub evidence: bool,
 }
 
 /// All proposals by the rules of mapping version 1, sorted by name. One that lacks create or read is only
@@ -119,17 +121,47 @@ pub(crate) fn propose_by(api: &Api, conventions: Conventions) -> Vec<Proposal> {
     if conventions.operations {
         split_items::complete(api, &paths, &mut proposals);
     }
+    if conventions.evidence {
+        evidence::complete(api, &mut proposals);
+    }
     for proposal in &mut proposals {
-        proposal.at = path_template::selector(path(api, proposal)).to_owned();
+        proposal.at = selector(api, proposal);
     }
     whole_set::separate(api, &mut proposals);
     everywhere(api, &mut proposals);
     if conventions.candidates {
-        candidates::doubt(api, &paths, &mut proposals);
+        candidates::doubt(api, &paths, &mut proposals, conventions.evidence);
     }
     names::assign(api, &mut proposals, conventions.names);
     proposals.sort_by(|a, b| a.name.cmp(&b.name));
     proposals
+}
+
+/// The `proposals` of mapping version 2 as the evidence would complete them.
+pub(crate) fn with_evidence(api: &Api, proposals: &[Proposal]) -> Vec<Proposal> {
+    let mut all = proposals.to_vec();
+    evidence::complete(api, &mut all);
+    if all.iter().any(|one| one.is(Fact::Assembled)) {
+        for proposal in all.iter_mut().filter(|one| one.is(Fact::Assembled)) {
+            proposal.at = selector(api, proposal);
+        }
+        let mut named = all.clone();
+        candidates::doubt(api, &paths::Paths::of(api, true), &mut named, false);
+        names::assign(api, &mut named, true);
+        let pairs = all.iter_mut().zip(named);
+        for (proposal, named) in pairs.filter(|(one, _)| one.is(Fact::Assembled)) {
+            *proposal = named;
+        }
+    }
+    all
+}
+
+/// The path by which a mapping selects it. Without a REST path, only that of the create is its own.
+fn selector(api: &Api, proposal: &Proposal) -> String {
+    match proposal.create.filter(|_| proposal.is(Fact::Assembled)) {
+        Some(create) => api.operations[create].path.clone(),
+        None => path_template::selector(&evidence::rest_path(api, proposal)).to_owned(),
+    }
 }
 
 /// Items with their collections, then singletons and what can only be read.

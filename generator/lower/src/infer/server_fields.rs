@@ -106,3 +106,21 @@ pub fn is_free_text(name: &str) -> bool {
         .next()
         .is_some_and(|noun| NOUNS.contains(&noun))
 }
+
+/// The folded names of a property that has the version which an update is meant for.
+const VERSIONS: [&str; 8] = [
+    "concurrencytoken",
+    "etag",
+    "fingerprint",
+    "lockversion",
+    "resourceversion",
+    "revision",
+    "rowversion",
+    "version",
+];
+
+pub fn is_version(wire: &str) -> bool {
+    let letters = wire.chars().filter(char::is_ascii_alphanumeric);
+    let joined: String = letters.map(|letter| letter.to_ascii_lowercase()).collect();
+    VERSIONS.contains(&joined.as_str())
+}

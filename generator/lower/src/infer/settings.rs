@@ -80,6 +80,15 @@ fn is_command(api: &Api, proposal: &Proposal, create: usize) -> bool {
         return false;
     };
     let response = super::flat(api, response);
+    let echo = api.operations[create]
+        .success()
+        .map(|own| super::flat(api, own));
+    // A "set" that returns what the read returns has stored its request there.
+    if proposal.is(Fact::Assembled)
+        && echo.is_some_and(|echo| echo.properties().len() == response.properties().len())
+    {
+        return false;
+    }
     let mut returned = BTreeSet::new();
     for property in response.properties() {
         let inner = super::flat(api, &property.schema);

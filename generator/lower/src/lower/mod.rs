@@ -146,12 +146,12 @@ fn report(
     let empty = empty && provider.custom.is_empty();
     // Other errors say why there is nothing.
     if empty && !sink.has_errors() {
-        sink.push(nothing(mapping));
+        sink.push(nothing(api, mapping));
     }
 }
 
 /// Why there is nothing.
-fn nothing(mapping: &Mapping) -> Diagnostic {
+fn nothing(api: &Api, mapping: &Mapping) -> Diagnostic {
     let diagnostic = Diagnostic::error(
         Code::NothingToGenerate,
         "no resource or data source can be generated from this document",
@@ -162,10 +162,24 @@ fn nothing(mapping: &Mapping) -> Diagnostic {
             .help("remove entries from `ignore`"),
         (None, true) => diagnostic
             .help("list something under `resources`, or leave `generate` out of the mapping"),
-        (None, false) => diagnostic.help(
+        (None, false) => with_nearest_miss(api, diagnostic).help(
             "pass a document with an operation that creates an object and a GET that reads \
                 it, or name such operations under `resources` in a mapping",
         ),
+    }
+}
+
+fn with_nearest_miss(api: &Api, diagnostic: Diagnostic) -> Diagnostic {
+    match crate::infer::evidence::miss::nearest(api) {
+        Some((create, miss)) => {
+            let label = format!(
+                "`{}` comes nearest, but {}",
+                create.call(),
+                miss.describe(api)
+            );
+            diagnostic.at(&create.position, label)
+        }
+        None => diagnostic,
     }
 }
 

@@ -168,6 +168,10 @@ impl Pinned {
 
     fn name_of(&self, proposal: &Proposal) -> Option<String> {
         let single = self.name(proposal.create, Role::Resource);
+        // Its read was a data source under the name of a verb.
+        if proposal.is(Fact::Assembled) {
+            return single.map(str::to_owned);
+        }
         if let Some(name) = single.or_else(|| self.name(proposal.read, Role::One)) {
             return Some(name.to_owned());
         }

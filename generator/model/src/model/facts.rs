@@ -42,6 +42,8 @@ facts! {
     PathParameter = "attribute.path_parameter",
     /// The explanation is the pattern of the path parameter that the attribute fills.
     PathPattern = "example.path_pattern",
+    FillsId = "identity.path_parameter",
+    FillsParent = "parent.path_parameter",
     RequiredParameter = "parameter.required",
     MappedParameter = "parameter.mapping",
     /// Requests describe the id, although the server assigns it.
@@ -88,6 +90,14 @@ facts! {
     WholeSet = "singleton.whole_set",
     ReadElsewhere = "read.elsewhere",
     UpdateBelow = "update.subpath",
+    /// The operations have the create's noun and need what it yields; their paths follow no REST convention.
+    Assembled = "create.evidence",
+    ReadByEvidence = "read.evidence",
+    UpdateByEvidence = "update.evidence",
+    DeleteByEvidence = "delete.evidence",
+    ListByEvidence = "list.evidence",
+    /// No operation reads or lists the object.
+    Unread = "create.unread",
     /// A doubt: the item has a `PUT` or `PATCH`, and the resource no update.
     UpdateUnused = "update.unused",
     /// A list across all parents.

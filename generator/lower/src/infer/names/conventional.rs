@@ -2,9 +2,10 @@
 //! product area and its parent.
 
 use super::{Draft, SCOPES, Word};
+use crate::infer::evidence::rest_path;
 use crate::infer::path_template::{above_key_segment, fragment, without_format};
 use crate::infer::vocabulary::{Evidence, Vocabulary};
-use crate::infer::{Form, Proposal, candidates, path};
+use crate::infer::{Form, Proposal, candidates};
 use crate::model::Fact;
 use crate::naming;
 use crate::openapi::Api;
@@ -37,7 +38,7 @@ pub fn plain(path: &str) -> String {
 
 /// The draft with its words spelled as the document's schemas have them.
 pub fn draft(api: &Api, proposal: &Proposal, vocabulary: &Vocabulary) -> Draft {
-    let path = path(api, proposal);
+    let path = &rest_path(api, proposal);
     let mut draft = Draft::of(&plain(path), proposal);
     if let Some(noun) = draft.words.pop() {
         draft

@@ -3,6 +3,7 @@
 
 mod conventional;
 
+use super::evidence::rest_path;
 use super::version::is_version_segment;
 use super::vocabulary::{Evidence, Vocabulary};
 use super::{Form, Proposal, fixed_segments, key, parameters, path, reason};
@@ -142,7 +143,7 @@ pub fn assign(api: &Api, proposals: &mut [Proposal], is_conventional: bool) {
                 .reasons
                 .push(reason(rule, format!("`{name}` {because}")));
             proposal.noun = match is_conventional {
-                true => noun_of(&conventional::plain(path(api, proposal))),
+                true => noun_of(&conventional::plain(&rest_path(api, proposal))),
                 false => noun(api, proposal),
             };
             proposal.name = name;

@@ -2,6 +2,7 @@
 
 pub mod custom;
 mod proposals;
+mod same_schema;
 mod split;
 
 use crate::diagnostic::Sink;
@@ -12,7 +13,7 @@ use crate::lower::lint::unused_operations;
 use crate::lower::overrides::documentation;
 use crate::lower::provider::authentication;
 use crate::lower::reference::{lookup, operation_index};
-use crate::lower::selection::{self, entities, extent, former_names};
+use crate::lower::selection::{self, additions, entities, extent, former_names};
 use crate::model::Provider;
 use std::collections::BTreeSet;
 
@@ -20,7 +21,8 @@ use std::collections::BTreeSet;
 pub fn add_types(context: Context<'_>, provider: &mut Provider, sink: &mut Sink) {
     let Context { api, mapping, .. } = context;
     let mut decided = vec![None; api.operations.len()];
-    let proposals = former_names::propose(api, mapping);
+    let mut proposals = former_names::propose(api, mapping);
+    additions::apply(api, mapping, &mut proposals);
     let proposals = entities::apply(api, mapping, proposals, sink);
     authentication::decide(api, mapping, &mut decided);
     let proposals = context.objects.pinned.proposals(api, mapping, proposals);

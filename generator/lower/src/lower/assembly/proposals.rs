@@ -1,5 +1,6 @@
 //! Turns each proposal into a resource with its data sources, or into data sources alone.
 
+use super::same_schema::{self, Update};
 use super::split;
 use crate::diagnostic::{Code, Diagnostic, Sink};
 use crate::infer::{self, Proposal, line};
@@ -27,14 +28,23 @@ pub fn add(
     let own = context.mapping.resources.get(&proposal.name);
     let spread = own.and_then(|own| shared_envelope::spread(context.api, proposal, own, sink));
     let own = spread.as_ref().or(own);
-    for index in proposal.operations().chain(then::used(context.api, own)) {
-        used[index] = true;
-    }
     let subject = Subject {
         context,
         proposal,
         own,
     };
+    let update = same_schema::check(subject);
+    let proposal = match &update {
+        Some(Update::Dropped(released)) => released,
+        _ => proposal,
+    };
+    let subject = Subject {
+        proposal,
+        ..subject
+    };
+    for index in proposal.operations().chain(then::used(context.api, own)) {
+        used[index] = true;
+    }
     let mut discarded = Sink::default();
     let sink = if is_wanted(subject) {
         sink
@@ -45,7 +55,12 @@ pub fn add(
         return names;
     }
     match lower_if_confident(subject, provider, sink) {
-        Ok(resource) => add_resource(subject, resource, provider, sink),
+        Ok(mut resource) => {
+            if let Some(Update::Fits(released)) = &update {
+                same_schema::conform(&mut resource.attributes, released);
+            }
+            add_resource(subject, resource, provider, sink);
+        }
         Err(because) => add_read_only(subject, &because, provider, sink),
     }
     Vec::new()

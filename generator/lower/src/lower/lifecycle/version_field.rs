@@ -2,25 +2,13 @@
 //! what it has read, so nobody configures it.
 
 use crate::diagnostic::{Code, Diagnostic, Sink};
-use crate::infer;
+use crate::infer::{self, server_fields::is_version};
 use crate::lower::attribute::address;
 use crate::lower::field::Field;
 use crate::lower::field::per_body::Shapes;
 use crate::lower::reference::lookup::unmatched;
 use crate::mapping::{Etag, ResourceMapping};
 use crate::model::{Attribute, AttributeMap, Fact, IfMatch, PlanRule, Presence, Resource, Sent};
-
-/// What such a property is called, without regard to how words are joined.
-const NAMES: [&str; 8] = [
-    "concurrencytoken",
-    "etag",
-    "fingerprint",
-    "lockversion",
-    "resourceversion",
-    "revision",
-    "rowversion",
-    "version",
-];
 
 /// Takes the field that the mapping names, or the one that leaves no doubt.
 pub fn settle(
@@ -97,10 +85,4 @@ fn has_version_in_metadata(attributes: &AttributeMap) -> bool {
     let metadata = attributes.get("metadata").and_then(|one| one.kind.object());
     let version = metadata.and_then(|members| members.get("resource_version"));
     version.is_some_and(|one| one.presence == Presence::Computed && one.is(Fact::ServerOwned))
-}
-
-fn is_version(wire: &str) -> bool {
-    let letters = wire.chars().filter(char::is_ascii_alphanumeric);
-    let joined: String = letters.map(|letter| letter.to_ascii_lowercase()).collect();
-    NAMES.contains(&joined.as_str())
 }

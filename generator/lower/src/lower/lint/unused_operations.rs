@@ -1,11 +1,12 @@
 //! Every operation of the document is called by something of the provider, or the model says why not.
 
-use crate::infer;
+use crate::infer::{self, evidence::miss};
 use crate::lower::body::unsupported;
 use crate::lower::context::Context;
 use crate::lower::reference::lookup;
 use crate::lower::reference::operation_index::{self, Call};
 use crate::lower::selection::extent;
+use crate::mapping::version::Rule;
 use crate::model::{Provider, Skipped};
 use crate::openapi::{self, Api, Shape};
 use std::collections::{BTreeMap, BTreeSet};
@@ -40,6 +41,13 @@ pub fn report(context: Context<'_>, provider: &mut Provider, before: Before<'_>)
         *variants.entry(call).or_default() += 1;
     }
 
+    let is_unused = |index: usize| !called.contains(&spelled[index]) && !before.chosen[index];
+    let is_open =
+        |index: usize| is_unused(index) || api.operations[index].method == openapi::Method::Get;
+    let misses = match mapping.follows(Rule::OperationsByEvidence) {
+        true => miss::misses(api, (0..api.operations.len()).map(is_open).collect()),
+        false => BTreeMap::new(),
+    };
     for (index, operation) in api.operations.iter().enumerate() {
         let call = &spelled[index];
         let chosen = before.chosen[index];
@@ -61,7 +69,10 @@ pub fn report(context: Context<'_>, provider: &mut Provider, before: Before<'_>)
             reason: match (decided, uncalled.reason(index)) {
                 (Some(decided), _) => decided.to_owned(),
                 (None, Some(because)) => because,
-                (None, None) => unused(api, operation),
+                (None, None) => match misses.get(&index) {
+                    Some(miss) => format!("it may create an object, but {}", miss.describe(api)),
+                    None => unused(api, operation),
+                },
             },
         });
     }

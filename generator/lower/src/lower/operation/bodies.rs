@@ -2,7 +2,9 @@
 
 use super::crud::Crud;
 use super::further_reads::{self, Part};
+use super::placed_values;
 use crate::diagnostic::Sink;
+use crate::infer::evidence::values::Values;
 use crate::infer::{self, json_pointer, responses, whole_set};
 use crate::lower::attribute::examples;
 use crate::lower::body::bare_list::BareList;
@@ -34,6 +36,8 @@ pub struct Bodies<'a> {
     pub batch_pointer: Option<String>,
     /// The property with the operations, if the update takes a JSON Patch; empty for the whole body.
     pub json_patch: Option<String>,
+    /// Where the update takes its values, if evidence has chosen it.
+    pub values: Option<Values>,
     pub shapes: Shapes,
     /// The reads after the main one. `shapes.read` includes their properties.
     pub parts: Vec<Part<'a>>,
@@ -51,6 +55,23 @@ pub struct RequestBody {
     /// The envelope's property or JSON Pointer; empty without one.
     pub wrap: String,
     schema: Option<Position>,
+}
+
+impl RequestBody {
+    /// The update's object where the evidence has it, unless an envelope is known.
+    fn placed(self, values: Option<&Values>, create: &Self) -> Self {
+        let (wrap, schema) = match values {
+            Some(Values::Body { pointer, schema }) if self.wrap.is_empty() => {
+                let name = pointer
+                    .strip_prefix('/')
+                    .filter(|name| !name.contains(['/', '~']) && *name != "0");
+                (name.unwrap_or(pointer).to_owned(), Some(schema.clone()))
+            }
+            Some(Values::Undocumented) => (create.wrap.clone(), create.schema.clone()),
+            _ => return self,
+        };
+        Self { wrap, schema }
+    }
 }
 
 impl<'a> Bodies<'a> {
@@ -75,6 +96,8 @@ impl<'a> Bodies<'a> {
             .update
             .map(|update| update_request(subject, update, &inside, &create))
             .unwrap_or_default();
+        let values = placed_values::of_update(subject, crud).filter(|_| json_patch.is_none());
+        let update = update.placed(values.as_ref(), &create);
         let mut dropped =
             unsupported::non_object_variants(api, crud.create, "takes", create.schema.as_ref());
         if let Some(operation) = crud.update {
@@ -103,10 +126,12 @@ impl<'a> Bodies<'a> {
             position,
             batch_pointer,
             json_patch,
+            values,
             dropped,
             bare_list: None,
         };
         bodies.shapes = bodies.schemas(subject, crud);
+        placed_values::reshape(subject, crud, bodies.values.as_ref(), &mut bodies.shapes);
         if proposal.is(Fact::WholeSet) {
             bodies.read_as_sent(api, crud);
         }

@@ -46,6 +46,18 @@ impl<'a> Crud<'a> {
         })
     }
 
+    /// The same operations, with `item` as the one whose path addresses the object.
+    pub fn addressed_by<'b>(&self, item: Option<&'b Operation>) -> Crud<'b>
+    where
+        'a: 'b,
+    {
+        let reading = Reading {
+            named: item.unwrap_or(self.reading.named),
+            ..self.reading.clone()
+        };
+        Crud { reading, ..*self }
+    }
+
     /// The whole read response, if the supposed envelope at `pointer` is a free-form field that the create
     /// takes beside others, as the `data` of a stored document. Otherwise the arguments.
     pub fn keep_own_field(

@@ -1,7 +1,9 @@
 //! Binds a resource's operations to its attributes: paths, envelopes and parameters.
 
+use super::addressing::Addressing;
 use crate::diagnostic::Sink;
-use crate::infer::responses;
+use crate::infer::evidence::values::Values;
+use crate::infer::{self, responses};
 use crate::lower::attribute::{additional_properties, required_in_tests, undescribed};
 use crate::lower::body::envelope;
 use crate::lower::context::{Context, Subject};
@@ -69,6 +71,7 @@ impl<'a> Binder<'a> {
             self.match_in_list(read, &mut attributes, sink)?;
             reasons.push(reason);
         }
+        self.addressing().in_queries(&mut operations, &attributes);
         self.parameters(&mut operations, &mut attributes, sink);
         request::describe_bytes(&operations, &mut attributes);
         undescribed::add_undescribed(
@@ -83,6 +86,21 @@ impl<'a> Binder<'a> {
             on_destroy,
             ..super::draft(subject, attributes, operations, import, reasons)
         })
+    }
+
+    pub fn addressing(&self) -> Addressing<'a> {
+        let Self {
+            subject,
+            crud,
+            bodies,
+            identity,
+        } = *self;
+        Addressing {
+            subject,
+            crud,
+            bodies,
+            identity,
+        }
     }
 
     fn request(&self, operation: &Operation, own: Option<&OperationMapping>) -> model::Operation {
@@ -135,6 +153,14 @@ impl<'a> Binder<'a> {
     fn update(&self, update: &Operation) -> model::Operation {
         let own = self.subject.step(|own| &own.update);
         let mut call = self.write(update, &self.bodies.update, own);
+        if let Some(response) = update.success().filter(|_| call.unwraps.is_empty())
+            && self.bodies.values.as_ref().is_some_and(Values::is_bulk)
+        {
+            let api = self.subject.context.api;
+            call.unwraps = infer::elements(api, response)
+                .map(|(list, _)| list + "/0")
+                .unwrap_or_default();
+        }
         // A form posted to an object changes only the fields that it has.
         if call.body == Body::ByMethod
             && update.method == Method::Post

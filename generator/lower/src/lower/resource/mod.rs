@@ -1,5 +1,6 @@
 //! Managed resources. [`from_crud`] lists the passes; associations and elements reuse them.
 
+mod addressing;
 mod association;
 mod binding;
 mod delete_arguments;
@@ -23,6 +24,7 @@ use crate::lower::lifecycle::{self, soft_delete, update};
 use crate::lower::lint;
 use crate::lower::operation::bodies::Bodies;
 use crate::lower::operation::crud::Crud;
+use crate::lower::operation::keys;
 use crate::lower::overrides::renaming;
 use crate::lower::overrides::rules::Settings;
 use crate::lower::schema::description;
@@ -63,6 +65,8 @@ fn from_crud<'a>(
     sink: &mut Sink,
 ) -> Result<Resource, String> {
     let create = crud.create;
+    let item = keys::item(subject, create);
+    let crud = &crud.addressed_by(item.as_ref());
     let bodies = Bodies::of(subject, crud, sink)?;
     let shapes = &bodies.shapes;
     let mut root = Root::of(subject, crud, &bodies, variant, sink)?;
@@ -91,6 +95,7 @@ fn from_crud<'a>(
     apply_overrides(subject, &root.settings, &mut resource, sink);
     secrets::mark_copies(subject, &mut resource);
     lifecycle::decide(subject, crud, &bodies, &mut resource, sink);
+    binder.addressing().in_bodies(&mut resource);
     resource.description = describe(subject.context.api, crud, &bodies);
     resource.deprecated = description::deprecation(create.deprecated);
     Ok(resource)

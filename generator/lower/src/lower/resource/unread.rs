@@ -1,4 +1,4 @@
-//! Speakeasy entities that no operation reads. Their state has what the create and the update return.
+//! Bindings and Speakeasy entities that no operation reads. Their state has what the create and the update return.
 
 use super::{association, from_crud};
 use crate::diagnostic::{Code, Diagnostic, Sink};
@@ -6,7 +6,7 @@ use crate::infer;
 use crate::lower::attribute::extensions;
 use crate::lower::context::Subject;
 use crate::lower::operation::crud::{Crud, Reading};
-use crate::model::Resource;
+use crate::model::{Fact, Resource};
 use crate::openapi::{Operation, Shape};
 use crate::source::Position;
 
@@ -18,7 +18,8 @@ pub fn applies<'a>(subject: Subject<'a>, create: &'a Operation, variant: Option<
             .and_then(|crud| from_crud(subject, &crud, variant, &mut sink))
             .is_ok_and(|_| !sink.has_errors())
     };
-    extensions::is_speakeasy_entity(subject.context.api, subject.context.mapping, create)
+    let (api, mapping) = (subject.context.api, subject.context.mapping);
+    (subject.proposal.is(Fact::Unread) || extensions::is_speakeasy_entity(api, mapping, create))
         && subject.proposal.read.is_none()
         && subject.own.is_none_or(|own| own.read.is_none())
         && !is_read_in_list()
@@ -34,7 +35,12 @@ pub fn lower<'a>(
     let is_object =
         |body: &&Position| matches!(infer::flat(context.api, body).shape, Shape::Object(_));
     let request = create.body().and_then(|body| body.schema.as_ref());
-    let Some(response) = create.success().filter(is_object).or(request) else {
+    // An empty object, as gRPC gateways have it, describes nothing.
+    let has_fields = |body: &&Position| {
+        !proposal.is(Fact::Unread) || !infer::flat(context.api, body).properties().is_empty()
+    };
+    let response = create.success().filter(is_object).filter(has_fields);
+    let Some(response) = response.or(request.filter(has_fields)) else {
         return association::lower(subject, create, sink);
     };
     let [update, delete] = [proposal.update, proposal.delete].map(|one| context.operation(one));

@@ -20,6 +20,7 @@ pub fn propose(api: &Api, mapping: &Mapping) -> Vec<Proposal> {
         operations: mapping.follows(Rule::ConventionalOperations),
         names: mapping.follows(Rule::ConventionalNames),
         candidates: mapping.follows(Rule::EventsAreCandidates),
+        evidence: mapping.follows(Rule::OperationsByEvidence),
     };
     let mut proposals = infer::propose_by(api, conventions);
     if conventions != Conventions::default() {

@@ -1,5 +1,6 @@
 //! Which proposals become part of the provider, and under which names: the mapping decides.
 
+pub mod additions;
 mod bare_list;
 pub mod entities;
 pub mod extent;

@@ -37,6 +37,18 @@ pub(crate) struct Content<'a> {
     pub prior: &'a Value,
 }
 
+impl<'a> Content<'a> {
+    /// The `known` values, for a read whose declaration spells out a body.
+    pub(super) fn of_read(operation: &Operation, known: &'a Value) -> Option<Self> {
+        matches!(operation.body, Body::Only(_) | Body::Fixed(_)).then_some(Self {
+            phase: Phase::Update,
+            config: known,
+            plan: known,
+            prior: known,
+        })
+    }
+}
+
 /// What `operation` sends.
 pub(crate) fn kind(operation: &Operation) -> Body {
     match (operation.body, operation.method) {

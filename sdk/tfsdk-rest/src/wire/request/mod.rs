@@ -104,7 +104,7 @@ impl Request {
         let (path, fixed_query) = path::expand(operation.path, |parameter| {
             arguments::path_value(parameter, source)
         })?;
-        let body = match content {
+        let body = match content.or_else(|| Content::of_read(operation, source.arguments)) {
             Some(content) => body::build(operation, source.attributes, content, current)?,
             None => None,
         };

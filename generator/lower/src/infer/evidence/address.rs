@@ -1,0 +1,205 @@
+//! How operations address one object, and whether its create yields those values.
+//!
+//! A key in the query or the body is treated as a further parameter of the item's path, so that one set of rules
+//! chooses the id in any style of API.
+
+use super::fields::{self, Input, Object, is_same_key, own_key};
+use crate::infer::{self, id_names, parameters, shared_parameters};
+use crate::openapi::{Api, Operation};
+use tfsdk_conventions::id;
+
+/// A create, and the values that it produces.
+pub struct Producer<'a> {
+    pub api: &'a Api,
+    pub create: &'a Operation,
+    pub noun: String,
+    pub taken: Object,
+    pub returned: Object,
+}
+
+/// The parameters that address an object: those of its item's path, then its keys.
+#[derive(Clone, Debug)]
+pub struct Address {
+    path: String,
+    pub parameters: Vec<String>,
+    /// How many of the last `parameters` are sent in the query or the body.
+    pub keys: usize,
+}
+
+impl<'a> Producer<'a> {
+    pub fn new(api: &'a Api, create: &'a Operation, noun: &str) -> Self {
+        Self {
+            api,
+            create,
+            noun: noun.to_owned(),
+            taken: Object::taken(api, create, noun),
+            returned: Object::returned(api, create, noun),
+        }
+    }
+
+    /// The name under which the create takes or returns `key`.
+    pub fn yields(&self, key: &str) -> Option<&str> {
+        let exact = self.taken.own.get(key).or(self.returned.own.get(key));
+        exact
+            .or_else(|| self.returned.key(key, &self.noun))
+            .or_else(|| self.taken.key(key, &self.noun))
+    }
+
+    pub fn takes(&self, key: &str) -> bool {
+        self.taken.key(key, &self.noun).is_some()
+    }
+
+    /// The parameters of `item`'s path that the create's path does not have.
+    pub fn open_parameters(&self, item: &Operation) -> Vec<String> {
+        let shared = shared_parameters(&self.create.path, &item.path);
+        let mut known = parameters(&self.create.path);
+        let is_item = infer::key(&self.create.path).ends_with("{}");
+        // The id does not exist yet, so a parameter of its name is a parent's.
+        known.retain(|name| is_item || own_key(name, &self.noun).is_none());
+        let own = parameters(&item.path).into_iter().skip(shared);
+        own.filter(|name| !known.contains(name)).collect()
+    }
+
+    /// Whether the create has a value for the last parameter of a path. A name does not stand for an id.
+    pub fn fills(&self, parameter: &str) -> bool {
+        let is_opaque =
+            |name: &str| own_key(name, &self.noun).is_some_and(|kind| id::OPAQUE.contains(&kind));
+        let names = id_names::candidates(parameter, &self.noun);
+        let mut names = names
+            .iter()
+            .filter(|name| !is_opaque(parameter) || is_opaque(name));
+        names.any(|name| self.yields(name).is_some())
+    }
+
+    /// The address by which `item` finds the object; `delete` tells which optional inputs belong to it.
+    /// The error is a value that the create does not yield.
+    pub fn address(&self, item: &Operation, delete: Option<&Operation>) -> Result<Address, String> {
+        let mut address = Address::in_path(item);
+        let open = self.open_parameters(item);
+        match open.split_last() {
+            Some((_, parents)) => match parents.iter().find(|name| !self.takes(name)) {
+                Some(unknown) => return Err(unknown.clone()),
+                None => self.check_required(item)?,
+            },
+            None => {
+                let keys = self.keys(item, delete)?;
+                address.keys = keys.len();
+                address.parameters.extend(keys);
+            }
+        }
+        Ok(address)
+    }
+
+    /// Fails for a property that the body requires and the create does not yield.
+    pub fn check_required(&self, operation: &Operation) -> Result<(), String> {
+        let mut inputs = fields::inputs(self.api, operation).into_iter();
+        let unknown = inputs
+            .find(|one| one.is_required && !one.is_in_query && self.yields(&one.name).is_none());
+        unknown.map_or(Ok(()), |one| Err(one.name))
+    }
+
+    /// The keys in the query or the body of `item`, as the create names them, with the object's own key last.
+    fn keys(&self, item: &Operation, delete: Option<&Operation>) -> Result<Vec<String>, String> {
+        let mut inputs = fields::inputs(self.api, item);
+        inputs.retain(|one| !self.is_scope(one));
+        let is_known = |one: &Input| one.is_scalar && self.yields(&one.name).is_some();
+        if let Some(unknown) = inputs.iter().find(|one| one.is_required && !is_known(one)) {
+            return Err(unknown.name.clone());
+        }
+        let is_unknown_id =
+            |one: &&Input| own_key(&one.name, &self.noun) == Some("id") && !is_known(one);
+        let unknown_id = inputs
+            .iter()
+            .find(is_unknown_id)
+            .map(|one| one.name.clone());
+        inputs.retain(is_known);
+        let shown = Object::returned(self.api, item, &self.noun);
+        // A `key` or `uid` that no response has may be a credential.
+        let is_shown = |one: &Input| {
+            one.is_required
+                || [&self.returned, &shown]
+                    .iter()
+                    .any(|object| object.key(&one.name, &self.noun).is_some())
+        };
+        let of_delete = delete.map(|delete| fields::inputs(self.api, delete));
+        let is_shared = |one: &Input| {
+            let mut others = of_delete.iter().flatten();
+            others.any(|other| is_same_key(&one.name, &other.name, &self.noun))
+        };
+        let own = inputs
+            .iter()
+            .filter(|one| is_shown(one))
+            .filter_map(|one| Some((self.rank(one)?, one)));
+        let own = own.min_by_key(|(rank, one)| (!one.is_required, !is_shared(one), *rank));
+        let own = own.map(|(_, one)| one);
+        if let Some(id) = unknown_id.filter(|_| own.is_none()) {
+            return Err(id);
+        }
+        // Beside the id, an optional name that responses have is another way to find the object.
+        let is_alternative =
+            |one: &Input| self.rank(one).is_some() && self.returned.own.get(&one.name).is_some();
+        let parents = inputs.iter().filter(|one| {
+            Some(*one) != own && (one.is_required || is_shared(one) && !is_alternative(one))
+        });
+        let keys = Vec::from_iter(parents.chain(own));
+        // Only the last key can be assigned by the server.
+        match keys.iter().rev().skip(1).find(|one| !self.takes(&one.name)) {
+            Some(unknown) => Err(unknown.name.clone()),
+            None => Ok(keys
+                .iter()
+                .filter_map(|one| self.yields(&one.name))
+                .map(str::to_owned)
+                .collect()),
+        }
+    }
+
+    /// Whether the create has the same query parameter beside its values, such as a project.
+    fn is_scope(&self, input: &Input) -> bool {
+        input.is_in_query
+            && own_key(&input.name, &self.noun).is_none()
+            && fields::in_query(self.create).get(&input.name).is_some()
+    }
+
+    /// How well `input` identifies the object itself; the best is 0.
+    fn rank(&self, input: &Input) -> Option<u8> {
+        match own_key(&input.name, &self.noun) {
+            Some(kind) => Some(u8::from(!id::OPAQUE.contains(&kind))),
+            None => (input.is_required && !self.takes(&input.name)).then_some(0),
+        }
+    }
+}
+
+impl Address {
+    pub fn in_path(item: &Operation) -> Self {
+        Self {
+            path: item.path.clone(),
+            parameters: parameters(&item.path),
+            keys: 0,
+        }
+    }
+
+    /// The parameters that the path of `other` does not have; `None` if that path needs a value that neither
+    /// the item nor the `create` has.
+    pub fn missing(
+        &self,
+        other: &Operation,
+        create: &Operation,
+        noun: &str,
+    ) -> Option<Vec<String>> {
+        let (own, of_create) = (parameters(&other.path), parameters(&create.path));
+        let shared = shared_parameters(&self.path, &other.path);
+        let mut missing = Vec::from_iter(self.parameters.iter().map(Some));
+        for (at, name) in own.iter().enumerate() {
+            let elsewhere = self.parameters.iter().position(|known| known == name);
+            let covered = match (self.parameters.get(at), elsewhere) {
+                (Some(known), _) if at < shared || known == name => at,
+                (None, Some(elsewhere)) => elsewhere,
+                (_, None) if of_create.contains(name) => continue,
+                (Some(known), None) if is_same_key(known, name, noun) => at,
+                _ => return None,
+            };
+            *missing.get_mut(covered)? = None;
+        }
+        Some(missing.into_iter().flatten().cloned().collect())
+    }
+}

@@ -1,0 +1,192 @@
+//! Builds a resource around a create that no path convention explains.
+
+use super::address::{Address, Producer};
+use super::choice::Choice;
+use super::family::{Families, Relative};
+use super::fields::{self, Object};
+use super::meaning::Meaning;
+use super::miss::Miss;
+use super::verb::Verb;
+use super::{steps, update};
+use crate::infer::score;
+use crate::infer::{self, Form, Proposal, takes_object, wording};
+use crate::model::{Confidence, Doubt, Fact};
+use crate::openapi::Method;
+
+/// A create, and the operations that may be about its objects.
+pub struct Assembly<'a> {
+    index: usize,
+    pub meaning: &'a Meaning,
+    pub producer: Producer<'a>,
+    pub relatives: Vec<Relative<'a>>,
+    parts: Vec<Relative<'a>>,
+}
+
+/// The resource of the create at `index`; `None` if that operation creates nothing.
+pub fn propose(families: &Families<'_>, index: usize) -> Option<Result<Proposal, Miss>> {
+    let meaning = families.meaning(index)?;
+    may_create(families, index, meaning).then(|| {
+        let own = Assembly::of_collection(families, index, meaning).propose();
+        own.or_else(|miss| {
+            let of_owner = Assembly::of_owner(families, index, meaning);
+            of_owner.and_then(|one| one.propose().ok()).ok_or(miss)
+        })
+    })
+}
+
+fn may_create(families: &Families<'_>, index: usize, meaning: &Meaning) -> bool {
+    let (api, route) = (families.api, &meaning.route);
+    let create = &api.operations[index];
+    // Without a word for it, only its response shows that a POST is no action, and a PUT on an item may only update.
+    let responds = create.success().is_some() || wording::has_status(create, "201");
+    let is_evident = match create.request {
+        Some(_) => takes_object(api, index) && (meaning.is_stated || responds && !route.has_item()),
+        None => {
+            meaning.is_stated
+                && (route.has_item()
+                    || !fields::in_query(create).is_empty()
+                    || meaning.verb == Verb::Create)
+        }
+    };
+    meaning.verb.may_create()
+        && matches!(create.method, Method::Post | Method::Put)
+        && (!route.is_on_item || meaning.verb == Verb::Create)
+        && !route.is_qualified
+        && !route.noun().is_empty()
+        && !families.is_occupied(&route.collection())
+        && is_evident
+}
+
+impl<'a> Assembly<'a> {
+    fn of_collection(families: &'a Families<'a>, index: usize, meaning: &'a Meaning) -> Self {
+        let (api, route) = (families.api, &meaning.route);
+        let producer = Producer::new(api, &api.operations[index], &route.noun());
+        let collection = route.collection();
+        let mut relatives = families.in_collection(&collection);
+        let parts = families.parts(&collection);
+        // `POST /groups/{id}/users` may add a user that exists, which `DELETE /users/{id}` must not delete.
+        let is_new = meaning.states(Verb::Create)
+            || meaning.verb != Verb::Upsert
+                && producer.returned.own.len() > 2
+                && !producer.takes("id");
+        if is_new && !route.has_item() {
+            relatives.extend(families.namesakes(&producer, &[collection]));
+        }
+        Self {
+            index,
+            meaning,
+            producer,
+            relatives,
+            parts,
+        }
+    }
+
+    /// For a special create of the collection above: `/sources/create_custom`, `/workflows/launch`.
+    fn of_owner(families: &'a Families<'a>, index: usize, meaning: &'a Meaning) -> Option<Self> {
+        let api = families.api;
+        let owner = meaning.route.owner().filter(|owner| !owner.has_item())?;
+        let producer = Producer::new(api, &api.operations[index], &owner.noun());
+        let relatives = families.in_collection(&owner.collection());
+        let is_named =
+            |name: &str| name != "id" && fields::own_key(name, &producer.noun) == Some("id");
+        let is_read = |one: &Relative<'_>| {
+            let object = Object::returned(api, one.operation, &producer.noun);
+            one.meaning.verb == Verb::Read
+                && !object.own.is_empty()
+                && object.own == producer.returned.own
+        };
+        let is_same = producer.returned.own.iter().any(is_named) || relatives.iter().any(is_read);
+        (meaning.states(Verb::Create) && is_same).then(|| Self {
+            index,
+            meaning,
+            producer,
+            relatives,
+            parts: families.parts(&owner.collection()),
+        })
+    }
+
+    fn propose(&self) -> Result<Proposal, Miss> {
+        let api = self.producer.api;
+        let lists = score::ranked(
+            self.relatives
+                .iter()
+                .filter_map(|one| steps::list(&self.producer, one)),
+        );
+        let choices = self.choices(!lists.is_empty())?;
+        let best = &choices[0];
+        let mut proposal = Proposal {
+            noun: self.producer.noun.clone(),
+            create: Some(self.index),
+            read: best.read,
+            form: if self.is_item(&best.address) {
+                Form::Item
+            } else {
+                Form::Singleton
+            },
+            reasons: vec![self.reason(&best.address)],
+            ..Proposal::default()
+        };
+        let reasons = &mut proposal.reasons;
+        if best.read.is_some() {
+            score::winner(
+                api,
+                &Vec::from_iter(choices.iter().map(|one| one.item.clone())),
+                reasons,
+            );
+        }
+        proposal.delete = score::winner(api, &best.deletes, reasons);
+        proposal.list = score::winner(api, &lists, reasons).filter(|_| proposal.form == Form::Item);
+        if best.read.is_none() && proposal.list.is_none() {
+            self.mark_unread(best, &mut proposal);
+        }
+        if !best.is_binding {
+            self.add_update(&best.address, &mut proposal);
+        }
+        Ok(proposal)
+    }
+
+    fn reason(&self, address: &Address) -> crate::model::Reason {
+        let needed = match address.parameters.last().filter(|_| self.is_item(address)) {
+            Some(key) => format!("yields the `{key}` that its other operations need"),
+            None => "has the parameters of its other operations".to_owned(),
+        };
+        let (call, noun) = (self.producer.create.call(), &self.producer.noun);
+        Fact::Assembled.because(format!("`{call}` creates the `{noun}` and {needed}"))
+    }
+
+    fn add_update(&self, address: &Address, proposal: &mut Proposal) {
+        let (api, producer) = (self.producer.api, &self.producer);
+        let read = proposal.read.map(|read| &api.operations[read]);
+        let shown = read.map(|read| Object::returned(api, read, &producer.noun));
+        let search = update::Search {
+            producer,
+            address,
+            shown: shown.as_ref().unwrap_or(&producer.returned),
+        };
+        let is_item = self.is_item(address);
+        let own = self
+            .relatives
+            .iter()
+            .filter(|one| is_item || self.is_same_path(one));
+        let all = Vec::from_iter(own.chain(&self.parts).copied());
+        super::choose_update(&search, &all, proposal);
+    }
+
+    /// Without a read, only a binding of single objects at one path is a resource, unless its author says so.
+    /// Requests with lists or verbs of their own rather edit a property of the parent.
+    fn mark_unread(&self, choice: &Choice, proposal: &mut Proposal) {
+        proposal.reasons.push(
+            Fact::Unread.because("no operation reads it, and its delete reverses its create"),
+        );
+        let call = self.producer.create.call();
+        if !choice.is_binding || !self.is_item(&choice.address) || self.meaning.route.verb.is_some()
+        {
+            proposal.doubts.push(Doubt {
+                rule: Fact::Unread.rule().to_owned(),
+                because: format!("`{call}` creates objects that no operation reads or lists"),
+                confidence: Confidence::Low,
+                alternatives: vec![infer::line("create", &call)],
+            });
+        }
+    }
+}

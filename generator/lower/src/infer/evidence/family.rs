@@ -1,0 +1,168 @@
+//! The operations that no resource uses, indexed by the objects that they are about.
+
+use super::address::Producer;
+use super::fields::{self, Object};
+use super::meaning::{Meaning, Route};
+use super::verb::Verb;
+use crate::infer::Proposal;
+use crate::openapi::{Api, Operation};
+use std::collections::{HashMap, HashSet};
+
+/// A noun with more free operations than this says nothing about one object. The limit keeps inference linear.
+const MOST_NAMESAKES: usize = 40;
+
+/// How an operation's path relates to the object's; the closest first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Kinship {
+    /// The same collection, apart from verbs and plurals.
+    Collection,
+    /// Another collection with the same noun and the same objects.
+    Namesake,
+    /// A subpath of the object.
+    Part,
+}
+
+#[derive(Clone, Copy)]
+pub struct Relative<'a> {
+    pub index: usize,
+    pub operation: &'a Operation,
+    pub meaning: &'a Meaning,
+    pub kinship: Kinship,
+}
+
+pub struct Families<'a> {
+    pub api: &'a Api,
+    meanings: HashMap<usize, Meaning>,
+    by_collection: HashMap<String, Vec<usize>>,
+    by_noun: HashMap<String, Vec<usize>>,
+    by_owner: HashMap<String, Vec<usize>>,
+    is_free: Vec<bool>,
+    occupied: HashSet<String>,
+}
+
+impl<'a> Families<'a> {
+    /// The operations that none of the `resources` has.
+    pub fn beside<'p>(api: &'a Api, resources: impl Iterator<Item = &'p Proposal>) -> Self {
+        let (mut is_free, mut occupied) = (vec![true; api.operations.len()], HashSet::new());
+        for resource in resources {
+            resource
+                .operations()
+                .for_each(|index| is_free[index] = false);
+            let read = resource.read.map(|read| &api.operations[read]);
+            occupied.extend(read.map(|read| Route::of(read.method, &read.path).collection()));
+        }
+        Self {
+            occupied,
+            ..Self::of(api, is_free)
+        }
+    }
+
+    pub fn of(api: &'a Api, is_free: Vec<bool>) -> Self {
+        let mut meanings = HashMap::new();
+        let [mut by_collection, mut by_noun, mut by_owner] =
+            <[HashMap<_, Vec<usize>>; 3]>::default();
+        // A fragment stands for a header or a variant of the body, which no evidence shows.
+        let is_plain = |index: usize| !api.operations[index].path.contains('#');
+        for index in (0..is_free.len()).filter(|index| is_free[*index] && is_plain(*index)) {
+            let meaning = Meaning::of(&api.operations[index]);
+            let route = &meaning.route;
+            by_collection
+                .entry(route.collection())
+                .or_default()
+                .push(index);
+            by_noun.entry(route.noun()).or_default().push(index);
+            if let Some(owner) = route.owner() {
+                by_owner.entry(owner.collection()).or_default().push(index);
+            }
+            meanings.insert(index, meaning);
+        }
+        by_noun.retain(|noun, all| !noun.is_empty() && all.len() <= MOST_NAMESAKES);
+        by_collection.retain(|_, all| all.len() <= MOST_NAMESAKES);
+        Self {
+            api,
+            meanings,
+            by_collection,
+            by_noun,
+            by_owner,
+            is_free,
+            occupied: HashSet::new(),
+        }
+    }
+
+    /// The meaning of a free operation.
+    pub fn meaning(&self, index: usize) -> Option<&Meaning> {
+        self.meanings.get(&index).filter(|_| self.is_free[index])
+    }
+
+    /// Whether the operation was free at first, and is no longer.
+    pub fn is_newly_claimed(&self, index: usize) -> bool {
+        self.meanings.contains_key(&index) && !self.is_free[index]
+    }
+
+    /// Whether the collection is that of a resource, so that no other create may take what that leaves unused.
+    pub fn is_occupied(&self, collection: &str) -> bool {
+        self.occupied.contains(collection)
+    }
+
+    pub fn claim(&mut self, indexes: impl IntoIterator<Item = usize>) {
+        indexes
+            .into_iter()
+            .for_each(|index| self.is_free[index] = false);
+    }
+
+    fn free(&self, all: Option<&Vec<usize>>, kinship: Kinship) -> Vec<Relative<'_>> {
+        let all = all.into_iter().flatten().filter_map(|index| {
+            Some(Relative {
+                index: *index,
+                operation: &self.api.operations[*index],
+                meaning: self.meaning(*index)?,
+                kinship,
+            })
+        });
+        all.collect()
+    }
+
+    pub fn in_collection(&self, collection: &str) -> Vec<Relative<'_>> {
+        self.free(self.by_collection.get(collection), Kinship::Collection)
+    }
+
+    pub fn parts(&self, collection: &str) -> Vec<Relative<'_>> {
+        self.free(self.by_owner.get(collection), Kinship::Part)
+    }
+
+    /// The operations of other collections with the producer's noun, where one of them has the same object.
+    pub fn namesakes(&self, producer: &Producer<'_>, collections: &[String]) -> Vec<Relative<'_>> {
+        let all = self.free(self.by_noun.get(&producer.noun), Kinship::Namesake);
+        let all = all
+            .into_iter()
+            .map(|one| (one.meaning.route.collection(), one));
+        let all = Vec::from_iter(all.filter(|(collection, _)| {
+            !collections.contains(collection) && !self.occupied.contains(collection)
+        }));
+        let proofs = all.iter().filter(|(_, one)| has_same_object(producer, one));
+        let proven = Vec::from_iter(proofs.map(|(collection, _)| collection));
+        let all = all
+            .iter()
+            .filter(|(collection, _)| proven.contains(&collection));
+        all.map(|(_, one)| *one).collect()
+    }
+}
+
+/// Whether a read or an update returns what the create returns, or has most of what that takes.
+fn has_same_object(producer: &Producer<'_>, other: &Relative<'_>) -> bool {
+    let (api, noun, operation) = (producer.api, &producer.noun, other.operation);
+    let has_most = |object: Object| {
+        let shared = producer.taken.own.shared(&object.own);
+        shared > 1 && shared * 2 > producer.taken.own.len()
+    };
+    let is_update = matches!(other.meaning.verb, Verb::Update | Verb::Upsert);
+    if other.meaning.verb != Verb::Read && !is_update {
+        return false;
+    }
+    let returned = Object::returned(api, operation, noun);
+    returned.own.len() > 2 && returned.own == producer.returned.own
+        || has_most(returned)
+        || is_update
+            && fields::request(operation).is_some()
+            && has_most(Object::taken(api, operation, noun))
+}

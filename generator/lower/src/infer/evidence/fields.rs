@@ -1,0 +1,196 @@
+//! The names that an operation takes and returns: what it consumes, and what it produces for others.
+
+use crate::infer::{self, is_single, keywords};
+use crate::naming::{self, fold};
+use crate::openapi::{Api, Location, Operation, Property, Shape};
+use crate::source::Position;
+use std::collections::BTreeMap;
+use tfsdk_conventions::id;
+
+/// Property names as the document spells them, by their folded names.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Names(BTreeMap<String, String>);
+
+impl Names {
+    pub fn of(api: &Api, schema: &Position) -> Self {
+        let object = infer::flat(api, schema);
+        let variants = keywords::choice(&object).into_iter();
+        let variants = variants.flat_map(|choice| &choice.properties);
+        let properties = object.properties().iter().chain(variants);
+        properties.map(|one| one.name.as_str()).collect()
+    }
+
+    /// Also those of the objects in it, any of which an envelope may be around.
+    pub fn with_nested(api: &Api, schema: &Position) -> Self {
+        let mut names = Self::of(api, schema);
+        for property in infer::flat(api, schema).properties() {
+            for (folded, name) in Self::of(api, &property.schema).0 {
+                names.0.entry(folded).or_insert(name);
+            }
+        }
+        names
+    }
+
+    pub fn len(&self) -> usize {
+        self.0.len()
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    pub fn iter(&self) -> impl Iterator<Item = &str> {
+        self.0.values().map(String::as_str)
+    }
+
+    pub fn get(&self, name: &str) -> Option<&str> {
+        self.0.get(&fold(name)).map(String::as_str)
+    }
+
+    pub fn shared(&self, other: &Self) -> usize {
+        let names = self.0.keys();
+        names.filter(|name| other.0.contains_key(*name)).count()
+    }
+
+    /// The name for the same key of a `noun`: `accessKeyId` for the `id` of a key.
+    pub fn key(&self, name: &str, noun: &str) -> Option<&str> {
+        let mut names = self.iter();
+        self.get(name)
+            .or_else(|| names.find(|own| is_same_key(own, name, noun)))
+    }
+}
+
+impl<'a> FromIterator<&'a str> for Names {
+    fn from_iter<T: IntoIterator<Item = &'a str>>(names: T) -> Self {
+        let names = names.into_iter();
+        Self(names.map(|name| (fold(name), name.to_owned())).collect())
+    }
+}
+
+/// The kind of key that `name` is for a `noun`: `id` for `id`, `widgetId` and `widget_id_or_slug`, but not for `shopId`.
+pub fn own_key(name: &str, noun: &str) -> Option<&'static str> {
+    let words = naming::words(name)?;
+    let (last, owner) = words.split(|word| word == "or").next()?.split_last()?;
+    let mut kinds = id::OPAQUE.iter().chain(id::UNIQUE);
+    let (owner, noun) = (owner.concat(), fold(noun));
+    let is_own = !noun.is_empty() && owner.ends_with(&noun) || noun.ends_with(&owner);
+    kinds.find(|kind| *kind == last).copied().filter(|_| is_own)
+}
+
+pub fn is_same_key(one: &str, other: &str, noun: &str) -> bool {
+    let kind = || own_key(one, noun);
+    fold(one) == fold(other) || kind().is_some() && kind() == own_key(other, noun)
+}
+
+/// A query parameter, or a property at the root of the request body.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Input {
+    pub name: String,
+    pub is_in_query: bool,
+    pub is_required: bool,
+    pub is_scalar: bool,
+}
+
+/// The inputs that a user or another operation has to supply, or may.
+pub fn inputs(api: &Api, operation: &Operation) -> Vec<Input> {
+    let is_scalar = |schema: &Position| {
+        let shape = &api.schema(schema).shape;
+        is_single(shape) || *shape == Shape::Any
+    };
+    let is_constant = |schema: &Position| {
+        let schema = api.schema(schema);
+        schema.values.len() == 1 || schema.default.is_some()
+    };
+    let query = operation.parameters.iter();
+    let query = query.filter(|one| one.location == Location::Query);
+    let query = query.map(|one| Input {
+        name: one.name.clone(),
+        is_in_query: true,
+        is_required: one.required && !one.schema.as_ref().is_some_and(is_constant),
+        is_scalar: one.schema.as_ref().is_none_or(is_scalar),
+    });
+    let body = request(operation).map(|schema| infer::flat(api, schema));
+    let properties = body.iter().flat_map(|body| body.properties());
+    let properties = properties.map(|one: &Property| Input {
+        name: one.name.clone(),
+        is_in_query: false,
+        is_required: one.required,
+        is_scalar: is_scalar(&one.schema),
+    });
+    query.chain(properties).collect()
+}
+
+pub fn request(operation: &Operation) -> Option<&Position> {
+    operation.body()?.schema.as_ref()
+}
+
+pub fn in_query(operation: &Operation) -> Names {
+    let parameters = operation.parameters.iter();
+    let parameters = parameters.filter(|one| one.location == Location::Query);
+    parameters.map(|one| one.name.as_str()).collect()
+}
+
+/// The object in a request or a response.
+#[derive(Clone, Debug, Default)]
+pub struct Object {
+    /// Its properties, without an envelope that is known.
+    pub own: Names,
+    /// Those and the properties below them.
+    pub all: Names,
+}
+
+impl Object {
+    pub fn at(api: &Api, schema: &Position) -> Self {
+        Self {
+            own: Names::of(api, schema),
+            all: Names::with_nested(api, schema),
+        }
+    }
+
+    /// The request body, or without one the query.
+    pub fn taken(api: &Api, operation: &Operation, noun: &str) -> Self {
+        match request(operation) {
+            Some(schema) => Self::at(api, &infer::wrap(api, schema, &noun.into()).1),
+            None => Self {
+                own: in_query(operation),
+                all: in_query(operation),
+            },
+        }
+    }
+
+    pub fn returned(api: &Api, operation: &Operation, noun: &str) -> Self {
+        let response = operation.success();
+        let object = response.map(|schema| infer::unwrap(api, schema, &noun.into()).1);
+        object
+            .map(|schema| Self::at(api, &schema))
+            .unwrap_or_default()
+    }
+
+    /// An element of the list in the response.
+    pub fn listed(api: &Api, operation: &Operation) -> Option<Self> {
+        let (_, element) = infer::elements(api, operation.success()?)?;
+        Some(Self::at(api, &element)).filter(|element| !element.own.is_empty())
+    }
+
+    /// The property for the key `name`, in the object itself if that has one.
+    pub fn key(&self, name: &str, noun: &str) -> Option<&str> {
+        self.own
+            .key(name, noun)
+            .or_else(|| self.all.key(name, noun))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::is_same_key;
+
+    #[test]
+    fn a_key_may_be_named_after_its_own_noun_and_no_other() {
+        assert!(is_same_key("id", "widgetId", "widget"));
+        assert!(is_same_key("id", "accessKeyId", "key"));
+        assert!(is_same_key("token_id", "id", "admin_token"));
+        assert!(is_same_key("widget_id_or_slug", "ID", "widget"));
+        assert!(!is_same_key("id", "shopId", "widget"));
+        assert!(!is_same_key("id", "name", "widget"));
+    }
+}

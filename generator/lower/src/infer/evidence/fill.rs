@@ -1,0 +1,95 @@
+//! Looks for the steps that a resource lacks, after the conventions of REST paths have found it.
+
+use super::address::{Address, Producer};
+use super::family::{Families, Kinship, Relative};
+use super::fields::Object;
+use super::meaning::Route;
+use super::{steps, update};
+use crate::infer::{Form, Proposal, parameters, score};
+use crate::model::{Fact, Topic};
+use crate::openapi::Operation;
+
+pub fn fill(families: &Families<'_>, proposal: &mut Proposal) {
+    let api = families.api;
+    let steps = [proposal.read, proposal.delete, proposal.update];
+    let is_link = proposal.is(Fact::Association) || proposal.is(Fact::WholeSet);
+    let item = steps
+        .into_iter()
+        .flatten()
+        .next()
+        .filter(|_| steps.contains(&None) && !is_link);
+    let Some((create, item)) = proposal.create.zip(item) else {
+        return;
+    };
+    let (create, item) = (&api.operations[create], &api.operations[item]);
+    let route = Route::of(item.method, &item.path);
+    let producer = Producer::new(api, create, &route.noun());
+    let mut relatives = relatives(families, &producer, &route, proposal.form);
+    if proposal.read.is_none() {
+        add_read(&producer, item, &relatives, proposal);
+    }
+    let read = proposal.read.map(|index| &api.operations[index]);
+    let address = Address::in_path(read.unwrap_or(item));
+    if proposal.delete.is_none() {
+        let is_item = proposal.form == Form::Item;
+        let deletes = relatives
+            .iter()
+            .filter(|one| is_item || steps::takes_no_key(&producer, one));
+        let deletes = deletes.filter_map(|one| steps::delete(&producer, &address, one));
+        proposal.delete = score::winner(api, &score::ranked(deletes), &mut proposal.reasons);
+    }
+    if proposal.update.is_none() {
+        let shown = read.map(|read| Object::returned(api, read, &producer.noun));
+        let search = update::Search {
+            producer: &producer,
+            address: &address,
+            shown: shown.as_ref().unwrap_or(&producer.returned),
+        };
+        relatives.extend(families.parts(&route.collection()));
+        super::choose_update(&search, &relatives, proposal);
+    }
+}
+
+fn relatives<'a>(
+    families: &'a Families<'_>,
+    producer: &Producer<'_>,
+    item: &Route,
+    form: Form,
+) -> Vec<Relative<'a>> {
+    let create = Route::of(producer.create.method, &producer.create.path);
+    let mut collections = vec![item.collection(), create.collection()];
+    collections.dedup();
+    let mut all = Vec::from_iter(
+        collections
+            .iter()
+            .flat_map(|one| families.in_collection(one)),
+    );
+    match form {
+        Form::Item => all.extend(families.namesakes(producer, &collections)),
+        Form::Singleton => all.retain(|one| !one.meaning.route.has_item()),
+    }
+    all
+}
+
+/// A read at another path replaces the search of a list, if the item's path has all that it needs.
+fn add_read(
+    producer: &Producer<'_>,
+    item: &Operation,
+    relatives: &[Relative<'_>],
+    proposal: &mut Proposal,
+) {
+    let own = parameters(&item.path);
+    let reads = relatives.iter().filter(|one| {
+        let address = Address::in_path(one.operation);
+        let missing = address.missing(item, producer.create, &producer.noun);
+        (one.meaning.route.has_item() || one.kinship == Kinship::Collection)
+            && address.parameters.len() <= own.len()
+            && address.parameters.last() == own.last()
+            && missing.is_some_and(|missing| missing.is_empty())
+    });
+    let ranked = score::ranked(reads.filter_map(|one| steps::read(producer, one)));
+    if !ranked.is_empty() {
+        Topic::retract(&[Topic::READ], &mut proposal.reasons);
+    }
+    proposal.read = score::winner(producer.api, &ranked, &mut proposal.reasons);
+}

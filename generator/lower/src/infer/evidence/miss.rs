@@ -1,0 +1,68 @@
+//! Why a create gives no resource.
+
+use super::assemble;
+use super::family::Families;
+use crate::openapi::{Api, Operation};
+use std::collections::BTreeMap;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Miss {
+    /// Another operation needs a value that the create does not yield.
+    Unknown {
+        operation: usize,
+        key: String,
+    },
+    /// This read takes no key.
+    Unaddressed(usize),
+    /// There is this delete, but no read.
+    Unread(usize),
+    Alone,
+}
+
+impl Miss {
+    /// How far the create is from a resource.
+    pub fn distance(&self) -> u8 {
+        match self {
+            Self::Unknown { .. } => 0,
+            Self::Unaddressed(_) => 1,
+            Self::Unread(_) => 2,
+            Self::Alone => 3,
+        }
+    }
+
+    /// A clause about the create.
+    pub fn describe(&self, api: &Api) -> String {
+        let call = |index: &usize| api.operations[*index].call();
+        match self {
+            Self::Unknown { operation, key } => {
+                format!(
+                    "it neither takes nor returns the `{key}` that `{}` needs",
+                    call(operation)
+                )
+            }
+            Self::Unaddressed(read) => format!("`{}` takes no id that it yields", call(read)),
+            Self::Unread(delete) => {
+                format!("no operation reads what `{}` deletes", call(delete))
+            }
+            Self::Alone => "no operation reads or deletes it".to_owned(),
+        }
+    }
+}
+
+/// The create that is nearest to a resource, and what it lacks.
+pub fn nearest(api: &Api) -> Option<(&Operation, Miss)> {
+    let all = misses(api, vec![true; api.operations.len()]);
+    let (index, miss) = all.into_iter().min_by_key(|(_, miss)| miss.distance())?;
+    Some((&api.operations[index], miss))
+}
+
+/// The misses of the creates among the operations that are `unused`, by index.
+pub fn misses(api: &Api, unused: Vec<bool>) -> BTreeMap<usize, Miss> {
+    let families = Families::of(api, unused);
+    let all = (0..api.operations.len()).filter_map(|index| {
+        let miss = assemble::propose(&families, index)?.err()?;
+        let is_create = miss != Miss::Alone || families.meaning(index)?.is_stated;
+        is_create.then_some((index, miss))
+    });
+    all.collect()
+}

@@ -1,0 +1,169 @@
+//! Chooses operations together, in any style of API, where the shape of REST paths has left a step open.
+//!
+//! Each operation gets a verb and a noun. A read, update or delete joins a create of the same noun if the create
+//! yields the values that it needs, as in the producer and consumer analysis of RESTler.
+
+pub mod address;
+mod assemble;
+mod choice;
+mod family;
+pub mod fields;
+mod fill;
+mod meaning;
+pub mod miss;
+mod steps;
+mod update;
+pub mod values;
+mod verb;
+
+use self::address::Producer;
+use self::family::{Families, Relative};
+use self::meaning::{Meaning, Route};
+use self::verb::Verb;
+use super::{Form, Proposal, score, wording};
+use crate::model::{Fact, Topic};
+use crate::openapi::{Api, Method};
+use std::borrow::Cow;
+use std::collections::HashSet;
+
+/// Adds the resources that `proposals` lack, and the steps that their resources lack.
+pub fn complete(api: &Api, proposals: &mut Vec<Proposal>) {
+    proposals.iter_mut().for_each(|one| drop_link(api, one));
+    let is_settled = Vec::from_iter(proposals.iter().map(|one| is_settled(api, one)));
+    let mut families = Families::beside(
+        api,
+        proposals
+            .iter()
+            .zip(&is_settled)
+            .filter(|one| *one.1)
+            .map(|one| one.0),
+    );
+    for (proposal, _) in proposals.iter_mut().zip(&is_settled).filter(|one| *one.1) {
+        fill::fill(&families, proposal);
+        families.claim(proposal.operations());
+    }
+    let assembled = assemble_all(&mut families, proposals);
+    let mut is_settled = is_settled.into_iter();
+    proposals.retain_mut(|one| is_settled.next() == Some(true) || keep_free(&families, one));
+    proposals.extend(assembled);
+}
+
+/// Takes from a proposal that is no resource the operations that one has now. Whether it is still of use.
+fn keep_free(families: &Families<'_>, proposal: &mut Proposal) -> bool {
+    let main = proposal.create.or(proposal.read).or(proposal.list);
+    proposal.list = proposal
+        .list
+        .filter(|list| !families.is_newly_claimed(*list));
+    !main.is_some_and(|main| families.is_newly_claimed(main))
+}
+
+/// `POST /teams/{id}/users` with the id of a user links that user, whom `DELETE /users/{id}` must not delete.
+fn drop_link(api: &Api, proposal: &mut Proposal) {
+    let Some(create) = proposal
+        .create
+        .filter(|_| proposal.is(Fact::CreateElsewhere))
+    else {
+        return;
+    };
+    let meaning = Meaning::of(&api.operations[create]);
+    let inputs = fields::inputs(api, &api.operations[create]);
+    let is_id = |name: &str| fields::own_key(name, &meaning.route.noun()) == Some("id");
+    if meaning.states(Verb::Add) && inputs.iter().any(|one| one.is_required && is_id(&one.name)) {
+        (proposal.create, proposal.update, proposal.delete) = (None, None, None);
+        Topic::retract(
+            &[Topic::CREATE, Topic::UPDATE, Topic::DELETE],
+            &mut proposal.reasons,
+        );
+        proposal.doubts.clear();
+    }
+}
+
+/// Whether the paths give a resource that can work.
+fn is_settled(api: &Api, proposal: &Proposal) -> bool {
+    let Some(create) = proposal.create.map(|index| &api.operations[index]) else {
+        return false;
+    };
+    let is_on_item = proposal.is(Fact::PutOnItem) || proposal.is(Fact::PostOnItem);
+    let is_listed = proposal.list.is_some() && proposal.delete.or(proposal.update).is_some();
+    let is_read = proposal.read.is_some() || is_listed || proposal.is(Fact::Association);
+    is_read && !(is_on_item && wording::only_updates(create)) && !lacks_id(api, proposal)
+}
+
+/// Whether a supposed singleton is one of many, which its read finds by an id in the query.
+fn lacks_id(api: &Api, proposal: &Proposal) -> bool {
+    let (Some(create), Some(read), Form::Singleton) =
+        (proposal.create, proposal.read, proposal.form)
+    else {
+        return false;
+    };
+    let (create, read) = (&api.operations[create], &api.operations[read]);
+    if create.method != Method::Post || fields::in_query(read).is_empty() {
+        return false;
+    }
+    let producer = Producer::new(api, create, &Route::of(read.method, &read.path).noun());
+    let delete = proposal.delete.map(|index| &api.operations[index]);
+    let address = producer
+        .address(read, delete)
+        .ok()
+        .filter(|one| one.keys > 0);
+    address.is_some_and(|one| one.parameters.last().is_some_and(|id| !producer.takes(id)))
+}
+
+fn assemble_all(families: &mut Families<'_>, proposals: &[Proposal]) -> Vec<Proposal> {
+    let api = families.api;
+    // The paths have proposed these, with a doubt that still holds.
+    let doubted = proposals
+        .iter()
+        .filter(|one| one.read.is_some() && one.form == Form::Item);
+    let doubted: HashSet<usize> = doubted.filter_map(|one| one.create).collect();
+    let mut order =
+        Vec::from_iter((0..api.operations.len()).filter(|index| !doubted.contains(index)));
+    // The plainest create gets the operations that several could have.
+    order.sort_by_cached_key(|index| {
+        let (meaning, operation) = (families.meaning(*index), &api.operations[*index]);
+        meaning.map(|one| {
+            (
+                operation.deprecated,
+                one.verb == Verb::Upsert,
+                one.route.path().len(),
+            )
+        })
+    });
+    let mut assembled = Vec::new();
+    for index in order {
+        if let Some(Ok(proposal)) = assemble::propose(families, index) {
+            families.claim(proposal.operations());
+            assembled.push(proposal);
+        }
+    }
+    assembled
+}
+
+fn choose_update(search: &update::Search<'_>, relatives: &[Relative<'_>], proposal: &mut Proposal) {
+    let api = search.producer.api;
+    let ranked = search.ranked(relatives);
+    if !ranked.is_empty() {
+        Topic::retract(&[Topic::UPDATE], &mut proposal.reasons);
+    }
+    proposal.update = score::winner(api, &ranked, &mut proposal.reasons);
+    let doubt = proposal
+        .update
+        .and_then(|index| update::doubt(search.producer, &api.operations[index]));
+    proposal.doubts.extend(doubt);
+}
+
+/// The path of the object as a REST API would have it, for its name.
+pub fn rest_path<'a>(api: &'a Api, proposal: &Proposal) -> Cow<'a, str> {
+    let is_unusual = proposal.is(Fact::Assembled)
+        || proposal.read.is_none() && proposal.is(Fact::DeleteByEvidence);
+    let item = proposal.read.or(proposal.delete).filter(|_| is_unusual);
+    let Some(item) = item.map(|index| &api.operations[index]) else {
+        return super::path(api, proposal).into();
+    };
+    let route = Route::of(item.method, &item.path);
+    match proposal.form == Form::Item && !route.has_item() {
+        true => route.path_for_names() + "/{id}",
+        false => route.path_for_names(),
+    }
+    .into()
+}

@@ -1,0 +1,104 @@
+//! Scores the candidates for the read, list and delete of an object.
+
+use super::address::{Address, Producer};
+use super::family::{Kinship, Relative};
+use super::fields::{self, Names, Object};
+use super::verb::Verb;
+use crate::infer::{self, parameters, score::Scored};
+use crate::model::Fact;
+use crate::openapi::{Method, Operation};
+
+/// The points that any step has for its path and its wording.
+pub fn scored(fact: Fact, one: &Relative<'_>) -> Scored {
+    let (points, because) = match one.kinship {
+        Kinship::Collection => (10, "same collection"),
+        Kinship::Namesake => (6, "same noun and object"),
+        Kinship::Part => (5, "a subpath of the object"),
+    };
+    Scored::new(one.index, fact.rule(), points, because)
+        .with(one.meaning.is_stated, 1, "named for this step")
+        .with(
+            one.meaning.route.is_qualified,
+            -2,
+            "named for a special case",
+        )
+        .with(one.operation.deprecated, -3, "deprecated")
+}
+
+/// Whether `object` has any of the values of the create.
+fn shows(producer: &Producer<'_>, object: &Object) -> bool {
+    let taken = &producer.taken.all;
+    taken.shared(&object.all) > 0 || producer.returned.own.shared(&object.own) > 1
+}
+
+pub fn read(producer: &Producer<'_>, one: &Relative<'_>) -> Option<Scored> {
+    let (api, operation) = (producer.api, one.operation);
+    let object = Object::returned(api, operation, &producer.noun);
+    let is_undescribed = object.own.is_empty() && Object::listed(api, operation).is_none();
+    let is_object = shows(producer, &object) || is_undescribed && one.meaning.route.verb.is_some();
+    let is_page = infer::paging(api, operation).is_some() && !one.meaning.route.has_item();
+    (one.meaning.verb == Verb::Read && is_object && !is_page).then(|| {
+        let is_same = !is_undescribed && object.own == producer.returned.own;
+        scored(Fact::ReadByEvidence, one)
+            .with(is_same, 2, "has the same response as the create")
+            .with(operation.method == Method::Get, 1, "GET")
+    })
+}
+
+/// A GET that lists the objects, and needs no more than the create has.
+pub fn list(producer: &Producer<'_>, one: &Relative<'_>) -> Option<Scored> {
+    let (api, operation) = (producer.api, one.operation);
+    let mut inputs = fields::inputs(api, operation).into_iter();
+    let is_list = operation.method == Method::Get
+        && one.meaning.verb.is_read()
+        && one.kinship == Kinship::Collection
+        && !one.meaning.route.is_qualified
+        && parameters(&operation.path).len() <= parameters(&producer.create.path).len()
+        && !one.meaning.route.has_item()
+        && inputs.all(|input| !input.is_required || producer.takes(&input.name));
+    let element = Object::listed(api, operation).filter(|_| is_list)?;
+    let is_linked = || {
+        let last = parameters(&producer.create.path).pop();
+        last.is_some_and(|last| element.key(&last, &producer.noun).is_some())
+    };
+    (shows(producer, &element) || is_linked()).then(|| scored(Fact::ListByEvidence, one))
+}
+
+/// A delete whose request can name the object at `address`, and no other.
+pub fn delete(producer: &Producer<'_>, address: &Address, one: &Relative<'_>) -> Option<Scored> {
+    let operation = one.operation;
+    let is_delete = one.meaning.verb == Verb::Delete && one.kinship != Kinship::Part;
+    let inputs = is_delete.then(|| fields::inputs(producer.api, operation))?;
+    let scalars = inputs.iter().filter(|input| input.is_scalar);
+    let names = Names::from_iter(scalars.map(|input| input.name.as_str()));
+    let is_addressed = reaches(producer, address, operation, &names);
+    (is_addressed && producer.check_required(operation).is_ok()).then(|| {
+        scored(Fact::DeleteByEvidence, one).with(operation.method == Method::Delete, 1, "DELETE")
+    })
+}
+
+/// Whether a read or delete can be that of a singleton: with a value of its own, it is about a part or one of many.
+pub fn takes_no_key(producer: &Producer<'_>, step: &Relative<'_>) -> bool {
+    let mut inputs = fields::inputs(producer.api, step.operation).into_iter();
+    inputs.all(|one| one.is_in_query && fields::own_key(&one.name, &producer.noun).is_none())
+}
+
+/// Whether `operation` has the last part of the address in its path, or among the `names` that it takes.
+pub fn reaches(
+    producer: &Producer<'_>,
+    address: &Address,
+    operation: &Operation,
+    names: &Names,
+) -> bool {
+    let Some(missing) = address.missing(operation, producer.create, &producer.noun) else {
+        return false;
+    };
+    let is_taken = |key: &String| names.key(key, &producer.noun).is_some();
+    let last = address.parameters.last();
+    let is_unique = last.is_some_and(|last| fields::own_key(last, &producer.noun).is_some());
+    // An id of its own may do without the parents; a key of several parts may not.
+    let mut needed = missing
+        .iter()
+        .filter(|key| !is_unique || Some(*key) == last);
+    needed.all(is_taken)
+}

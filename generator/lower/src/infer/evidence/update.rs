@@ -1,0 +1,136 @@
+//! Scores the candidates for the update of an object.
+
+use super::address::{Address, Producer};
+use super::family::{Kinship, Relative};
+use super::fields::{self, Names, Object};
+use super::steps;
+use super::values::Values;
+use super::verb::Verb;
+use crate::infer::score::{self, Scored};
+use crate::infer::{self, line};
+use crate::model::{Confidence, Doubt, Fact};
+use crate::openapi::{Method, Operation};
+
+/// An object whose update is searched for.
+pub struct Search<'a> {
+    pub producer: &'a Producer<'a>,
+    pub address: &'a Address,
+    /// What its read returns.
+    pub shown: &'a Object,
+}
+
+impl Search<'_> {
+    /// The candidates, best first.
+    pub fn ranked(&self, relatives: &[Relative<'_>]) -> Vec<Scored> {
+        let all = Vec::from_iter(relatives.iter().filter_map(|one| self.scored(one)));
+        let most = all.iter().map(|(covered, _)| *covered).max();
+        // What the update does not take replaces the object.
+        score::ranked(all.into_iter().map(|(covered, one)| {
+            one.with(
+                Some(covered) < most,
+                -7,
+                "another operation accepts more fields",
+            )
+        }))
+    }
+
+    /// How many fields of the create it accepts, and its score.
+    fn scored(&self, one: &Relative<'_>) -> Option<(usize, Scored)> {
+        let (producer, operation) = (self.producer, one.operation);
+        if !matches!(one.meaning.verb, Verb::Update | Verb::Upsert) {
+            return None;
+        }
+        let values = Values::of(producer, operation)?;
+        let names = values.names(producer, operation);
+        let inputs = fields::inputs(producer.api, operation);
+        let keys = inputs
+            .iter()
+            .filter(|one| one.is_scalar)
+            .map(|one| one.name.as_str());
+        let keys = Names::from_iter(keys.chain(names.iter()));
+        let is_key = |name: &str| {
+            let mut parameters = self.address.parameters.iter();
+            parameters.any(|key| fields::is_same_key(key, name, &producer.noun))
+        };
+        let names = Names::from_iter(
+            names
+                .iter()
+                .filter(|name| !is_key(name) && !infer::is_mask(name)),
+        );
+        let covered = names.shared(&producer.taken.all);
+        let is_stated = one.meaning.states(Verb::Update);
+        let is_update = match (&values, one.kinship) {
+            (Values::Undocumented, kinship) => {
+                is_stated
+                    && kinship == Kinship::Collection
+                    && fields::request(producer.create).is_some()
+            }
+            _ if values.is_bulk() => {
+                is_stated && covered > 0 && self.changes_only_listed(one, &values)
+            }
+            // One shared name may be chance, and a part with other fields is another object.
+            (_, Kinship::Part) => {
+                let covered = names.shared(&producer.taken.own);
+                (one.meaning.is_stated || operation.method == Method::Patch)
+                    && covered > 0
+                    && (covered == names.len() || covered > 1 && covered * 2 > names.len())
+            }
+            // "Close the request" writes a field too, but is an action.
+            _ => {
+                covered > 0
+                    || (is_stated || operation.summary.is_empty())
+                        && names.shared(&self.shown.all) > 0
+            }
+        };
+        if !is_update || !steps::reaches(producer, self.address, operation, &keys) {
+            return None;
+        }
+        let because = format!(
+            "accepts {covered} of the create's {} fields",
+            producer.taken.own.len()
+        );
+        let scored = steps::scored(Fact::UpdateByEvidence, one)
+            .with(covered > 0, 1, &because)
+            .with(values.is_bulk(), -2, "takes a list");
+        Some((covered, scored))
+    }
+
+    /// Whether a request with a list leaves the other objects alone. It might replace the collection instead.
+    fn changes_only_listed(&self, one: &Relative<'_>, values: &Values) -> bool {
+        let (api, noun) = (self.producer.api, &self.producer.noun);
+        let (Values::Body { schema, .. }, Some(id)) = (values, self.address.parameters.last())
+        else {
+            return false;
+        };
+        let element = infer::flat(api, schema);
+        let mut required = element.properties().iter().filter(|one| one.required);
+        let text =
+            format!("{} {}", one.operation.summary, one.operation.description).to_lowercase();
+        one.kinship == Kinship::Collection
+            && required.any(|one| fields::is_same_key(&one.name, id, noun))
+            && !["replac", "overwrit", "remov", "delet"]
+                .iter()
+                .any(|stem| text.contains(stem))
+    }
+}
+
+/// What the document leaves open about the chosen update.
+pub fn doubt(producer: &Producer<'_>, update: &Operation) -> Option<Doubt> {
+    let (rule, because) = match Values::of(producer, update)? {
+        Values::Undocumented => (
+            "update.assumed",
+            "has no request schema, so that of the create is assumed",
+        ),
+        values if values.is_bulk() => (
+            "update.bulk",
+            "takes a list, and is assumed to leave other objects alone",
+        ),
+        _ => return None,
+    };
+    Some(Doubt {
+        rule: rule.to_owned(),
+        because: format!("`{}` {because}", update.call()),
+        confidence: Confidence::Medium,
+        alternatives: vec![line("update", &update.call()), "skip: [update]".to_owned()],
+    })
+}

@@ -1,0 +1,100 @@
+//! Lets a resource of mapping version 2 gain an update only where its schema can stay as it was released.
+
+use crate::diagnostic::Sink;
+use crate::infer::Proposal;
+use crate::lower::context::Subject;
+use crate::lower::resource;
+use crate::mapping::version::Rule;
+use crate::model::{Attribute, AttributeMap, Attributes, Fact, Kind, Presence, Resource, Topic};
+
+/// What becomes of an update that the evidence has added.
+pub enum Update {
+    /// It stays, and [`conform`] restores these attributes.
+    Fits(Attributes),
+    /// This is the proposal without it.
+    Dropped(Proposal),
+}
+
+/// `None` if no update was added to a released resource.
+pub fn check(subject: Subject<'_>) -> Option<Update> {
+    let proposal = subject.proposal;
+    let is_added = proposal.is(Fact::UpdateByEvidence)
+        && !proposal.is(Fact::Assembled)
+        && !subject.context.mapping.follows(Rule::OperationsByEvidence);
+    let mut released = is_added.then(|| proposal.clone())?;
+    Topic::retract(&[Topic::UPDATE], &mut released.reasons);
+    if subject
+        .step(|own| &own.update)
+        .is_some_and(|own| own.call.is_some())
+    {
+        return Some(Update::Dropped(released));
+    }
+    released.update = None;
+    let is_split = subject.own.is_some_and(|own| own.variants.is_some());
+    let both = lowered(subject, proposal)
+        .filter(|_| !is_split)
+        .zip(lowered(subject, &released));
+    let fitting = both.and_then(|(mut new, old)| {
+        let is_same = (&new.import, &new.waiting) == (&old.import, &old.waiting);
+        (is_same && conform(&mut new.attributes, &old.attributes)).then_some(old.attributes)
+    });
+    Some(fitting.map_or(Update::Dropped(released), Update::Fits))
+}
+
+fn lowered<'a>(subject: Subject<'a>, proposal: &'a Proposal) -> Option<Resource> {
+    let mut sink = Sink::default();
+    let resource = resource::lower(
+        Subject {
+            proposal,
+            ..subject
+        },
+        None,
+        &mut sink,
+    )
+    .ok();
+    resource.filter(|_| !sink.has_errors())
+}
+
+/// Keeps removing an optional argument as it was. Whether the schemas are the same then.
+pub fn conform(new: &mut AttributeMap, old: &AttributeMap) -> bool {
+    new.keys().eq(old.keys())
+        && new
+            .values_mut()
+            .zip(old.values())
+            .all(|(new, old)| conform_one(new, old))
+}
+
+fn conform_one(new: &mut Attribute, old: &Attribute) -> bool {
+    let is_optional = |one: &Attribute| {
+        matches!(
+            one.presence,
+            Presence::Optional | Presence::OptionalComputed
+        )
+    };
+    if is_optional(new)
+        && is_optional(old)
+        && (new.presence, &new.reset) != (old.presence, &old.reset)
+    {
+        (new.presence, new.plan, new.reset) = (old.presence, old.plan, old.reset.clone());
+        let topics = [Topic::PRESENCE, Topic::REMOVAL];
+        Topic::retract(&topics, &mut new.reasons);
+        let former = old
+            .reasons
+            .iter()
+            .filter(|one| topics.iter().any(|topic| one.is_about(*topic)));
+        new.reasons.extend(former.cloned());
+    }
+    (new.presence, new.sensitive, new.write_only) == (old.presence, old.sensitive, old.write_only)
+        && (&new.default, &new.validators) == (&old.default, &old.validators)
+        && conform_kind(&mut new.kind, &old.kind)
+}
+
+fn conform_kind(new: &mut Kind, old: &Kind) -> bool {
+    match (new, old) {
+        (Kind::Object(new), Kind::Object(old)) => conform(new, old),
+        (Kind::List(new), Kind::List(old))
+        | (Kind::Set(new), Kind::Set(old))
+        | (Kind::Map(new), Kind::Map(old)) => conform_kind(new, old),
+        (new, old) => new == old,
+    }
+}

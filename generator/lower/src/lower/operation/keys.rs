@@ -1,0 +1,99 @@
+//! Ids and other keys that operations take in the query or the body instead of the path.
+
+use crate::infer::evidence::address::Producer;
+use crate::infer::evidence::fields::{self, Input, Names};
+use crate::infer::{Form, json_pointer};
+use crate::lower::context::Subject;
+use crate::mapping::version::Rule;
+use crate::mapping::{OperationMapping, ResourceMapping};
+use crate::model::{Body, Fact};
+use crate::openapi::{Location, Operation, Parameter, Written};
+
+/// The mapping of one step, and the fact that evidence has chosen its operation.
+pub type Step = (fn(&ResourceMapping) -> &Option<OperationMapping>, Fact);
+
+pub const READ: Step = (|own| &own.read, Fact::ReadByEvidence);
+pub const UPDATE: Step = (|own| &own.update, Fact::UpdateByEvidence);
+pub const DELETE: Step = (|own| &own.delete, Fact::DeleteByEvidence);
+
+/// Whether the keys of a step are inferred. A mapping that states the body has placed them itself.
+pub fn are_inferred(subject: Subject<'_>, (pick, fact): Step) -> bool {
+    let own = subject.step(pick);
+    let is_placed = own
+        .is_some_and(|own| matches!(own.body, Some(Body::Only(_) | Body::Fixed(_) | Body::None)));
+    let applies = match own.is_some_and(|own| own.call.is_some()) {
+        true => subject.context.mapping.follows(Rule::OperationsByEvidence),
+        false => subject.proposal.is(fact),
+    };
+    applies && !is_placed
+}
+
+/// The operation that addresses the object, as if its keys were further parameters of its path.
+/// `None` if its path has them all.
+pub fn item(subject: Subject<'_>, create: &Operation) -> Option<Operation> {
+    let (context, proposal) = (subject.context, subject.proposal);
+    let (read, delete) = (
+        context.operation(proposal.read),
+        context.operation(proposal.delete),
+    );
+    let step = if read.is_some() { READ } else { DELETE };
+    let item = read
+        .or(delete)
+        .filter(|_| proposal.form == Form::Item && are_inferred(subject, step))?;
+    let producer = Producer::new(context.api, create, &proposal.noun);
+    let delete = delete.filter(|_| read.is_some() || proposal.is(Fact::Unread));
+    let address = producer
+        .address(item, delete)
+        .ok()
+        .filter(|one| one.keys > 0)?;
+    let mut addressed = item.clone();
+    for key in &address.parameters[address.parameters.len() - address.keys..] {
+        let input = find(subject, item, key)?;
+        if is_mapped(subject, step, &input) || key.contains(['{', '}', '/', '#']) {
+            return None;
+        }
+        addressed.path = format!("{}/{{{key}}}", addressed.path.trim_end_matches('/'));
+        addressed
+            .parameters
+            .insert(0, parameter(subject, item, &input, key));
+    }
+    Some(addressed)
+}
+
+/// The input of `operation` for `key`; a required one first.
+pub fn find(subject: Subject<'_>, operation: &Operation, key: &str) -> Option<Input> {
+    let mut inputs = fields::inputs(subject.context.api, operation);
+    inputs.retain(|one| one.is_scalar);
+    inputs.sort_by_key(|one| !one.is_required);
+    let names = Names::from_iter(inputs.iter().map(|one| one.name.as_str()));
+    let name = names.key(key, &subject.proposal.noun)?;
+    inputs.iter().find(|one| one.name == name).cloned()
+}
+
+/// Whether the mapping gives the input a constant or an attribute of its own.
+pub fn is_mapped(subject: Subject<'_>, (pick, _): Step, input: &Input) -> bool {
+    let own = subject.own.iter().flat_map(|own| &own.parameters);
+    let mut listed = own.chain(&subject.context.mapping.parameters);
+    let is_constant = subject
+        .step(pick)
+        .is_some_and(|own| own.query.contains_key(&input.name));
+    input.is_in_query && (is_constant || listed.any(|one| one.value == input.name))
+}
+
+fn parameter(subject: Subject<'_>, item: &Operation, input: &Input, key: &str) -> Parameter {
+    let mut declared = item.parameters.iter();
+    let declared = declared.find(|one| input.is_in_query && one.name == input.name);
+    let in_body = || json_pointer::member(subject.context.api, fields::request(item)?, &input.name);
+    Parameter {
+        name: key.to_owned(),
+        location: Location::Path,
+        required: true,
+        schema: declared.map_or_else(in_body, |one| one.schema.clone()),
+        description: declared
+            .map(|one| one.description.clone())
+            .unwrap_or_default(),
+        position: declared.map_or(&item.position, |one| &one.position).clone(),
+        style: None,
+        written: Written::Plain,
+    }
+}
