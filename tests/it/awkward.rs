@@ -10,6 +10,7 @@ mod conventions;
 mod endings;
 mod envelopes;
 mod identity;
+mod in_place;
 mod parts;
 mod rules;
 mod several_requests;

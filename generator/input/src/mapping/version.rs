@@ -60,6 +60,14 @@ pub enum Rule {
     FieldsByEvidence,
     /// Names are singular and repeat no word, and variants are named by their content.
     PublishableNames,
+    /// A rename that the API offers, and a property with an operation at its own subpath, do not replace the object.
+    UpdatesInPlace,
+    /// An association whose parameter takes an id or a name is found in its list by either.
+    AlternativeKeys,
+    /// A list whose elements are added and removed at its own subpath is a set argument.
+    MembersAtSubpaths,
+    /// The authentication page has the documented format of a token.
+    TokenFormats,
 }
 
 impl Rule {
@@ -82,10 +90,14 @@ impl Rule {
             | Self::BareLists
             | Self::CompleteRules
             | Self::SchemeMechanisms
+            | Self::UpdatesInPlace
+            | Self::AlternativeKeys
             | Self::SecretsInContext => Version::Two,
-            Self::OperationsByEvidence | Self::FieldsByEvidence | Self::PublishableNames => {
-                Version::Three
-            }
+            Self::OperationsByEvidence
+            | Self::FieldsByEvidence
+            | Self::PublishableNames
+            | Self::MembersAtSubpaths
+            | Self::TokenFormats => Version::Three,
         }
     }
 }

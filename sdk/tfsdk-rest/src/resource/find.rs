@@ -111,7 +111,13 @@ impl RestResource {
                     &response::decode(attributes, &element.json, "").value,
                 )
             };
-            if wanted.iter().all(|one| one.is_in(&element.json)) && !except.is_some_and(is_it) {
+            // Several properties for one attribute are alternatives, such as an id and a name.
+            let has = |name| {
+                wanted
+                    .iter()
+                    .any(|one| one.name == name && one.is_in(&element.json))
+            };
+            if wanted.iter().all(|one| has(one.name)) && !except.is_some_and(is_it) {
                 count += 1;
                 let read = self.declaration.binding.read.as_ref();
                 if read.is_some_and(|read| std::ptr::eq(read, list)) {

@@ -14,7 +14,7 @@ blocks! {
     CALL: "One operation." {
         "call": Text => "`METHOD /path` or an `operationId`.";
         "list": Text => "For `read` and `find`: the list operation in which to look for the object.";
-        "where": CONSTANTS => "For `read` and `find`: properties of the element, each with the attribute that it must equal.";
+        "where": CONSTANTS => "For `read` and `find`: properties of the element, each with the attribute that it must equal. Several for one attribute are alternatives.";
         "query": CONSTANTS => "Constant query parameters.";
         "headers": CONSTANTS => "Constant headers. `{Idempotency-Key: uuid}` sends a random key that retries keep.";
         "cookies": CONSTANTS => "Constant cookies.";

@@ -7,8 +7,10 @@ use crate::lower::operation::crud::Reading;
 use crate::lower::reference::lookup::unmatched;
 use crate::mapping::OperationMapping;
 use crate::model::{AttributeMap, Presence, Reason};
+use crate::naming;
 use crate::openapi::{Operation, Schema};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
+use tfsdk_conventions::id;
 
 /// What tells which element is the object: property → attribute. The mapping's word comes first, then
 /// the property that the path's last parameter is found by.
@@ -67,6 +69,52 @@ pub fn keys(reading: &Reading, among: &BTreeMap<String, String>, attributes: &mu
             ));
         }
     }
+}
+
+/// The properties of an element of which any may have the value of a parameter that takes an "ID or name".
+/// Empty unless the element has each of them: what is not found counts as gone.
+pub fn alternatives(element: &Schema, operation: &Operation, parameter: &str) -> Vec<String> {
+    let declared = operation
+        .parameters
+        .iter()
+        .find(|one| one.name == parameter);
+    let name = naming::words(parameter).unwrap_or_default();
+    let described = naming::words(declared.map_or("", |one| &one.description)).unwrap_or_default();
+    let is_key = |word: &str| {
+        id::OPAQUE
+            .iter()
+            .copied()
+            .chain(id::alternatives())
+            .chain(["username", "email", "login"])
+            .any(|key| key == word)
+    };
+    let property = |key: &str| {
+        let mut properties = element.properties().iter();
+        Some(
+            properties
+                .find(|one| naming::fold(&one.name) == key)?
+                .name
+                .clone(),
+        )
+    };
+    for words in [&name, &described] {
+        let keys =
+            BTreeSet::from_iter(words.iter().map(String::as_str).filter(|word| is_key(word)));
+        if keys.len() > 1 && words.iter().any(|word| word == "or") {
+            return keys
+                .into_iter()
+                .map(property)
+                .collect::<Option<_>>()
+                .unwrap_or_default();
+        }
+    }
+    let is_any_key =
+        name.last().is_some_and(|word| word == "identifier") && property("id").is_some();
+    let keys = element.properties().iter().map(|one| one.name.clone());
+    let is_identifying =
+        |key: &String| is_key(&naming::fold(key)) || naming::fold(key).ends_with("identifier");
+    keys.filter(|key| is_any_key && is_identifying(key))
+        .collect()
 }
 
 /// What the mapping says that tells an element.

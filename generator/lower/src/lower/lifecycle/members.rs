@@ -9,7 +9,8 @@ use crate::lower::operation::request;
 use crate::lower::reference::lookup::{self, unmatched};
 use crate::mapping::{MembersMapping, OperationMapping};
 use crate::model::{
-    Argument, Attribute, AttributeMap, Body, Kind, PlanRule, Presence, Returned, Sent, Then, When,
+    Argument, Attribute, AttributeMap, Body, Kind, PlanRule, Presence, Reason, Returned, Sent,
+    Then, When,
 };
 use crate::naming;
 use crate::openapi::{Api, Location, Method, Operation, Property, Shape};
@@ -52,15 +53,66 @@ impl<'a> Followed<'a> {
         let listing = self.listing(name, own, sink)?;
         let (key, kind) = key(context.api, &listing.element, own, sink)?;
         let wire = json_pointer::of(&[&listing.property]) + "/*" + &key;
-        let attribute = attribute(attributes.get(name), wire, kind);
+        let attribute = attribute(
+            attributes.get(name),
+            wire,
+            kind,
+            infer::reason(
+                "mapping.members",
+                "the mapping names the requests that add and remove an element",
+            ),
+        );
         attributes.insert(name.to_owned(), attribute);
-        let mut requests = vec![
-            self.edit((name, "added"), &own.add, attributes, sink)?,
-            self.edit((name, "removed"), &own.remove, attributes, sink)?,
-        ];
+        let mut requests = Vec::new();
+        for (edit, own) in [("added", &own.add), ("removed", &own.remove)] {
+            let operation = &context.api.operations[lookup::find(context.api, own, sink)?];
+            requests.push(self.edit((name, edit), (operation, own), attributes, sink)?);
+        }
         if let Some(part) = &listing.part {
             requests.push(self.further_read(part, vec![name.to_owned()], attributes, sink));
         }
+        Some(requests)
+    }
+
+    /// The same for a list of the object, by operations that the mapping does not name.
+    pub(super) fn inferred_members(
+        &self,
+        name: &str,
+        [add, remove]: [&Operation; 2],
+        attributes: &mut AttributeMap,
+    ) -> Option<Vec<Then>> {
+        let known = attributes
+            .get(name)
+            .filter(|one| one.returned != Returned::Never)?;
+        let (Kind::List(element) | Kind::Set(element)) = &known.kind else {
+            return None;
+        };
+        let wire = json_pointer::of(&[&self.listing_in_object(name)?.property]) + "/*";
+        let because = format!(
+            "`{}` adds an element, and `{}` removes one",
+            add.call(),
+            remove.call()
+        );
+        let set = attribute(
+            Some(known),
+            wire,
+            (**element).clone(),
+            infer::reason("update.members", because),
+        );
+        // Where the operations take more than a listed value, the list stays as it is.
+        let api = self.subject.context.api;
+        body_for(api, add, name).filter(|_| takes_element(api, add, name))?;
+        let edits = [("added", add), ("removed", remove)].map(|(edit, operation)| {
+            let own = OperationMapping::at(&operation.position);
+            self.edit(
+                (name, edit),
+                (operation, &own),
+                attributes,
+                &mut Sink::default(),
+            )
+        });
+        let requests = edits.into_iter().collect::<Option<_>>()?;
+        attributes.insert(name.to_owned(), set);
         Some(requests)
     }
 
@@ -117,13 +169,12 @@ impl<'a> Followed<'a> {
     fn edit(
         &self,
         (name, edit): (&str, &str),
-        own: &OperationMapping,
+        (operation, own): (&Operation, &OperationMapping),
         attributes: &mut AttributeMap,
         sink: &mut Sink,
     ) -> Option<Then> {
         let (context, element) = (self.subject.context, format!("{name}.{edit}"));
         let api = context.api;
-        let operation = &api.operations[lookup::find(api, own, sink)?];
         if edit == "added" && operation.method == Method::Delete {
             refuse(
                 operation,
@@ -240,7 +291,7 @@ fn key(
 }
 
 /// Leaving the set out of the configuration leaves its elements to others.
-fn attribute(known: Option<&Attribute>, wire: String, element: Kind) -> Attribute {
+fn attribute(known: Option<&Attribute>, wire: String, element: Kind, reason: Reason) -> Attribute {
     let is_created = |one: &&Attribute| {
         one.presence != Presence::Computed
             && matches!(one.sent, Sent::Always | Sent::OnCreate)
@@ -255,7 +306,6 @@ fn attribute(known: Option<&Attribute>, wire: String, element: Kind) -> Attribut
         "" => json_pointer::normalize(&one.wire),
         other => other.to_owned(),
     };
-    let because = "the mapping names the requests that add and remove an element";
     Attribute {
         wire,
         sent_at: created.map(sent_at).unwrap_or_default(),
@@ -265,7 +315,7 @@ fn attribute(known: Option<&Attribute>, wire: String, element: Kind) -> Attribut
         plan,
         returned: Returned::Always,
         description: known.map(|one| one.description.clone()).unwrap_or_default(),
-        reasons: vec![infer::reason("mapping.members", because)].into(),
+        reasons: vec![reason].into(),
         ..Attribute::default()
     }
 }
@@ -288,6 +338,19 @@ fn body_for(api: &Api, operation: &Operation, element: &str) -> Option<Json> {
         [only] => Some(json!({&only.name: value(&only.schema)?})),
         _ => value(body),
     }
+}
+
+/// Whether the body's property is called like the list or its element. `user_id` may not be what `users` lists.
+fn takes_element(api: &Api, operation: &Operation, list: &str) -> bool {
+    let Some(Json::Object(body)) = body_for(api, operation, list) else {
+        return true;
+    };
+    let noun = |name: &str| naming::singular(&naming::attribute(name).unwrap_or_default());
+    let (list, mut names) = (noun(list), body.keys().map(|name| noun(name)));
+    names.all(|name| {
+        list.ends_with(&name)
+            || ["name", "value", "item"].contains(&name.as_str()) && !list.ends_with("id")
+    })
 }
 
 fn only_required_query(operation: &Operation) -> Option<String> {

@@ -97,6 +97,7 @@ impl<'a> Followed<'a> {
             }
         }
         self.lower_parts(&mut operations.then, attributes, sink);
+        self.infer_subpaths(operations, attributes);
     }
 
     /// Members and further reads.

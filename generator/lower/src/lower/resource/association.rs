@@ -15,6 +15,7 @@ use crate::lower::overrides::inapplicable;
 use crate::lower::overrides::rules::Owner;
 use crate::lower::schema::description;
 use crate::mapping::ResourceMapping;
+use crate::mapping::version::Rule;
 use crate::model::{AttributeMap, Operations, Resource};
 use crate::openapi::{self, Schema};
 use std::collections::BTreeMap;
@@ -139,8 +140,17 @@ fn in_list(
         None => {
             let parameters = infer::parameters(&delete.path);
             let last = parameters.last()?;
-            let property = id_names::in_element(&element, last)?;
-            BTreeMap::from([(property, bound.get(last)?.clone())])
+            let mut keys = match context.mapping.follows(Rule::AlternativeKeys) {
+                true => list_match::alternatives(&element, delete, last),
+                false => Vec::new(),
+            };
+            if keys.is_empty() {
+                keys.push(id_names::in_element(&element, last)?);
+            }
+            let attribute = bound.get(last)?;
+            keys.into_iter()
+                .map(|key| (key, attribute.clone()))
+                .collect()
         }
     };
     let mut call = request::lower(api, servers, list, bound, own);
