@@ -1,6 +1,7 @@
 //! The files of a run, and loading them.
 
 use crate::diagnostic::Sink;
+use crate::mapping::version::Version;
 use crate::source::Sources;
 use crate::{evolve, infer, lower, mapping, openapi};
 
@@ -55,9 +56,11 @@ pub fn load(
         let fallback = &inputs.fallback_name;
         lower::name_in(version, &api, &mapping, fallback, &mut Sink::default())
     };
-    // An existing crate may be in a folder that has the name of version 1.
-    let name = Some(name_in(mapping::version::Version::One))
-        .filter(|former| inputs.lock.mapping_version(former).is_some())
+    // An existing crate may be in a folder that has the name of an earlier version.
+    let name = [Version::One, Version::Two]
+        .into_iter()
+        .map(name_in)
+        .find(|former| inputs.lock.mapping_version(former).is_some())
         .unwrap_or_else(|| name_in(mapping.version.unwrap_or_default()));
     let previous = inputs.lock.open(&name, &api.sources, sink);
     if let Some(previous) = previous {

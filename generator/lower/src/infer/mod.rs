@@ -44,6 +44,7 @@ pub use envelope::{
 };
 pub use json_patch::commands;
 pub use names::noun;
+pub(crate) use names::polish;
 pub use operations::{is_single, takes_object};
 pub use pagination::{is_page_parameter, paging, paging_by_pair};
 pub(crate) use path_template::without_format;

@@ -67,7 +67,12 @@ fn singulars(text: &str) -> Vec<String> {
     words.iter().map(|word| naming::singular(word)).collect()
 }
 
+fn has_run(source: &[String], phrase: &[&str]) -> bool {
+    source.windows(phrase.len().max(1)).any(|run| run == phrase)
+}
+
 /// What the document says of one object, as singular words.
+#[derive(Default)]
 pub struct Evidence {
     schema: Vec<String>,
     summary: Vec<String>,
@@ -93,6 +98,61 @@ impl Evidence {
 
     fn sources(&self) -> [&[String]; 4] {
         [&self.schema, &self.summary, &self.id, &self.tag]
+    }
+
+    pub fn has(&self, word: &str) -> bool {
+        self.mentions(&[word]) > 0
+    }
+
+    /// How many of the sources have these words in a row.
+    pub fn mentions(&self, phrase: &[&str]) -> usize {
+        self.sources()
+            .into_iter()
+            .filter(|source| has_run(source, phrase))
+            .count()
+    }
+
+    /// The words that `compound` consists of in a summary or a schema name.
+    pub fn split(&self, compound: &str) -> Option<String> {
+        let sources = [&self.summary, &self.schema].into_iter();
+        let mut runs = sources.flat_map(|source| (2..=4).flat_map(|length| source.windows(length)));
+        let is_split =
+            |run: &&[String]| run.iter().all(|word| word.len() > 2) && run.concat() == compound;
+        let run = runs
+            .find(is_split)
+            .filter(|_| !is_in(COMPOUNDS, compound))?;
+        Some(run.join("_"))
+    }
+
+    /// The name of the schema and the tag, without the fillers around them.
+    pub fn terms(&self) -> impl Iterator<Item = Vec<&str>> {
+        [&self.schema, &self.tag].into_iter().filter_map(|source| {
+            let is_own = |word: &String| !is_in(FILLERS, word);
+            let term =
+                &source[source.iter().position(is_own)?..=source.iter().rposition(is_own)?];
+            term.iter()
+                .all(is_own)
+                .then(|| term.iter().map(String::as_str).collect())
+        })
+    }
+
+    /// Whether the summary or the operation id has these words in a row.
+    pub fn is_in_operation(&self, phrase: &[&str]) -> bool {
+        has_run(&self.summary, phrase) || has_run(&self.id, phrase)
+    }
+
+    /// Takes the name of the request's schema where the response's has none.
+    pub fn or_request(mut self, api: &Api, create: usize) -> Self {
+        let body = api.operations[create]
+            .body()
+            .and_then(|body| body.schema.as_ref());
+        if let Some(name) = body
+            .filter(|_| self.schema.is_empty())
+            .and_then(|body| api.schema(body).name())
+        {
+            self.schema = singulars(name.rsplit('.').next().unwrap_or_default());
+        }
+        self
     }
 
     pub fn attaches(&self) -> bool {

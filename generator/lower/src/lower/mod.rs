@@ -203,6 +203,7 @@ pub(crate) fn name_in(
     sink: &mut Sink,
 ) -> String {
     let of_document = || match version.follows(Rule::ConventionalNames) {
+        true if version.follows(Rule::PublishableNames) => provider::name::publishable(api),
         true => provider::name::conventional(api),
         false => naming::provider(&api.title),
     };

@@ -9,7 +9,7 @@ mod words;
 #[cfg(test)]
 mod tests;
 
-pub use noun::{plural, singular};
+pub use noun::{plural, singular, singular_of_collection};
 pub use reserved::is_reserved;
 pub use rust::{identifier, package};
 pub use tfsdk_conventions::fold;

@@ -87,6 +87,23 @@ pub fn singular(name: &str) -> String {
     last_word(name, singular_word)
 }
 
+/// Plurals that [`singular`] keeps, because they also name one thing or end like a singular.
+const KEPT_PLURALS: &str =
+    "amis apis cpus emojis gpus kpis ous settings skus slis uris vcpus wikis windows";
+
+/// Corrects a `word` that [`singular`] returned for the name of a collection. `is_used` tells whether the
+/// document has a word.
+pub fn singular_of_collection(word: &str, is_used: impl Fn(&str) -> bool) -> String {
+    let is_plural = |stem: &&str| {
+        let may_be = stem.len() > 2 && !stem.ends_with('s') && !UNCOUNTABLE.contains(&word);
+        KEPT_PLURALS.split(' ').any(|one| one == word) || may_be && is_used(stem)
+    };
+    word.strip_suffix('s')
+        .filter(is_plural)
+        .unwrap_or(word)
+        .to_owned()
+}
+
 /// Many of them: `policy` → `policies`. Works on the last word.
 pub fn plural(name: &str) -> String {
     last_word(name, plural_word)

@@ -12,7 +12,7 @@ use crate::openapi::Api;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The singulars of segments that only route a request: `apis`, `rest`, `sys`.
-const ROUTES: [&str; 3] = ["api", "rest", "sy"];
+pub const ROUTES: [&str; 3] = ["api", "rest", "sy"];
 
 /// From this many resources on, names have their parents, so that related types sort together.
 pub const LARGE: usize = 8;

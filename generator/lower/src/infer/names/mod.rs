@@ -2,6 +2,9 @@
 //! little or two names collide.
 
 mod conventional;
+mod publishable;
+
+pub(crate) use publishable::polish;
 
 use super::evidence::rest_path;
 use super::version::is_version_segment;

@@ -21,7 +21,7 @@ use std::collections::BTreeSet;
 pub fn add_types(context: Context<'_>, provider: &mut Provider, sink: &mut Sink) {
     let Context { api, mapping, .. } = context;
     let mut decided = vec![None; api.operations.len()];
-    let mut proposals = former_names::propose(api, mapping);
+    let mut proposals = former_names::propose(api, mapping, &provider.name);
     additions::apply(api, mapping, &mut proposals);
     let proposals = entities::apply(api, mapping, proposals, sink);
     authentication::decide(api, mapping, &mut decided);

@@ -1,8 +1,9 @@
 //! The provider's name as its vendor would choose it: the product in the title, confirmed by the host.
 
-use crate::naming;
 use crate::openapi::Api;
-use crate::source::Tree;
+use crate::source::{Pointer, Tree};
+use crate::{infer, naming};
+use std::collections::BTreeSet;
 
 /// Words of a title that describe the document or the kind of product.
 const GENERIC: &str = "admin administration apache api apis application backend client definition developer doc \
@@ -11,6 +12,14 @@ const GENERIC: &str = "admin administration apache api apis application backend 
 /// Labels of a host that name no vendor.
 const LABELS: &str = "api apis app cloud co com console dev example gateway host internal io local localhost net \
     org rest sandbox server staging test www";
+/// Domains that host the servers, mail or documents of others.
+const HOSTING: &str = "amazonaws apache apiary appspot azurewebsites cloudfront github gitlab gmail googlegroups \
+    herokuapp netlify onrender readthedocs swagger swaggerhub vercel";
+/// Words that join the parts of a title.
+const CONNECTIVES: &str = "a an and by for from in of on to with";
+/// What APIs of any vendor are about.
+const TOPICS: &str = "account accounts cloud cluster control core data endpoints gateway internal main online \
+    partner private product resource rpc services system version";
 /// The titles that frameworks give a document by default.
 const DEFAULT_TITLES: [&str; 3] = ["fastapi", "ninjaapi", "myapi"];
 
@@ -42,15 +51,143 @@ pub fn conventional(api: &Api) -> String {
     }
 }
 
+/// Like [`conventional`], but a title that only describes the API gives way to the vendor in a host.
+pub fn publishable(api: &Api) -> String {
+    let title = api.title.replace('\u{2019}', "'").replace("'s ", " ");
+    let Some(words) = naming::words(&title) else {
+        return conventional(api);
+    };
+    let is_default = DEFAULT_TITLES.contains(&words.concat().as_str());
+    let (nouns, hosts) = (path_nouns(api), hosts(api, words.first()));
+    let is_common = |word: &String| {
+        is_in(GENERIC, word) || is_in(TOPICS, word) || nouns.contains(&naming::singular(word))
+    };
+    let mut vendors = hosts.iter().filter_map(|labels| labels.first());
+    let in_title = |name: &String| {
+        let mut runs = (1..=3).flat_map(|length| words.windows(length));
+        !is_default && !is_in(GENERIC, name) && runs.any(|run| run.concat() == *name)
+    };
+    // A subdomain such as `keys` names a part of the vendor's API.
+    let is_name = |name: &String| !is_common(name) || vendors.clone().any(|one| one == name);
+    let known = labels(api).into_iter().chain(extension_prefixes(api));
+    let mut known = known.chain(hosts.iter().flatten().cloned());
+    if let Some(name) = known.find(|name| in_title(name) && is_name(name)) {
+        return name;
+    }
+    let mut phrases = if is_default {
+        Vec::new()
+    } else {
+        phrases(&title)
+    };
+    // What follows a brand such as `SysEleven` is one of its products.
+    for phrase in phrases
+        .iter_mut()
+        .filter(|own| !words.contains(&own[0]) && !is_common(&own[0]))
+    {
+        phrase.truncate(1);
+    }
+    let product = phrases.iter().find(|phrase| !phrase.iter().all(is_common));
+    // One uncommon word is a product. Several that no host confirms may as well be a description.
+    let is_product = product.is_some_and(|own| own.len() == 1 && phrases.first() == Some(own));
+    match vendors.find(|vendor| vendor.len() > 2 && !is_common(vendor)) {
+        Some(vendor) if !is_product => vendor.clone(),
+        _ => product
+            .or(phrases.first())
+            .map_or_else(String::new, |own| naming::provider(&own.join(" "))),
+    }
+}
+
+/// The parts of a title between punctuation and words such as "for", without generic words and versions.
+/// `PeerTube` is one word.
+fn phrases(title: &str) -> Vec<Vec<String>> {
+    let is_own = |word: &String| {
+        let mut number = word.trim_start_matches('v').chars();
+        !is_in(GENERIC, word) && !number.all(|one| one.is_ascii_digit())
+    };
+    let word = |written: &str| {
+        let parts = naming::words(written).unwrap_or_default();
+        let whole = parts.concat();
+        match is_own(&whole) {
+            true => parts.into_iter().filter(is_own).collect(),
+            false => String::new(),
+        }
+    };
+    let parts = title.split(['(', ')', '[', ']', ':', '|', ',', '&']);
+    let parts = parts.flat_map(|part| part.split(" - ")).map(|part| {
+        let words = part.split([' ', '-', '_', '.', '/']).map(word);
+        Vec::from_iter(words.filter(|word| !word.is_empty()))
+    });
+    let phrases = parts.flat_map(|words| {
+        Vec::from_iter(
+            words
+                .split(|word| is_in(CONNECTIVES, word))
+                .map(<[_]>::to_vec),
+        )
+    });
+    phrases.filter(|words| !words.is_empty()).collect()
+}
+
+/// The singular words in the paths, except in a prefix that all of them have.
+fn path_nouns(api: &Api) -> BTreeSet<String> {
+    let paths = Vec::from_iter(
+        api.operations
+            .iter()
+            .map(|one| infer::fixed_segments(&one.path)),
+    );
+    let is_prefix = |at: usize| {
+        paths
+            .iter()
+            .all(|path| path.len() > at + 1 && path[at] == paths[0][at])
+    };
+    let prefix = (0..4).take_while(|at| is_prefix(*at)).count();
+    let segments: BTreeSet<_> = paths
+        .iter()
+        .flat_map(|path| path.iter().skip(prefix).take(2))
+        .collect();
+    let names = segments
+        .into_iter()
+        .filter_map(|one| naming::attribute(one).ok());
+    names.map(|name| naming::singular(&name)).collect()
+}
+
+/// The labels of the server, and of the vendor's other addresses in the document. A hosting domain counts only
+/// for the vendor that the title begins with.
+fn hosts(api: &Api, first_word: Option<&String>) -> Vec<Vec<String>> {
+    let file = api.sources.file(api.file);
+    let places = [
+        "/info/contact/url",
+        "/info/contact/email",
+        "/info/termsOfService",
+        "/externalDocs/url",
+    ];
+    let stated = places
+        .into_iter()
+        .filter_map(|place| file.at(&Pointer::parse(place))?.as_str());
+    let stated = stated.filter_map(|text| text.split_once("://").or(text.split_once('@')));
+    let all = std::iter::once(labels(api)).chain(stated.map(|(_, rest)| labels_of(rest)));
+    let own = all.filter(|labels| {
+        !labels
+            .iter()
+            .any(|label| is_in(HOSTING, label) && Some(label) != first_word)
+    });
+    let is_name = |label: &String| {
+        !is_in(GENERIC, label) && !is_in("ac edu gov your yourdomain domain mycompany", label)
+    };
+    own.map(|labels| labels.into_iter().filter(is_name).collect())
+        .collect()
+}
+
 /// The labels of the first host that may name a vendor, from the right, without the top-level domain.
 fn labels(api: &Api) -> Vec<String> {
     let mut urls = api
         .servers
         .iter()
         .filter_map(|one| one.url.split_once("://"));
-    let authority = urls
-        .next()
-        .and_then(|(_, rest)| rest.split(['/', ':']).next());
+    labels_of(urls.next().map_or("", |(_, rest)| rest))
+}
+
+fn labels_of(address: &str) -> Vec<String> {
+    let authority = address.split(['/', ':']).next();
     let labels = authority.unwrap_or_default().rsplit('.').skip(1);
     let labels = labels.map(|label| label.to_ascii_lowercase().replace('-', ""));
     let is_name = |label: &String| naming::is_provider_name(label) && !is_in(LABELS, label);

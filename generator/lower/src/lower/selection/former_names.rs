@@ -1,9 +1,9 @@
-//! The proposals by the mapping's version. A mapping that was written for version 1 refers to the names
-//! of that version, so proposals keep the names that it mentions.
+//! The proposals by the mapping's version. A mapping that was written for an earlier version refers to the
+//! names of that version, so proposals keep the names that it mentions.
 
 use crate::infer::{self, Conventions, Proposal};
 use crate::mapping::Mapping;
-use crate::mapping::version::Rule;
+use crate::mapping::version::{Rule, Version};
 use crate::model::Topic;
 use crate::naming;
 use crate::openapi::Api;
@@ -15,21 +15,35 @@ struct Mention<'a> {
     matches: Box<dyn Fn(&str) -> bool + 'a>,
 }
 
-pub fn propose(api: &Api, mapping: &Mapping) -> Vec<Proposal> {
-    let conventions = Conventions {
-        operations: mapping.follows(Rule::ConventionalOperations),
-        names: mapping.follows(Rule::ConventionalNames),
-        candidates: mapping.follows(Rule::EventsAreCandidates),
-        evidence: mapping.follows(Rule::OperationsByEvidence),
-    };
-    let mut proposals = infer::propose_by(api, conventions);
-    if conventions != Conventions::default() {
-        keep_mentioned(api, mapping, &mut proposals);
+pub fn propose(api: &Api, mapping: &Mapping, provider: &str) -> Vec<Proposal> {
+    let version = mapping.version.unwrap_or_default();
+    let mut proposals = propose_in(version, api, provider);
+    let mentions = open_mentions(api, mapping, &proposals);
+    for former in [Version::Two, Version::One] {
+        if former < version && !mentions.is_empty() {
+            let formers = propose_in(former, api, provider);
+            keep_mentioned(mapping, &mentions, (former, &formers), &mut proposals);
+        }
     }
     proposals
 }
 
-fn keep_mentioned(api: &Api, mapping: &Mapping, proposals: &mut [Proposal]) {
+fn propose_in(version: Version, api: &Api, provider: &str) -> Vec<Proposal> {
+    let conventions = Conventions {
+        operations: version.follows(Rule::ConventionalOperations),
+        names: version.follows(Rule::ConventionalNames),
+        candidates: version.follows(Rule::EventsAreCandidates),
+        evidence: version.follows(Rule::OperationsByEvidence),
+    };
+    let mut proposals = infer::propose_by(api, conventions);
+    if version.follows(Rule::PublishableNames) {
+        infer::polish(api, &mut proposals, provider);
+    }
+    proposals
+}
+
+/// The mentions that may mean a name of an earlier version.
+fn open_mentions<'a>(api: &Api, mapping: &'a Mapping, proposals: &[Proposal]) -> Vec<Mention<'a>> {
     let mut mentions = mentions(mapping);
     // With a `version`, names are those of that version, unless it has no such name.
     mentions.retain(|mention| {
@@ -44,15 +58,18 @@ fn keep_mentioned(api: &Api, mapping: &Mapping, proposals: &mut [Proposal]) {
         let matches_all = (mention.matches)("-");
         !(matches_all || is_versioned && current.any(|name| (mention.matches)(name)))
     });
-    if mentions.is_empty() {
-        return;
-    }
-    for former in infer::propose(api) {
+    mentions
+}
+
+fn keep_mentioned(
+    mapping: &Mapping,
+    mentions: &[Mention<'_>],
+    (version, formers): (Version, &[Proposal]),
+    proposals: &mut [Proposal],
+) {
+    for former in formers {
         let is_mentioned = mentions.iter().any(|one| (one.matches)(&former.name));
-        let Some(index) = is_mentioned
-            .then(|| successor(proposals, &former))
-            .flatten()
-        else {
+        let Some(index) = is_mentioned.then(|| successor(proposals, former)).flatten() else {
             continue;
         };
         let is_lost = |mention: &Mention<'_>| {
@@ -71,11 +88,11 @@ fn keep_mentioned(api: &Api, mapping: &Mapping, proposals: &mut [Proposal]) {
         let proposal = &mut proposals[index];
         Topic::retract(&[Topic::NAME], &mut proposal.reasons);
         let because = format!(
-            "`{}` is its name in version 1, which the mapping uses",
-            former.name
+            "`{}` is its name in version {}, which the mapping uses",
+            former.name, version as u8
         );
         proposal.reasons.push(infer::reason("name.former", because));
-        proposal.name = former.name;
+        proposal.name.clone_from(&former.name);
     }
 }
 
@@ -114,7 +131,7 @@ fn mentions(mapping: &Mapping) -> Vec<Mention<'_>> {
     entries.chain(ignored).chain(rules).collect()
 }
 
-/// The proposal that has the operations of one of version 1.
+/// The proposal that has the operations of one of an earlier version.
 fn successor(proposals: &[Proposal], former: &Proposal) -> Option<usize> {
     let own = [former.read, former.delete, former.create, former.list];
     own.into_iter().flatten().find_map(|index| {

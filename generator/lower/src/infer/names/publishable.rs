@@ -1,0 +1,270 @@
+//! Makes finished names fit to publish: the document's own term, singular, and without a repeated word.
+//!
+//! Each step proposes a name, which is taken only if no other proposal has it.
+
+use super::conventional::ROUTES;
+use super::{DEPENDENT, SCOPES, words};
+use crate::infer::evidence::rest_path;
+use crate::infer::vocabulary::Evidence;
+use crate::infer::{Form, Proposal, reason};
+use crate::model::Topic;
+use crate::naming;
+use crate::openapi::Api;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// Segments that hold the configuration of whatever precedes them.
+const SECTIONS: [&str; 5] = ["config", "configuration", "preference", "settings", "setup"];
+
+/// What the steps know of one proposal.
+struct Subject<'a> {
+    evidence: Evidence,
+    /// The singular words of its path.
+    path: Vec<String>,
+    /// The segment before its noun, if no parameter follows that.
+    group: Option<String>,
+    /// Whether another resource is in the same group.
+    has_siblings: bool,
+    /// Whether it is one of many. One object that is called `permissions` is not a permission.
+    is_item: bool,
+    provider: &'a str,
+}
+
+type Step = fn(&[&str], &Subject<'_>) -> Option<String>;
+
+const STEPS: [(Step, &str); 8] = [
+    (split_compounds, "is spelled as in its schema or summary"),
+    (singular, "is singular"),
+    (subject_for_section, "begins with its subject"),
+    (kind_first, "has the word order of its schema or summary"),
+    (
+        without_route,
+        "lacks a segment that only routes the request",
+    ),
+    (own_term, "is the term of its schema or tag"),
+    (without_provider, "does not repeat the provider's name"),
+    (|name, _| without_repeats(name), "repeats no word"),
+];
+
+/// Improves the names of `proposals`, and sorts them again.
+pub fn polish(api: &Api, proposals: &mut [Proposal], provider: &str) {
+    let mut taken: BTreeSet<String> = proposals.iter().map(|one| one.name.clone()).collect();
+    let mut groups: BTreeMap<String, usize> = BTreeMap::new();
+    for proposal in proposals.iter().filter(|one| one.create.is_some()) {
+        if let Some(noun) = words(&rest_path(api, proposal)).pop() {
+            *groups.entry(noun.above).or_default() += 1;
+        }
+    }
+    // Resources choose before data sources.
+    proposals.sort_by_key(|one| one.create.is_none());
+    for proposal in proposals.iter_mut() {
+        let Some(subject) = Subject::of(api, proposal, &groups, provider) else {
+            continue;
+        };
+        for (step, because) in STEPS {
+            let name = step(&Vec::from_iter(proposal.name.split('_')), &subject);
+            if let Some(name) = name.filter(|name| naming::is_legal(name))
+                && taken.insert(name.clone())
+            {
+                Topic::retract(&[Topic::NAME], &mut proposal.reasons);
+                let because = format!("`{name}` {because}");
+                proposal.reasons.push(reason("name.publishable", because));
+                proposal.name = name;
+            }
+        }
+    }
+    proposals.sort_by(|a, b| a.name.cmp(&b.name));
+}
+
+impl<'a> Subject<'a> {
+    fn of(
+        api: &Api,
+        proposal: &Proposal,
+        groups: &BTreeMap<String, usize>,
+        provider: &'a str,
+    ) -> Option<Self> {
+        let words = words(&rest_path(api, proposal));
+        let group = words.iter().rev().nth(1).filter(|word| word.is_group);
+        let siblings = words.last().and_then(|noun| groups.get(&noun.above));
+        Some(Self {
+            evidence: match proposal.create {
+                Some(create) => Evidence::of(api, proposal, create).or_request(api, create),
+                None => Evidence::default(),
+            },
+            group: group.map(|word| word.singular.clone()),
+            has_siblings: siblings.is_some_and(|count| *count > 1),
+            is_item: proposal.form == Form::Item && proposal.operations().next().is_some(),
+            path: words.into_iter().map(|word| word.singular).collect(),
+            provider,
+        })
+    }
+}
+
+/// `upgradeprofile` is `upgrade_profile` beside "Create an upgrade profile". Short compounds read well.
+fn split_compounds(name: &[&str], subject: &Subject<'_>) -> Option<String> {
+    let split = |word: &&str| {
+        subject
+            .evidence
+            .split(word)
+            .filter(|_| word.len() > 12)
+            .unwrap_or((*word).to_owned())
+    };
+    Some(Vec::from_iter(name.iter().map(split)).join("_"))
+}
+
+/// The path of an item has a plural, even if the word could be a singular elsewhere.
+fn singular(name: &[&str], subject: &Subject<'_>) -> Option<String> {
+    let (last, earlier) = name.split_last().filter(|_| subject.is_item)?;
+    let one = naming::singular_of_collection(last, |word| subject.evidence.has(word));
+    Some([earlier, &[one.as_str()]].concat().join("_"))
+}
+
+/// `/invoices/config/types` has invoice types.
+fn subject_for_section(name: &[&str], subject: &Subject<'_>) -> Option<String> {
+    let (first, rest) = name.split_first()?;
+    let at = subject.path.iter().rposition(|word| word == first)?;
+    let owner = subject.path[..at].last()?;
+    let is_route = SCOPES.contains(&owner.as_str()) || ROUTES.contains(&owner.as_str());
+    let is_subject = !is_route && owner != subject.provider;
+    (SECTIONS.contains(first) && !rest.is_empty() && is_subject)
+        .then(|| format!("{owner}_{}", rest.join("_")))
+}
+
+/// `/apps/private` has private apps. Several kinds keep their collection first, so that they sort together.
+fn kind_first(name: &[&str], subject: &Subject<'_>) -> Option<String> {
+    let [group, kind] = name else {
+        return None;
+    };
+    let is_lone_kind = subject.group.as_deref() == Some(group) && !subject.has_siblings;
+    let evidence = &subject.evidence;
+    (is_lone_kind && evidence.mentions(&[kind, group]) > 0 && evidence.mentions(name) == 0)
+        .then(|| format!("{kind}_{group}"))
+}
+
+/// `/infrastructure/publishers` has publishers, if the document never speaks of their infrastructure.
+fn without_route(name: &[&str], subject: &Subject<'_>) -> Option<String> {
+    let group = Vec::from_iter(subject.group.as_ref()?.split('_'));
+    let rest = name
+        .strip_prefix(group.as_slice())
+        .filter(|rest| !rest.is_empty())?;
+    let evidence = &subject.evidence;
+    let is_unspoken = !group.iter().any(|word| evidence.has(word)) && evidence.mentions(rest) > 1;
+    let is_vague = matches!(rest, [noun] if DEPENDENT.contains(noun) || noun.len() < 6);
+    let is_topic = rest.len() > 1 && evidence.is_tag(&rest.join("_"));
+    (subject.is_item && !is_vague && (is_unspoken || is_topic)).then(|| rest.join("_"))
+}
+
+/// The name of the schema or the tag, where it says what the name says and more, or says it without stuttering.
+fn own_term(name: &[&str], subject: &Subject<'_>) -> Option<String> {
+    let evidence = &subject.evidence;
+    if name.len() > 1 && evidence.mentions(name) > 0 || !subject.is_item {
+        return None;
+    }
+    let is_clumsy = without_repeats(name).is_some_and(|own| own != name.join("_"));
+    let fits = |term: &Vec<&str>| {
+        let is_agreed = evidence.is_in_operation(term);
+        let is_fuller = name.iter().all(|word| term.contains(word));
+        // Scopes were left out on purpose.
+        let mut added = term.iter().filter(|word| !name.contains(word));
+        let adds_scope = added.any(|word| SCOPES.contains(word) || *word == subject.provider);
+        let adds_inside = term.first() == name.first() && term.len() <= name.len() + 2;
+        (2..=2 * name.len()).contains(&term.len())
+            && term.last() == name.last()
+            && !adds_scope
+            && (is_agreed && is_clumsy || is_fuller && (is_agreed || adds_inside && name.len() > 1))
+    };
+    Some(evidence.terms().find(fits)?.join("_"))
+}
+
+/// The provider's name is the prefix already. As the last word it is the noun.
+fn without_provider(name: &[&str], subject: &Subject<'_>) -> Option<String> {
+    // An API key is no key of a provider called `api`.
+    let provider = Some(subject.provider.replace('-', "")).filter(|name| name != "api")?;
+    let mut runs =
+        (0..name.len()).flat_map(|start| (start + 1..name.len()).map(move |end| start..end));
+    let run = runs.find(|run| name[run.clone()].concat() == provider)?;
+    Some([&name[..run.start], &name[run.end..]].concat().join("_"))
+}
+
+/// The noun stays last, and any other word where it is first. `site_to_site` is one term.
+fn without_repeats(name: &[&str]) -> Option<String> {
+    if let Some(by) = name
+        .iter()
+        .position(|word| *word == "by")
+        .filter(|by| (1..name.len() - 1).contains(by))
+    {
+        let (stem, key) = name.split_at(by);
+        let key = Vec::from_iter(key.iter().copied().filter(|word| !stem.contains(word)));
+        let key = if key.len() > 1 {
+            key.join("_")
+        } else {
+            "by_name".to_owned()
+        };
+        return Some(format!("{}_{key}", without_repeats(stem)?));
+    }
+    let singulars = Vec::from_iter(name.iter().map(|word| naming::singular(word)));
+    let last = name.len().checked_sub(1)?;
+    let is_idiom = |at: usize| {
+        let around = |to: usize| {
+            name.get(to) == Some(&"to") && to > 0 && name.get(to - 1) == name.get(to + 1)
+        };
+        around(at + 1) || at > 0 && around(at - 1)
+    };
+    let is_kept = |at: &usize| {
+        let word = &singulars[*at];
+        *at == last || is_idiom(*at) || *word != singulars[last] && !singulars[..*at].contains(word)
+    };
+    Some(Vec::from_iter((0..name.len()).filter(is_kept).map(|at| name[at])).join("_"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn after(step: Step, name: &str) -> String {
+        let subject = Subject {
+            evidence: Evidence::default(),
+            path: Vec::new(),
+            group: None,
+            has_siblings: false,
+            is_item: true,
+            provider: "lamp-shop",
+        };
+        step(&Vec::from_iter(name.split('_')), &subject).unwrap_or(name.to_owned())
+    }
+
+    #[test]
+    fn no_word_is_repeated() {
+        for (name, wanted) in [
+            ("robot_task_task", "robot_task"),
+            ("dns_zone_dns_record", "dns_zone_record"),
+            ("video_playlist_video", "playlist_video"),
+            ("rule_set_rules", "set_rules"),
+            ("role_by_role", "role_by_name"),
+            ("spot_set_by_set_id", "spot_set_by_id"),
+            ("site_to_site_vpn", "site_to_site_vpn"),
+        ] {
+            assert_eq!(after(|name, _| without_repeats(name), name), wanted);
+        }
+    }
+
+    #[test]
+    fn the_provider_is_only_the_prefix() {
+        assert_eq!(after(without_provider, "lamp_shop_order"), "order");
+        assert_eq!(after(without_provider, "user_lampshop_key"), "user_key");
+        assert_eq!(after(without_provider, "lamp_shop"), "lamp_shop");
+    }
+
+    #[test]
+    fn an_item_is_singular() {
+        for (name, wanted) in [
+            ("cleaning_windows", "cleaning_window"),
+            ("apis", "api"),
+            ("user_settings", "user_setting"),
+            ("reverse_dns", "reverse_dns"),
+            ("status", "status"),
+            ("analysis", "analysis"),
+        ] {
+            assert_eq!(after(singular, name), wanted);
+        }
+    }
+}

@@ -1,0 +1,4 @@
+resources:
+  robot_task_task:
+    attributes:
+      name: {sensitive: true}
