@@ -20,6 +20,9 @@ pub struct Extensions {
     /// The hook's arguments of the provider block, by name.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub arguments: BTreeMap<String, HookArgument>,
+    /// What the document says of how a credential is written, by its attribute.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub formats: BTreeMap<String, String>,
 }
 
 /// How a scheme differs from its plain kind.

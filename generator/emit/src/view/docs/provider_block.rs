@@ -35,6 +35,10 @@ pub fn of_hook(provider: &Provider) -> impl Iterator<Item = Argument<'_>> {
 /// The attributes of one authentication scheme.
 pub fn authentication<'a>(provider: &'a Provider, scheme: &'a Authentication) -> Vec<Argument<'a>> {
     let mut arguments = plain(scheme);
+    let format = provider.extensions.formats.get(scheme.name());
+    if let Some((format, first)) = format.zip(arguments.first_mut()) {
+        first.text = format!("{} {}", first.text, line(format));
+    }
     let Some(extension) = provider.extensions.schemes.get(scheme.name()) else {
         return arguments;
     };

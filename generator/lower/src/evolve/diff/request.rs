@@ -26,6 +26,7 @@ pub(super) fn provider(old: &Provider, new: &Provider, log: &mut Log) {
     let [old, new] = [old, new].map(|one| {
         let mut extensions = one.extensions.clone();
         extensions.arguments.clear();
+        extensions.formats.clear();
         extensions
     });
     found.extend(structure::compare("extensions", [&old, &new], &log.renames));

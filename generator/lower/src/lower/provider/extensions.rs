@@ -10,6 +10,7 @@ use crate::naming;
 pub fn lower(mapping: &ProviderMapping, provider: &str, access: &Access) -> Extensions {
     let mut extensions = Extensions::default();
     extensions.schemes = access.extensions();
+    extensions.formats.clone_from(&access.formats);
     extensions.before_request = mapping.hooks.before_request;
     for (name, stated) in &mapping.hooks.arguments {
         let usual = || naming::environment_variable(&format!("{provider}_{name}"));

@@ -6,6 +6,7 @@ mod mechanism;
 mod requirements;
 mod scheme;
 mod scopes;
+mod token_format;
 mod unmet;
 
 use self::scheme::Names;

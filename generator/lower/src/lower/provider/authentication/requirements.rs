@@ -1,7 +1,8 @@
 //! Which ways to authenticate a call needs, and which of them together.
 
-use super::{Way, mechanism};
+use super::{Way, mechanism, token_format};
 use crate::mapping::Mapping;
+use crate::mapping::version::Rule;
 use crate::model::{Authentication, SchemeExtension};
 use crate::openapi::{Api, Operation, SecurityScheme};
 use std::collections::{BTreeMap, BTreeSet};
@@ -13,6 +14,8 @@ type Signing = Vec<Vec<String>>;
 #[derive(Debug)]
 pub struct Access {
     pub(super) ways: Vec<Way>,
+    /// The documented formats of tokens and keys, by attribute.
+    pub formats: BTreeMap<String, String>,
     /// The schemes of documents with another host.
     elsewhere: BTreeSet<String>,
     /// Schemes that the connection or a hook satisfies.
@@ -26,7 +29,15 @@ impl Access {
             **scheme == SecurityScheme::Certificate
                 || mechanism::is_left_to_hook(api, mapping, name)
         });
+        let described = ways.iter().filter(|_| mapping.follows(Rule::TokenFormats));
+        let formats = described.filter_map(|way| {
+            Some((
+                way.authentication.name().to_owned(),
+                token_format::of(api, way)?,
+            ))
+        });
         Self {
+            formats: formats.collect(),
             ways,
             implicit: implicit.map(|(name, _)| name.clone()).collect(),
             elsewhere: api.scheme_origins.keys().cloned().collect(),
