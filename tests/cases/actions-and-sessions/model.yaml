@@ -24,6 +24,8 @@ data_sources:
         sent: never
         returned: never
         equality: exact
+        example:
+          string: '1'
     attributes:
       drink_id:
         wire: drinkId
@@ -33,6 +35,8 @@ data_sources:
         sent: never
         returned: never
         equality: exact
+        example:
+          string: '1'
       id:
         wire: id
         kind: integer

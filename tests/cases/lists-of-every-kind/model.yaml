@@ -17,6 +17,8 @@ data_sources:
         sent: never
         returned: never
         equality: exact
+        example:
+          string: '1'
       id:
         wire: id
         kind: string
@@ -34,6 +36,8 @@ data_sources:
         sent: never
         returned: never
         equality: exact
+        example:
+          string: '1'
       command:
         wire: command
         kind: string

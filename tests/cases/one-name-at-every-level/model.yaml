@@ -199,30 +199,24 @@ resources:
           because: servers set properties of this name only once
         - rule: identity.path_parameter
           because: it fills the path parameter `{ownerId}`
-      owner:
-        wire: owner
-        kind:
-          object:
-            phone:
-              wire: phone
-              kind: string
-              presence: optional
-              plan: as_configured
-              sent: always
-              returned: always
-              reset: empty
-              equality: exact
-              reasons:
-              - rule: removal.clears
-                because: it is empty unless it is configured, so removing it clears it
-        presence: required
+      phone:
+        wire: /owner/phone
+        kind: string
+        presence: optional
         plan: as_configured
         sent: always
         returned: always
+        reset: empty
         equality: exact
         reasons:
-        - rule: presence.required
-          because: the create request requires it
+        - rule: removal.clears
+          because: it is empty unless it is configured, so removing it clears it
+        - rule: field.wrapper
+          because: '`owner` only wraps the arguments'
+        - rule: sent.repeated
+          because: an update may replace the whole wrapper
+        - rule: request.needs
+          because: the update's body requires it
     operations:
       create:
         method: POST
@@ -240,6 +234,8 @@ resources:
         path_parameters:
           ownerId: id
         body: by_method
+        always:
+        - phone
       delete:
         method: DELETE
         path: /owners/{ownerId}

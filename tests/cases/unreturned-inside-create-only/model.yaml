@@ -67,6 +67,23 @@ resources:
           because: the create request requires it
         - rule: replace.create_only
           because: the create request accepts it, and the update request does not
+      note:
+        wire: note
+        kind: string
+        presence: optional_computed
+        plan: keeps_prior_value
+        replaces: true
+        sent: always
+        returned: always
+        reset: server
+        equality: exact
+        reasons:
+        - rule: presence.optional_in_answer
+          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: replace.create_only
+          because: the create request accepts it, and the update request does not
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
     operations:
       create:
         method: POST

@@ -100,4 +100,15 @@ pub(super) fn attributes<'a>(old: &'a AttributeMap, new: &'a AttributeMap) -> Pa
         .by(|name, one| (name, &one.wire))
         .by(|_, one| &one.wire)
         .by(|name, _| name)
+        // A variant is no property, so only its members identify it.
+        .by(|name, one| match one.kind.object().filter(|_| one.inline) {
+            Some(members) => Ok(Vec::from_iter(members.values().map(|own| {
+                (
+                    &own.wire,
+                    format!("{:?}", own.default),
+                    super::type_name(&own.kind),
+                )
+            }))),
+            None => Err(name),
+        })
 }

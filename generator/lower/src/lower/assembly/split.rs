@@ -11,7 +11,8 @@ use crate::lower::overrides::{documentation, renaming};
 use crate::lower::provider::path_defaults;
 use crate::lower::reference::lookup::unmatched;
 use crate::lower::resource::{self, list_resource, missing_create};
-use crate::lower::union::variant;
+use crate::lower::union::{by_content, variant};
+use crate::mapping::version::Rule;
 use crate::mapping::{OperationMapping, ResourceMapping, Variants};
 use crate::model::{Fact, Presence, Provider, Resource};
 use crate::openapi::Api;
@@ -33,7 +34,9 @@ pub fn lower(
         .variants
         .as_ref()
         .map_or(&own.position, |placed| &placed.position);
-    let forms = variant_names(context.api, proposal, own);
+    let is_by_content = context.mapping.follows(Rule::PublishableNames)
+        && !names.keys().any(|name| by_content::is_numbered(name));
+    let forms = variant_names(context.api, proposal, own, is_by_content);
     if forms.is_empty() {
         let message = format!("`{}` has no variants to split it by", proposal.name);
         sink.push(
@@ -182,7 +185,12 @@ fn of_form(
 }
 
 /// The names of the forms that the object itself may have.
-fn variant_names(api: &Api, proposal: &Proposal, own: &ResourceMapping) -> Vec<String> {
+fn variant_names(
+    api: &Api,
+    proposal: &Proposal,
+    own: &ResourceMapping,
+    is_by_content: bool,
+) -> Vec<String> {
     let flat = |operation: Option<usize>, own: Option<&OperationMapping>| {
         let operation = &api.operations[operation?];
         let (_, schema) = envelope::request(api, operation, &infer::inside(api, proposal), own);
@@ -193,7 +201,7 @@ fn variant_names(api: &Api, proposal: &Proposal, own: &ResourceMapping) -> Vec<S
         update: flat(proposal.update, own.update.as_ref()),
         ..Shapes::default()
     };
-    variant::names(api, &shapes)
+    variant::names(api, &shapes, is_by_content)
 }
 
 /// Reports the attribute entries and relations that fit no variant.

@@ -2,7 +2,7 @@
 
 use crate::lower::field::per_body::Shapes;
 use crate::lower::schema::validators::scalar;
-use crate::lower::schema::{formats, values};
+use crate::lower::schema::{formats, suggested, values};
 use crate::model::{Kind, Literal};
 use crate::openapi::{Api, MediaType, Schema, Shape};
 use crate::source::Tree;
@@ -36,6 +36,19 @@ pub fn choose(
             }
             Literal::Boolean(_) => true,
         })
+}
+
+/// A string from an enum or a format that no validator has, such as that of the response.
+pub fn suggested(api: &Api, own: &Shapes, kind: &Kind) -> Option<Literal> {
+    let schema = own.first().filter(|_| *kind == Kind::String)?;
+    if !schema.values.is_empty() || formats::meaning(schema, kind).reason.is_some() {
+        return None;
+    }
+    let sides = [&own.create, &own.update, &own.read].into_iter().flatten();
+    sides
+        .filter_map(|side| suggested::string(api, side))
+        .find(|text| passes(api, &Tree::String(text.as_str().into()), schema, kind))
+        .map(Literal::String)
 }
 
 /// The value to start from, for a flag that an update can switch in one direction only.

@@ -187,6 +187,7 @@ impl TypedField<'_> {
         let documented = || examples::choose(self.api, self.parent, own, self.wire, &self.kind);
         match self.usage.required {
             true => documented()
+                .or_else(|| examples::suggested(self.api, own, &self.kind))
                 .or_else(|| minimal_example::example(self.api, &self.schema, &self.kind)),
             false => examples::before_switching(own).or_else(documented),
         }

@@ -23,7 +23,7 @@ pub fn lower(api: &Api, shapes: &Shapes, scope: &Scope) -> AttributeMap {
     let parts = (is_speakeasy && scope.layout() == Layout::Nested)
         .then(|| speakeasy::split(api, &bodies, scope.address.is_empty()))
         .flatten()
-        .unwrap_or_else(|| layout::split(api, &bodies, scope.layout()));
+        .unwrap_or_else(|| layout::split(api, &bodies, scope.layout(), scope.names_by_content()));
     let unsplit = shapes.create.as_deref();
     let shapes = parts.shapes;
     if let Some(create) = &shapes.create {

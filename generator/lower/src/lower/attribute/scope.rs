@@ -5,6 +5,7 @@ use super::cache::Objects;
 use super::collision::Collision;
 use crate::diagnostic::Diagnostic;
 use crate::lower::field::conventions::{PathParameters, Site, noise};
+use crate::lower::union::by_content;
 use crate::lower::union::layout::{self, Layout};
 use crate::mapping::version::{Rule, Version};
 use crate::mapping::{AttributeMapping, Collections, ServerDefaults, Variants};
@@ -95,6 +96,15 @@ impl Scope {
         self.version.is_some_and(|version| version.follows(rule))
     }
 
+    /// Whether variants are named by their content. A mapping that mentions a numbered one keeps the numbers.
+    pub fn names_by_content(&self) -> bool {
+        let named = self.wishes.named.iter().filter_map(|one| self.member(one));
+        let mut mentioned = named
+            .filter_map(|rest| rest.split('.').next())
+            .chain(self.only.as_deref());
+        self.follows(Rule::PublishableNames) && !mentioned.any(by_content::is_numbered)
+    }
+
     /// What the field conventions need to know of this object, if they apply to it.
     pub fn site(&self, api: &Api) -> Option<Site<'_>> {
         let wishes = &self.wishes;
@@ -109,6 +119,8 @@ impl Scope {
             .filter(|(one, _)| self.member(one).is_some());
         Some(Site {
             is_root: self.address.is_empty(),
+            flattens_wrapper: self.follows(Rule::PublishableNames)
+                && !super::extensions::has_speakeasy_shapes(api, self),
             noun: &self.noun,
             parameters: &self.parameters,
             collections: self

@@ -10,6 +10,7 @@ use crate::lower::body::list_response;
 use crate::lower::context::{Context, Subject};
 use crate::lower::field::per_body::Shapes;
 use crate::lower::field::secrets;
+use crate::lower::identity::{parent_name, path_example};
 use crate::lower::lifecycle::hooks;
 use crate::lower::operation::{filters, pagination, request};
 use crate::lower::overrides::rules::Owner;
@@ -195,6 +196,11 @@ fn list_request(
         else {
             return Err(construct::unnamed(&parameter));
         };
+        let short = parent_name::of(subject, &list.path, &parameter);
+        let name = short
+            .filter(|short| !arguments.contains_key(short))
+            .unwrap_or(name);
+        path_example::suit(api, list, &parameter, &mut value);
         value.sensitive = filters::is_sensitive(own, &name);
         let name = renaming::renamed(own, &name).to_owned();
         arguments.insert(name.clone(), value);

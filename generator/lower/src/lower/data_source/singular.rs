@@ -9,6 +9,7 @@ use crate::lower::attribute::{kind, likely_secrets};
 use crate::lower::body::{envelope, unsupported};
 use crate::lower::context::{Context, Subject};
 use crate::lower::field::per_body::Shapes;
+use crate::lower::identity::{parent_name, path_example};
 use crate::lower::operation::{filters, request};
 use crate::lower::overrides::rules::Owner;
 use crate::lower::schema::description;
@@ -100,9 +101,18 @@ fn read_request(
     let mut bound = BTreeMap::new();
     let mut arguments = AttributeMap::default();
     for parameter in infer::parameters(&read.path) {
-        let Some((name, value)) = path_argument(read, &parameter, noun) else {
+        let Some((name, mut value)) = path_argument(read, &parameter, noun) else {
             return Err(unnamed(&parameter));
         };
+        let is_parent = !read
+            .path
+            .trim_end_matches('/')
+            .ends_with(&format!("{{{parameter}}}"));
+        let short = parent_name::of(subject, &read.path, &parameter);
+        let name = short
+            .filter(|short| is_parent && !attributes.contains_key(short))
+            .unwrap_or(name);
+        path_example::suit(api, read, &parameter, &mut value);
         // An answer's value of the same name is the same thing.
         attributes
             .entry(name.clone())

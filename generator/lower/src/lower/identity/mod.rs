@@ -11,7 +11,8 @@ pub mod list_match;
 mod mapped_id;
 pub mod missing_id;
 mod parent_in_response;
-mod path_example;
+pub mod parent_name;
+pub mod path_example;
 pub mod path_parameters;
 mod previous_id;
 

@@ -1,7 +1,7 @@
 //! Examples for string attributes that fill a path parameter with a stricter schema, such as an integer.
 
 use crate::lower::operation::parameter;
-use crate::lower::schema::formats;
+use crate::lower::schema::{formats, suggested};
 use crate::model::{Attribute, Fact, Form, Kind, Literal, Presence, Validator};
 use crate::openapi::{Api, Location, Operation};
 
@@ -28,6 +28,13 @@ pub fn suit(api: &Api, operation: &Operation, name: &str, attribute: &mut Attrib
         return;
     }
     let wanted = parameter::attribute(api, declared, name, Presence::Required, None);
+    let schema = declared.schema.as_ref().map(|schema| api.schema(schema));
+    if attribute.example.is_none() && attribute.validators.is_empty() && !attribute.sensitive {
+        let text = schema.as_ref().and_then(|one| suggested::string(api, one));
+        attribute.example = text
+            .filter(|text| accepts(&wanted, text))
+            .map(Literal::String);
+    }
     let shown = match &attribute.example {
         Some(Literal::String(text)) => text,
         _ => PLAIN,
@@ -35,7 +42,6 @@ pub fn suit(api: &Api, operation: &Operation, name: &str, attribute: &mut Attrib
     if accepts(&wanted, shown) {
         return;
     }
-    let schema = declared.schema.as_ref().map(|schema| api.schema(schema));
     let documented = schema
         .as_ref()
         .and_then(|schema| schema.example.as_ref()?.as_str());

@@ -1,8 +1,8 @@
 //! How the parameters of a resource's path become attributes, or are filled from those it has.
 
-use super::{Identity, id_attribute, id_evidence, parent_in_response, path_example};
+use super::{Identity, id_attribute, id_evidence, parent_in_response, parent_name, path_example};
 use crate::diagnostic::Sink;
-use crate::infer::{self, Form};
+use crate::infer::{self, Form, roles};
 use crate::lower::attribute::{address, construct, extensions};
 use crate::lower::context::Subject;
 use crate::lower::field::Field;
@@ -78,10 +78,12 @@ impl Paths<'_> {
         }
         for parameter in foreign {
             let is_namesake = parameters.contains(&parameter);
+            let short = self.parent_name(self.create, &parameter, attributes);
             if let Some(name) = parent_of_create(
                 attributes,
                 self.create,
                 (&parameter, is_namesake),
+                short,
                 &proposal.noun,
             ) {
                 if let Some(attribute) = attributes.get_mut(&name) {
@@ -148,6 +150,23 @@ impl Paths<'_> {
             .chain(self.others.iter().flatten().copied())
     }
 
+    /// Whether the parameter identifies another object: a parent, or a side of an association.
+    fn is_reference(&self, slot: &Slot<'_>) -> bool {
+        !slot.is_id || roles::is_association(self.subject.context.api, self.subject.proposal)
+    }
+
+    /// A property of the parent's name holds only one of the keys that the parameter accepts.
+    fn parent_name(
+        &self,
+        call: &Operation,
+        parameter: &str,
+        attributes: &AttributeMap,
+    ) -> Option<String> {
+        let full = naming::attribute(parameter).ok()?;
+        parent_name::of(self.subject, &call.path, parameter)
+            .filter(|name| !attributes.contains_key(name) && !attributes.contains_key(&full))
+    }
+
     /// Finds or adds the attribute. Returns its name, and the extension that chose it.
     fn choose(
         &self,
@@ -167,6 +186,10 @@ impl Paths<'_> {
         let spelled = matched
             .clone()
             .or_else(|| extensions::in_path(api, item, parameter))
+            .or_else(|| {
+                self.parent_name(item, parameter, attributes)
+                    .filter(|_| self.is_reference(slot))
+            })
             .unwrap_or_else(|| spelled(item, position, parameter, slot.is_id));
         let own = naming::root_attribute(&spelled, &self.subject.proposal.noun)
             .ok()
@@ -269,6 +292,7 @@ fn parent_of_create(
     attributes: &mut AttributeMap,
     create: &Operation,
     (parameter, is_namesake): (&str, bool),
+    short: Option<String>,
     noun: &str,
 ) -> Option<String> {
     let position = infer::parameters(&create.path)
@@ -278,7 +302,9 @@ fn parent_of_create(
         true => after_collection(create, position, parameter),
         false => spelled(create, position, parameter, false),
     };
-    let mut name = naming::root_attribute(&spelled, noun).ok()?.name;
+    let mut name = naming::root_attribute(&short.unwrap_or(spelled), noun)
+        .ok()?
+        .name;
     if !scalar(attributes, &name) {
         if attributes.contains_key(&name) {
             name.push_str("_in_path");

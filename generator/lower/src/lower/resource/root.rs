@@ -1,7 +1,7 @@
 //! The attributes of a resource's bodies, before parameters and overrides.
 
 use crate::diagnostic::Sink;
-use crate::infer::Form;
+use crate::infer::{self, Form};
 use crate::lower::attribute::scope::Updatable;
 use crate::lower::attribute::tree::AttributeTree;
 use crate::lower::attribute::{
@@ -9,6 +9,7 @@ use crate::lower::attribute::{
 };
 use crate::lower::context::Subject;
 use crate::lower::field::conventions::PathParameters;
+use crate::lower::identity::parent_name;
 use crate::lower::operation::bodies::Bodies;
 use crate::lower::operation::crud::Crud;
 use crate::lower::overrides::rules::{Owner, Settings};
@@ -34,7 +35,12 @@ impl<'a> Root<'a> {
         let updatable = crud.update.map_or(Updatable::No, |_| Updatable::Yes);
         let mut scope = subject.scope(&bodies.object.position, updatable);
         scope.only = variant.map(str::to_owned);
-        scope.parameters = PathParameters::of(context.api, crud.create, crud.reading.named).into();
+        let item = crud.reading.named;
+        let mut parameters = PathParameters::of(context.api, crud.create, item);
+        let all = infer::parameters(&item.path).into_iter().rev().skip(1);
+        let parents = all.filter_map(|one| parent_name::of(subject, &item.path, &one));
+        parameters.item.splice(..0, parents);
+        scope.parameters = parameters.into();
         // Rules also match a split variant by the name of its entry.
         let entry = variant
             .and(own)

@@ -5,5 +5,6 @@ pub mod formats;
 pub mod minimal_example;
 pub mod pattern;
 pub mod relations;
+pub mod suggested;
 pub mod validators;
 pub mod values;

@@ -2,6 +2,7 @@
 //!
 //! If only some bodies have variants, the properties of all variants are merged and optional.
 
+pub mod by_content;
 mod by_presence;
 mod flattened;
 pub mod layout;

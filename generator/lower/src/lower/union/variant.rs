@@ -1,5 +1,6 @@
 //! The variants that an object may have: their names, and what tells them apart.
 
+use super::by_content;
 use crate::infer::keywords;
 use crate::lower::field::per_body::Shapes;
 use crate::lower::schema::values;
@@ -117,7 +118,7 @@ pub fn variants(api: &Api, side: &Rc<Schema>, choice: &Choice) -> Vec<Variant> {
             .flatten()
             .filter_map(|name| naming::attribute(&name).ok())
             .find(|name| !taken.contains(name))
-            .unwrap_or_else(|| format!("form_{}", index + 1));
+            .unwrap_or_else(|| by_content::numbered(index));
         taken.insert(name.clone());
         let mut schema = without(schema, |name| {
             name == property.as_str() || own.contains(name)
@@ -150,11 +151,18 @@ pub fn variants(api: &Api, side: &Rc<Schema>, choice: &Choice) -> Vec<Variant> {
 }
 
 /// The names of the variants that the object itself may have.
-pub fn names(api: &Api, shapes: &Shapes) -> Vec<String> {
+pub fn names(api: &Api, shapes: &Shapes, is_by_content: bool) -> Vec<String> {
     let present = [&shapes.create, &shapes.update, &shapes.read];
     let found = present.into_iter().flatten().find_map(|side| {
         let variants = variants(api, side, keywords::choice(side)?);
-        Some(variants.into_iter().map(|variant| variant.name).collect())
+        let mut renamed = by_content::names(api, &variants);
+        renamed.retain(|_, _| is_by_content);
+        let names = variants.into_iter().map(|one| one.name);
+        Some(
+            names
+                .map(|name| renamed.remove(&name).unwrap_or(name))
+                .collect(),
+        )
     });
     found.unwrap_or_default()
 }

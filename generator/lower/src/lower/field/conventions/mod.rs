@@ -5,6 +5,7 @@
 
 mod expanded;
 mod json_api;
+mod lone_wrapper;
 pub mod noise;
 mod parents;
 mod references;
@@ -24,6 +25,7 @@ pub use self::parents::PathParameters;
 /// Where an object is, and what the mapping specifies for its attributes.
 pub struct Site<'a> {
     pub is_root: bool,
+    pub flattens_wrapper: bool,
     /// The noun of the resource.
     pub noun: &'a str,
     pub parameters: &'a PathParameters,
@@ -77,6 +79,7 @@ pub fn apply(api: &Api, shapes: &Shapes, site: &Site<'_>) -> (Fields, Vec<(Strin
         expanded::project(&mut table);
         sections::read_from_sections(&mut table);
         parents::bind(&mut table);
+        lone_wrapper::flatten(&mut table);
         noise::mark(&mut table);
     }
     let rows = table.rows.into_iter().chain(table.chosen);

@@ -3,7 +3,7 @@
 use super::Table;
 use super::expanded::Wanted;
 use super::references;
-use crate::openapi::{Api, Location, Operation, Schema, Shape};
+use crate::openapi::{Api, Location, Method, Operation, Schema, Shape};
 use crate::{infer, naming};
 use std::rc::Rc;
 
@@ -14,6 +14,8 @@ pub struct PathParameters {
     pub item: Vec<String>,
     /// Parents that only the create names, which an import can only get from the response.
     create_only: Vec<(String, Rc<Schema>)>,
+    /// The segments below the object that take a `PUT`.
+    pub subpaths: Vec<String>,
 }
 
 impl PathParameters {
@@ -28,7 +30,15 @@ impl PathParameters {
             let declared = declared.find(|one| one.name == name && one.location == Location::Path);
             Some((snake(&name)?, api.schema(declared?.schema.as_ref()?)))
         });
+        let prefix = format!("{}/", item.path.trim_end_matches('/'));
+        let below =
+            api.operations[api.operations.partition_point(|one| one.path < prefix)..].iter();
+        let below = below.map_while(|one| Some((one.method, one.path.strip_prefix(&prefix)?)));
+        let puts = below.filter(|(method, _)| *method == Method::Put);
         Self {
+            subpaths: puts
+                .filter_map(|(_, rest)| naming::attribute(rest).ok())
+                .collect(),
             create_only: typed.collect(),
             item: own.iter().filter_map(snake).collect(),
         }

@@ -6,7 +6,7 @@ use crate::lower::field::Occurrence;
 use crate::openapi::Api;
 
 /// Names of objects that group fields, and are no objects of their own.
-const SECTIONS: [&str; 18] = [
+pub const SECTIONS: [&str; 18] = [
     "attributes",
     "config",
     "configuration",

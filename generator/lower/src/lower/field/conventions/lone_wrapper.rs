@@ -1,0 +1,50 @@
+//! An object whose arguments are all inside one property, such as `profile`: its members are the attributes.
+
+use super::sections::SECTIONS;
+use super::{Table, is_same_noun, references};
+use crate::model::Fact;
+
+pub fn flatten(table: &mut Table<'_>) {
+    let api = table.api;
+    let [at] = table.select(|row| row.sent.is_some())[..] else {
+        return;
+    };
+    let wrapper = table.rows[at].clone();
+    let (Some(sent), Some(outer)) = (&wrapper.sent, &wrapper.field.bodies.create) else {
+        return;
+    };
+    // An optional object with a name of its own, such as `ipv4`, is a feature that others may join.
+    let only_groups = outer.required
+        || SECTIONS.contains(&wrapper.name.as_str())
+        || is_same_noun(&wrapper.name, table.site.noun);
+    let is_whole = sent.relations.is_empty() && !sent.create_only && !sent.write_only;
+    let site = table.site;
+    let applies = site.is_root && site.flattens_wrapper && wrapper.read.is_some();
+    let is_mapped = table.is_named(&wrapper) || !table.chosen.is_empty();
+    // An operation of its own updates it as a whole.
+    let has_operation = site.parameters.subpaths.contains(&wrapper.name);
+    let is_plain = wrapper.is_plain_object(api) && references::id_steps(api, sent).is_none();
+    let is_wrapper = only_groups && is_whole && is_plain;
+    if !applies || !is_wrapper || is_mapped || has_operation {
+        return;
+    }
+    let members = wrapper.members(api);
+    let is_taken =
+        |name: &String| table.is_taken(name) || table.site.parameters.item.contains(name);
+    if members.iter().any(|one| is_taken(&one.name)) {
+        return;
+    }
+    table.rows.remove(at);
+    for mut member in members {
+        let because = format!("`{}` only wraps the arguments", wrapper.source());
+        member.note("field.wrapper", because);
+        if let Some(own) = &mut member.field.bodies.create {
+            own.required &= outer.required;
+        }
+        if member.sent.is_some() && member.field.bodies.update.is_some() {
+            let because = "an update may replace the whole wrapper";
+            member.note(Fact::Repeated.rule(), because);
+        }
+        table.rows.push(member);
+    }
+}

@@ -1,0 +1,67 @@
+//! The attribute for a parent that either of two keys identifies: `{organization_id_or_slug}` is `organization`.
+
+use crate::lower::context::Subject;
+use crate::mapping::version::Rule;
+use crate::{infer, naming};
+use tfsdk_conventions::id;
+
+/// The parent's noun, unless the mapping refers to the parameter by its full name.
+pub fn of(subject: Subject<'_>, path: &str, parameter: &str) -> Option<String> {
+    let mapping = subject.context.mapping;
+    let full = naming::attribute(parameter).ok()?;
+    let is_mentioned = subject
+        .own
+        .is_some_and(|own| own.attributes.contains_key(&full))
+        || mapping.provider.parameters.contains_key(parameter);
+    if is_mentioned || !mapping.follows(Rule::PublishableNames) {
+        return None;
+    }
+    let noun = match stem(&full)? {
+        "" => collection(path, parameter)?,
+        stem => stem.to_owned(),
+    };
+    (!naming::is_reserved(&noun)).then_some(noun)
+}
+
+/// What precedes the alternatives, if all of them are keys.
+fn stem(name: &str) -> Option<&str> {
+    let (first, others) = name.split_once("_or_")?;
+    let (stem, key) = first.rsplit_once('_').unwrap_or(("", first));
+    let last_words = others
+        .split("_or_")
+        .filter_map(|one| one.rsplit('_').next());
+    let keys = Vec::from_iter(last_words.chain([key]));
+    let is_key = |word: &&str| id::KEYS.contains(word) || id::OPAQUE.contains(word);
+    // In `id_or_path` the other word is a key too, and in `user_or_group_id` it is not.
+    (is_key(&key) || keys.iter().any(is_key) && !stem.is_empty() && !others.contains('_'))
+        .then_some(stem)
+}
+
+/// The singular of the segment before the parameter.
+fn collection(path: &str, parameter: &str) -> Option<String> {
+    let (above, _) = path.split_once(&format!("/{{{parameter}}}"))?;
+    let segment = infer::fixed_segments(above).pop()?;
+    let noun = naming::attribute(segment)
+        .ok()
+        .filter(|_| above.ends_with(segment))?;
+    Some(naming::singular(&noun))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::stem;
+
+    #[test]
+    fn only_alternative_keys_are_left_out() {
+        for (name, wanted) in [
+            ("organization_id_or_slug", Some("organization")),
+            ("project_key_or_project_id", Some("project")),
+            ("node_pool_path_or_id", Some("node_pool")),
+            ("id_or_name", Some("")),
+            ("user_or_group_id", None),
+            ("team_id", None),
+        ] {
+            assert_eq!(stem(name), wanted, "{name}");
+        }
+    }
+}

@@ -1,0 +1,84 @@
+//! Names for variants that have neither a tag, a title nor a property of their own.
+
+use super::variant::Variant;
+use crate::naming;
+use crate::openapi::{Api, Property, Shape};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// A name has at most so many properties.
+const MOST: usize = 3;
+
+/// The name that versions 1 and 2 give such a variant.
+pub fn numbered(index: usize) -> String {
+    format!("form_{}", index + 1)
+}
+
+pub fn is_numbered(name: &str) -> bool {
+    name.strip_prefix("form_")
+        .is_some_and(|number| number.parse::<usize>().is_ok())
+}
+
+/// The new names of the numbered ones among `variants`.
+pub fn names(api: &Api, variants: &[Variant]) -> BTreeMap<String, String> {
+    let mut renamed = BTreeMap::new();
+    let count = variants.iter().filter(|one| is_numbered(&one.name)).count();
+    if count == 0 {
+        return renamed;
+    }
+    let mut had_by: BTreeMap<&str, usize> = BTreeMap::new();
+    for property in variants.iter().flat_map(|one| one.schema.properties()) {
+        *had_by.entry(&property.name).or_default() += 1;
+    }
+    let mut taken: BTreeSet<String> = variants.iter().map(|one| one.name.clone()).collect();
+    for variant in variants.iter().filter(|one| is_numbered(&one.name)) {
+        let mut properties = Vec::from_iter(variant.schema.properties());
+        properties.sort_by_key(|one| (had_by[one.name.as_str()], !one.required));
+        let is_shared = |one: &Property| count > 1 && had_by[one.name.as_str()] == variants.len();
+        let mut candidates = candidates(api, &properties, is_shared);
+        let stem = candidates.first().cloned().unwrap_or("empty".to_owned());
+        candidates.push(stem.clone());
+        let counted = (2_usize..).map(|number| format!("{stem}_{number}"));
+        let mut all = candidates.into_iter().chain(counted);
+        let free = all.find(|name| taken.insert(name.clone()));
+        renamed.insert(variant.name.clone(), free.unwrap_or_default());
+    }
+    renamed
+}
+
+/// Its rarest properties; or, where all variants have the same, the value or type that it gives them.
+fn candidates(
+    api: &Api,
+    properties: &[&Property],
+    is_shared: impl Fn(&Property) -> bool,
+) -> Vec<String> {
+    let named = properties.iter();
+    let named = named.filter_map(|one| Some((naming::attribute(&one.name).ok()?, *one)));
+    let (names, properties): (Vec<_>, Vec<_>) = named.unzip();
+    let joined = (1..=names.len().min(MOST)).map(|count| names[..count].join("_and_"));
+    let values = properties.iter().filter_map(|one| {
+        let schema = api.schema(&one.schema);
+        naming::attribute(schema.values.first()?.as_str()?).ok()
+    });
+    let types = names.iter().zip(&properties).filter_map(|(name, one)| {
+        Some(format!(
+            "{name}_{}",
+            type_name(&api.schema(&one.schema).shape)?
+        ))
+    });
+    match properties.first().is_some_and(|one| is_shared(one)) {
+        true if names.len() == 1 => values.chain(types).chain(joined).collect(),
+        true => values.chain(joined).chain(types).collect(),
+        false => joined.chain(values).chain(types).collect(),
+    }
+}
+
+fn type_name(shape: &Shape) -> Option<&'static str> {
+    Some(match shape {
+        Shape::String => "string",
+        Shape::Integer | Shape::Number => "number",
+        Shape::Boolean => "bool",
+        Shape::Array(_) => "list",
+        Shape::Object(_) => "object",
+        _ => return None,
+    })
+}
