@@ -187,214 +187,6 @@ resources:
       because: '`id` fills `{id_or_name}`'
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
-  prefect_queue:
-    at: /work_pools/{work_pool_name}/queues
-    description: A work queue within a pool.
-    attributes:
-      concurrency_limit:
-        wire: concurrency_limit
-        kind: integer
-        presence: optional
-        plan: as_configured
-        sent: always
-        returned: always
-        reset: 'null'
-        equality: exact
-        validators:
-        - at_least: '0'
-        description: Maximum number of concurrent runs.
-        reasons:
-        - rule: presence.nullable
-          because: it is optional in requests, and null means unset
-      created:
-        wire: created
-        kind: string
-        presence: computed
-        plan: keeps_prior_value
-        sent: always
-        returned: always
-        equality: exact
-        description: Time of creation.
-        reasons:
-        - rule: presence.answer_only
-          because: no request accepts it
-        - rule: plan.stable_name
-          because: servers set properties of this name only once
-      description:
-        wire: description
-        kind: string
-        presence: optional
-        plan: as_configured
-        sent: always
-        returned: always
-        reset: 'null'
-        equality: exact
-        description: Description of the queue.
-        reasons:
-        - rule: presence.nullable
-          because: it is optional in requests, and null means unset
-      id:
-        wire: id
-        kind: string
-        presence: computed
-        plan: keeps_prior_value
-        sent: always
-        returned: always
-        equality: exact
-        description: Assigned by the server.
-        reasons:
-        - rule: presence.answer_only
-          because: no request accepts it
-        - rule: plan.stable_name
-          because: servers set properties of this name only once
-      is_paused:
-        wire: is_paused
-        kind: boolean
-        presence: optional_computed
-        plan: keeps_prior_value
-        sent: always
-        returned: always
-        reset:
-          to:
-            boolean: false
-        equality: exact
-        description: Whether dispatching of new work is paused. The API's default is `false`.
-        reasons:
-        - rule: presence.server_default
-          because: the document specifies a default, which the server fills in
-        - rule: removal.default
-          because: removing it restores the documented default
-      name:
-        wire: name
-        kind: string
-        presence: required
-        plan: as_configured
-        replaces: true
-        sent: on_create
-        returned: always
-        equality: exact
-        description: Name of the queue within its pool.
-        reasons:
-        - rule: presence.required
-          because: the create request requires it
-        - rule: replace.create_only
-          because: the create request accepts it, and the update request does not
-        - rule: identity.path_parameter
-          because: it fills the path parameter `{name}`
-      priority:
-        wire: priority
-        kind: integer
-        presence: optional_computed
-        plan: keeps_prior_value
-        sent: always
-        returned: always
-        reset: server
-        equality: exact
-        validators:
-        - at_least: '1'
-        description: Queues with smaller numbers are served first.
-        reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
-        - rule: removal.resets
-          because: removing it lets the server choose the value again
-      updated:
-        wire: updated
-        kind: string
-        presence: computed
-        plan: changes_on_update
-        sent: always
-        returned: always
-        equality: exact
-        description: Time of the last update.
-        reasons:
-        - rule: presence.answer_only
-          because: no request accepts it
-        - rule: plan.volatile
-          because: an update of the object may change it
-      work_pool_id:
-        wire: work_pool_id
-        kind: string
-        presence: computed
-        plan: changes_on_update
-        sent: always
-        returned: always
-        equality: exact
-        description: The id of the pool.
-        reasons:
-        - rule: presence.answer_only
-          because: no request accepts it
-        - rule: plan.volatile
-          because: an update of the object may change it
-      work_pool_name:
-        wire: work_pool_name
-        kind: string
-        presence: required
-        plan: as_configured
-        replaces: true
-        sent: never
-        returned: never
-        equality: exact
-        description: The pool that the queue belongs to.
-        reasons:
-        - rule: attribute.path_parameter
-          because: it is a path parameter and appears in no body
-        - rule: parent.path_parameter
-          because: it fills the path parameter `{work_pool_name}`
-    operations:
-      create:
-        method: POST
-        path: /work_pools/{work_pool_name}/queues
-        path_parameters:
-          work_pool_name: work_pool_name
-        body: by_method
-      read:
-        method: GET
-        path: /work_pools/{work_pool_name}/queues/{name}
-        path_parameters:
-          name: name
-          work_pool_name: work_pool_name
-        body: by_method
-      update:
-        method: PATCH
-        path: /work_pools/{work_pool_name}/queues/{name}
-        path_parameters:
-          name: name
-          work_pool_name: work_pool_name
-        body: by_method
-      delete:
-        method: DELETE
-        path: /work_pools/{work_pool_name}/queues/{name}
-        path_parameters:
-          name: name
-          work_pool_name: work_pool_name
-        body: by_method
-    import:
-    - work_pool_name
-    - name
-    on_destroy: delete
-    schema_version: 0
-    reasons:
-    - rule: group.item
-      because: '`/work_pools/{work_pool_name}/queues/{name}` is one item of a collection'
-    - rule: create.post_collection
-      because: '`POST /work_pools/{work_pool_name}/queues` scores 14: POST on the collection (10), has the same response as the read (+2), named as a create (+2)'
-    - rule: read.get_item
-      because: '`GET /work_pools/{work_pool_name}/queues/{name}` scores 10: GET on the item (10)'
-    - rule: update.covers_create
-      because: '`PATCH /work_pools/{work_pool_name}/queues/{name}` scores 9: PATCH on the item with 4 of the create''s 5 fields (9)'
-    - rule: delete.item
-      because: '`DELETE /work_pools/{work_pool_name}/queues/{name}` scores 10: DELETE on the item (10)'
-    - rule: name.noun
-      because: '`queue` is the last noun of its path'
-    - rule: unwrap.none
-      because: requests and responses have no envelope
-    - rule: parent.path_parameter
-      because: '`work_pool_name` fills `{work_pool_name}`'
-    - rule: identity.path_parameter
-      because: '`name` fills `{name}`'
-    - rule: wait.none
-      because: no status code or status property indicates an asynchronous operation
   prefect_variable:
     at: /variables
     description: A value that runs can look up by name.
@@ -733,6 +525,214 @@ resources:
       because: '`name` fills `{name}`'
     - rule: wait.none
       because: no status code or status property indicates an asynchronous operation
+  prefect_work_queue:
+    at: /work_pools/{work_pool_name}/queues
+    description: A work queue within a pool.
+    attributes:
+      concurrency_limit:
+        wire: concurrency_limit
+        kind: integer
+        presence: optional
+        plan: as_configured
+        sent: always
+        returned: always
+        reset: 'null'
+        equality: exact
+        validators:
+        - at_least: '0'
+        description: Maximum number of concurrent runs.
+        reasons:
+        - rule: presence.nullable
+          because: it is optional in requests, and null means unset
+      created:
+        wire: created
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        description: Time of creation.
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.stable_name
+          because: servers set properties of this name only once
+      description:
+        wire: description
+        kind: string
+        presence: optional
+        plan: as_configured
+        sent: always
+        returned: always
+        reset: 'null'
+        equality: exact
+        description: Description of the queue.
+        reasons:
+        - rule: presence.nullable
+          because: it is optional in requests, and null means unset
+      id:
+        wire: id
+        kind: string
+        presence: computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        equality: exact
+        description: Assigned by the server.
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.stable_name
+          because: servers set properties of this name only once
+      is_paused:
+        wire: is_paused
+        kind: boolean
+        presence: optional_computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        reset:
+          to:
+            boolean: false
+        equality: exact
+        description: Whether dispatching of new work is paused. The API's default is `false`.
+        reasons:
+        - rule: presence.server_default
+          because: the document specifies a default, which the server fills in
+        - rule: removal.default
+          because: removing it restores the documented default
+      name:
+        wire: name
+        kind: string
+        presence: required
+        plan: as_configured
+        replaces: true
+        sent: on_create
+        returned: always
+        equality: exact
+        description: Name of the queue within its pool.
+        reasons:
+        - rule: presence.required
+          because: the create request requires it
+        - rule: replace.create_only
+          because: the create request accepts it, and the update request does not
+        - rule: identity.path_parameter
+          because: it fills the path parameter `{name}`
+      priority:
+        wire: priority
+        kind: integer
+        presence: optional_computed
+        plan: keeps_prior_value
+        sent: always
+        returned: always
+        reset: server
+        equality: exact
+        validators:
+        - at_least: '1'
+        description: Queues with smaller numbers are served first.
+        reasons:
+        - rule: presence.optional_in_answer
+          because: it is optional in requests, and responses return the server's value if it is omitted
+        - rule: removal.resets
+          because: removing it lets the server choose the value again
+      updated:
+        wire: updated
+        kind: string
+        presence: computed
+        plan: changes_on_update
+        sent: always
+        returned: always
+        equality: exact
+        description: Time of the last update.
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.volatile
+          because: an update of the object may change it
+      work_pool_id:
+        wire: work_pool_id
+        kind: string
+        presence: computed
+        plan: changes_on_update
+        sent: always
+        returned: always
+        equality: exact
+        description: The id of the pool.
+        reasons:
+        - rule: presence.answer_only
+          because: no request accepts it
+        - rule: plan.volatile
+          because: an update of the object may change it
+      work_pool_name:
+        wire: work_pool_name
+        kind: string
+        presence: required
+        plan: as_configured
+        replaces: true
+        sent: never
+        returned: never
+        equality: exact
+        description: The pool that the queue belongs to.
+        reasons:
+        - rule: attribute.path_parameter
+          because: it is a path parameter and appears in no body
+        - rule: parent.path_parameter
+          because: it fills the path parameter `{work_pool_name}`
+    operations:
+      create:
+        method: POST
+        path: /work_pools/{work_pool_name}/queues
+        path_parameters:
+          work_pool_name: work_pool_name
+        body: by_method
+      read:
+        method: GET
+        path: /work_pools/{work_pool_name}/queues/{name}
+        path_parameters:
+          name: name
+          work_pool_name: work_pool_name
+        body: by_method
+      update:
+        method: PATCH
+        path: /work_pools/{work_pool_name}/queues/{name}
+        path_parameters:
+          name: name
+          work_pool_name: work_pool_name
+        body: by_method
+      delete:
+        method: DELETE
+        path: /work_pools/{work_pool_name}/queues/{name}
+        path_parameters:
+          name: name
+          work_pool_name: work_pool_name
+        body: by_method
+    import:
+    - work_pool_name
+    - name
+    on_destroy: delete
+    schema_version: 0
+    reasons:
+    - rule: group.item
+      because: '`/work_pools/{work_pool_name}/queues/{name}` is one item of a collection'
+    - rule: create.post_collection
+      because: '`POST /work_pools/{work_pool_name}/queues` scores 14: POST on the collection (10), has the same response as the read (+2), named as a create (+2)'
+    - rule: read.get_item
+      because: '`GET /work_pools/{work_pool_name}/queues/{name}` scores 10: GET on the item (10)'
+    - rule: update.covers_create
+      because: '`PATCH /work_pools/{work_pool_name}/queues/{name}` scores 9: PATCH on the item with 4 of the create''s 5 fields (9)'
+    - rule: delete.item
+      because: '`DELETE /work_pools/{work_pool_name}/queues/{name}` scores 10: DELETE on the item (10)'
+    - rule: name.publishable
+      because: '`work_queue` is the term of its schema or tag'
+    - rule: unwrap.none
+      because: requests and responses have no envelope
+    - rule: parent.path_parameter
+      because: '`work_pool_name` fills `{work_pool_name}`'
+    - rule: identity.path_parameter
+      because: '`name` fills `{name}`'
+    - rule: wait.none
+      because: no status code or status property indicates an asynchronous operation
 data_sources:
   prefect_concurrency_limit:
     description: A limit that any number of runs share.
@@ -753,39 +753,6 @@ data_sources:
       path: /v2/concurrency_limits/{id_or_name}
       path_parameters:
         id_or_name: id
-      body: by_method
-    reasons:
-    - rule: data_source.resource
-      because: it uses the read operation of the resource
-  prefect_queue:
-    description: A work queue within a pool.
-    lookup: one
-    arguments:
-      name:
-        wire: name
-        kind: string
-        presence: required
-        plan: as_configured
-        sent: never
-        returned: always
-        equality: exact
-        description: Name of the queue within its pool.
-      work_pool_name:
-        wire: work_pool_name
-        kind: string
-        presence: required
-        plan: as_configured
-        sent: never
-        returned: never
-        equality: exact
-        description: The pool that the queue belongs to.
-    attributes: prefect_queue
-    read:
-      method: GET
-      path: /work_pools/{work_pool_name}/queues/{name}
-      path_parameters:
-        name: name
-        work_pool_name: work_pool_name
       body: by_method
     reasons:
     - rule: data_source.resource
@@ -832,6 +799,39 @@ data_sources:
       path: /work_pools/{name}
       path_parameters:
         name: name
+      body: by_method
+    reasons:
+    - rule: data_source.resource
+      because: it uses the read operation of the resource
+  prefect_work_queue:
+    description: A work queue within a pool.
+    lookup: one
+    arguments:
+      name:
+        wire: name
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: never
+        returned: always
+        equality: exact
+        description: Name of the queue within its pool.
+      work_pool_name:
+        wire: work_pool_name
+        kind: string
+        presence: required
+        plan: as_configured
+        sent: never
+        returned: never
+        equality: exact
+        description: The pool that the queue belongs to.
+    attributes: prefect_work_queue
+    read:
+      method: GET
+      path: /work_pools/{work_pool_name}/queues/{name}
+      path_parameters:
+        name: name
+        work_pool_name: work_pool_name
       body: by_method
     reasons:
     - rule: data_source.resource

@@ -14,15 +14,6 @@ resources:
       name: example-2
     import: '{id}'
     terraform: true
-  prefect_queue:
-    create:
-      description: example
-      name: example
-      work_pool_name: example
-    update:
-      description: example-2
-    import: '{work_pool_name}/{name}'
-    terraform: true
   prefect_variable:
     create:
       name: example
@@ -38,4 +29,13 @@ resources:
     update:
       description: example-2
     import: '{name}'
+    terraform: true
+  prefect_work_queue:
+    create:
+      description: example
+      name: example
+      work_pool_name: example
+    update:
+      description: example-2
+    import: '{work_pool_name}/{name}'
     terraform: true

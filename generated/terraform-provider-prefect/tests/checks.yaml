@@ -13,19 +13,6 @@ resources:
     live:
       names:
       - name
-  prefect_queue:
-    remove:
-      concurrency_limit: 1
-    data_sources:
-      prefect_queue:
-        arguments:
-          name: name
-          work_pool_name: work_pool_name
-    live:
-      names:
-      - name
-      values:
-        work_pool_name: '{prefect_work_pool.name}'
   prefect_variable:
     remove:
       tags:
@@ -47,3 +34,16 @@ resources:
     live:
       names:
       - name
+  prefect_work_queue:
+    remove:
+      concurrency_limit: 1
+    data_sources:
+      prefect_work_queue:
+        arguments:
+          name: name
+          work_pool_name: work_pool_name
+    live:
+      names:
+      - name
+      values:
+        work_pool_name: '{prefect_work_pool.name}'

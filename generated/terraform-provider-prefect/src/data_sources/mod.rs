@@ -2,16 +2,16 @@
 //! All data sources.
 
 pub mod concurrency_limit;
-pub mod queue;
 pub mod variable;
 pub mod work_pool;
+pub mod work_queue;
 
 use tfsdk_rest::declaration::DataSource;
 
 /// By type name.
 pub static DATA_SOURCES: &[&DataSource] = &[
     &concurrency_limit::DATA_SOURCE,
-    &queue::DATA_SOURCE,
     &variable::DATA_SOURCE,
     &work_pool::DATA_SOURCE,
+    &work_queue::DATA_SOURCE,
 ];

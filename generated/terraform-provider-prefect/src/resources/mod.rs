@@ -2,16 +2,16 @@
 //! All managed resources.
 
 pub mod concurrency_limit;
-pub mod queue;
 pub mod variable;
 pub mod work_pool;
+pub mod work_queue;
 
 use tfsdk_rest::declaration::Resource;
 
 /// By type name.
 pub static RESOURCES: &[&Resource] = &[
     &concurrency_limit::RESOURCE,
-    &queue::RESOURCE,
     &variable::RESOURCE,
     &work_pool::RESOURCE,
+    &work_queue::RESOURCE,
 ];

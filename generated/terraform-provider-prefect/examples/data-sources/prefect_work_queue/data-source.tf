@@ -4,12 +4,12 @@ resource "prefect_work_pool" "example" {
   type = "example"
 }
 
-resource "prefect_queue" "example" {
+resource "prefect_work_queue" "example" {
   name           = "example"
   work_pool_name = prefect_work_pool.example.name
 }
 
-data "prefect_queue" "example" {
-  name           = prefect_queue.example.name
-  work_pool_name = prefect_queue.example.work_pool_name
+data "prefect_work_queue" "example" {
+  name           = prefect_work_queue.example.name
+  work_pool_name = prefect_work_queue.example.work_pool_name
 }

@@ -4,7 +4,7 @@ resource "prefect_work_pool" "example" {
   type = "example"
 }
 
-resource "prefect_queue" "example" {
+resource "prefect_work_queue" "example" {
   name           = "example"
   work_pool_name = prefect_work_pool.example.name
 }
