@@ -6,6 +6,7 @@
 pub mod envelope;
 pub mod id;
 pub mod secret;
+pub mod stamp;
 pub mod status;
 
 /// Whether `word` is in a space-separated list.

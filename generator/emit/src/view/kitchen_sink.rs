@@ -59,7 +59,11 @@ pub fn attributes(text: &str) -> Attributes {
             Attribute {
                 plan: PlanRule::KeepsPriorValue,
                 wire: text.to_owned(),
-                reasons: vec![Fact::SurvivesRenames.because(text)].into(),
+                reasons: vec![
+                    Fact::SurvivesRenames.because(text),
+                    Fact::MaybeReturned.because(text),
+                ]
+                .into(),
                 ..attribute(Kind::Integer, Presence::Computed)
             },
         ),

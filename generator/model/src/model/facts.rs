@@ -66,6 +66,8 @@ facts! {
     StrictlyEqual = "equality.exact",
     /// The mapping sets `volatile: false` for a computed string, which may be an id.
     SurvivesRenames = "plan.survives_renames",
+    /// The document does not say whether responses have it.
+    MaybeReturned = "returned.maybe",
     MappedEntry = "mapping.attribute",
     MappedByRule = "mapping.rule",
     MappedFrom = "mapping.from",

@@ -129,7 +129,9 @@ impl Removal<'_> {
                 None
             }
             // The empty list of a nullable property is a value of its own.
-            (None, Kind::String | Kind::Boolean) if is_nullable => empty(attribute, beside.other),
+            (None, Kind::String | Kind::Boolean | Kind::Map(_) | Kind::Json) if is_nullable => {
+                empty(attribute, beside.other)
+            }
             (first, _) if attribute.clear != Clear::ByBody => first,
             // An empty map merges to nothing; its keys are then sent as null.
             (Some(first), Kind::Map(_)) => Some(first),

@@ -70,6 +70,11 @@ pub enum Equality {
     MatchedBy(&'static str),
 }
 
+/// The provider must not assume that the value follows an argument that it resembles.
+const SURVIVES_RENAMES: u8 = 1;
+/// Responses may lack the value although the API has stored it.
+const MAYBE_RETURNED: u8 = 2;
+
 /// An attribute of a resource, data source or nested object.
 ///
 /// # Examples
@@ -115,8 +120,8 @@ pub struct Attribute {
     compared: Compared,
     /// Whether removing it restores the server's default. `default` is then the server's, and not planned for a create.
     resets: bool,
-    /// Whether the provider may assume that the value follows an argument that it resembles.
-    may_follow: bool,
+    /// [`SURVIVES_RENAMES`] and [`MAYBE_RETURNED`], in one byte to keep attributes small.
+    flags: u8,
     /// Validators for the configured value.
     pub validators: &'static [Validator],
     /// The value when the configuration has none.
@@ -147,7 +152,7 @@ const fn new(name: &'static str, kind: Kind) -> Attribute {
             _ => Compared::Exact,
         },
         resets: false,
-        may_follow: true,
+        flags: 0,
         validators: &[],
         default: None,
         doc: "",
@@ -243,7 +248,14 @@ impl Attribute {
     /// States that a computed id stays when the object is renamed. Otherwise an id that resembles the old name is
     /// unknown in the plan of a rename.
     pub const fn survives_renames(mut self) -> Self {
-        self.may_follow = false;
+        self.flags |= SURVIVES_RENAMES;
+        self
+    }
+
+    /// The API's document does not say whether responses include it. Drift shows if they do, and otherwise the
+    /// configured value is kept.
+    pub const fn maybe_returned(mut self) -> Self {
+        self.flags |= MAYBE_RETURNED;
         self
     }
 
@@ -395,7 +407,13 @@ impl Attribute {
 
     /// Whether the server may derive the value from a name.
     pub(crate) fn may_follow_name(&self) -> bool {
-        self.may_follow && self.presence == Presence::Computed && matches!(self.kind, Kind::String)
+        self.flags & SURVIVES_RENAMES == 0
+            && self.presence == Presence::Computed
+            && matches!(self.kind, Kind::String)
+    }
+
+    pub(crate) fn may_be_withheld(&self) -> bool {
+        self.flags & MAYBE_RETURNED != 0
     }
 
     pub(crate) fn is_reset(&self) -> bool {

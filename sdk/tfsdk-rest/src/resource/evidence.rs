@@ -148,6 +148,9 @@ impl Evidence {
             Json::Object(members) => members,
             _ => return,
         };
+        let has_own_id = members
+            .keys()
+            .any(|key| id::OPAQUE.contains(&fold(key).as_str()));
         for (key, value) in members {
             let mut attributes = self.resource.attributes.iter();
             let own = attributes.find(|one| one.name == key || one.wire.in_response() == key);
@@ -163,6 +166,10 @@ impl Evidence {
                 }
                 Json::String(_) | Json::Number(_) => {
                     self.add_property(&name, value, pointer, weight)
+                }
+                // Servers that store free-form documents put the id into the document.
+                _ if is_argument && envelope::is_generic(&name) && !has_own_id => {
+                    self.search(value, &pointer, weight)
                 }
                 _ if is_argument => {}
                 _ if self.is_noun(&name) || name == "result" => {

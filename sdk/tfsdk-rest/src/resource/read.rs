@@ -195,6 +195,13 @@ impl RestResource {
         {
             return Ok(Lookup::Absent);
         }
+        if read.unwraps.ends_with("/0")
+            && response::parse_quietly(&accepted.response.body).is_some_and(|json| {
+                response::has_no_element(&json, read.unwraps) && !response::reports_error(&json)
+            })
+        {
+            return Ok(Lookup::Absent);
+        }
         let attributes = self.declaration.attributes;
         let supplied = || further_reads::of(self.declaration).flat_map(further_reads::supplied);
         let is_elsewhere = |name| supplied().any(|one| *one == name);

@@ -77,6 +77,12 @@ pub(crate) fn value(
             variant(attributes, json, path, at, misfits)
         }
         (Kind::Object(attributes), Json::Object(_)) => object(attributes, json, path, at, misfits),
+        // A reference that the server has expanded.
+        (Kind::String | Kind::Integer | Kind::Scalar(_), Json::Object(_))
+            if let Some(id) = json.get("id").and_then(|id| scalar(kind, id)) =>
+        {
+            id
+        }
         (kind, json) => scalar(kind, json).unwrap_or_else(|| {
             misfits.push(Misfit {
                 path: path.clone(),
@@ -171,7 +177,9 @@ pub(crate) fn object(
     Value::object(attributes.iter().filter(|a| a.is_shown()).map(|attribute| {
         let pointer = pointer::of_attribute(attribute);
         let found = match projection::read(attribute, json).as_deref() {
-            Some(_) if attribute.is_form() && !variants.contains(&attribute.name) => Value::Null,
+            Some(_) if attribute.is_form() && !variants.contains(&attribute.name) => {
+                variant::contracted(attribute, attributes, json, at).unwrap_or_default()
+            }
             Some(member) if attribute.whole => {
                 let path = path.attribute(attribute.name);
                 value(&attribute.kind, member, &path, at, misfits)
@@ -181,7 +189,7 @@ pub(crate) fn object(
                 let others = variant::rest(attributes, member);
                 value(&attribute.kind, &others, path, at, &mut Vec::new())
             }
-            Some(member) if !attribute.returned => {
+            Some(member) if !attribute.returned || attribute.may_be_withheld() => {
                 // What responses have there is something else, unless it fits.
                 let path = path.attribute(attribute.name);
                 value(&attribute.kind, member, &path, at, &mut Vec::new())

@@ -1,10 +1,10 @@
 //! Pointers that convert between an attribute's value and the shape that the API gives it.
 //!
-//! Beyond RFC 6901, a step can be `*`, each element of an array: `/roles/*/id`. In requests it can also be `{}` or
+//! Beyond RFC 6901, a step can be `*`, each element of an array or value of a map: `/roles/*/id`. In requests it can also be `{}` or
 //! `{type=people}`: an object that exists only with a value, and may have one constant member.
 
 use super::pointer;
-use crate::declaration::{Attribute, Wire};
+use crate::declaration::{Attribute, Kind, Wire};
 use std::borrow::Cow;
 use tfsdk::value::json::Json;
 
@@ -50,24 +50,35 @@ pub(crate) fn read<'a>(attribute: &Attribute, object: &'a Json) -> Option<Cow<'a
     if attribute.inline || !attribute.wire.in_response().starts_with('/') {
         return object.pointer(&place).map(Cow::Borrowed);
     }
-    select(object, &place).or_else(|| unexpanded(attribute, &place, object).map(Cow::Borrowed))
+    select(object, &place, &attribute.kind)
+        .or_else(|| unexpanded(attribute, &place, object).map(Cow::Borrowed))
 }
 
-fn select<'a>(json: &'a Json, steps: &str) -> Option<Cow<'a, Json>> {
+fn select<'a>(json: &'a Json, steps: &str, kind: &Kind) -> Option<Cow<'a, Json>> {
     let Some((step, rest)) = next(steps) else {
         return Some(Cow::Borrowed(json));
     };
-    match json {
-        Json::Null => Some(Cow::Borrowed(json)),
-        Json::Array(elements) if step == EACH => {
-            let selected = elements.iter().map(|element| match element {
-                Json::Object(_) | Json::Array(_) => select(element, rest).map(Cow::into_owned),
-                id => Some(id.clone()),
-            });
-            Some(Cow::Owned(Json::Array(selected.collect::<Option<_>>()?)))
+    let each = |element: &Json| match element {
+        Json::Object(_) | Json::Array(_) => {
+            select(element, rest, kind.element().unwrap_or(kind)).map(Cow::into_owned)
         }
-        _ => select(json.pointer(&steps[..=step.len()])?, rest),
-    }
+        id => Some(id.clone()),
+    };
+    let selected = match (json, kind) {
+        (Json::Null, _) => return Some(Cow::Borrowed(json)),
+        _ if step != EACH => return select(json.pointer(&steps[..=step.len()])?, rest, kind),
+        (Json::Array(elements), _) => {
+            Json::Array(elements.iter().map(each).collect::<Option<_>>()?)
+        }
+        (Json::Object(members), Kind::Map(_)) => {
+            let entries = members.iter().map(|(key, one)| Some((key, each(one)?)));
+            entries.collect::<Option<Json>>()?
+        }
+        // Documents confuse a reference to many with a reference to one.
+        (Json::Object(_), _) if !rest.is_empty() => Json::Array(vec![each(json)?]),
+        _ => return None,
+    };
+    Some(Cow::Owned(selected))
 }
 
 /// The response to a write often has the shape of the request, with an id where a read has the object.
@@ -135,6 +146,7 @@ mod tests {
             (one, r#"{"a":{"name":"x"}}"#, None),
             (one, "{}", None),
             (many, r#"{"a":[{"id":4},{"id":9}]}"#, Some("[4,9]")),
+            (many, r#"{"a":{"id":4}}"#, Some("[4]")),
             (many, r#"{"a":[4,9]}"#, Some("[4,9]")),
             (many, r#"{"a":[{"name":"x"}]}"#, None),
             (&["/*", "/a"], "[1]", Some("[1]")),
@@ -143,6 +155,17 @@ mod tests {
             let (attribute, body) = (string("a").read_and_sent_at(places), json(response));
             let selected = read(&attribute, &body).map(|one| one.to_string());
             assert_eq!(selected.as_deref(), found, "{response}");
+        }
+    }
+
+    #[test]
+    fn ids_are_selected_from_the_values_of_a_map() {
+        static IDS: Kind = Kind::List(&Kind::String);
+        let attribute = crate::declaration::map("a", &IDS).read_and_sent_at(&["/a/*/*/id", "/a"]);
+        for response in [r#"{"a":{"k":[{"id":"x"}]}}"#, r#"{"a":{"k":["x"]}}"#] {
+            let body = json(response);
+            let selected = read(&attribute, &body).map(|one| one.to_string());
+            assert_eq!(selected.as_deref(), Some(r#"{"k":["x"]}"#));
         }
     }
 

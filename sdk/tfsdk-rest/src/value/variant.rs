@@ -1,11 +1,12 @@
 //! Decides which variant of a union (`oneOf`) a response has.
 
-use super::{decode_exactly, decode_quietly, pointer};
+use super::{decode_exactly, decode_quietly, member, pointer, put};
 use crate::declaration::{Attribute, Kind, Presence};
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 use tfsdk::Value;
 use tfsdk::value::json::Json;
+use tfsdk_conventions::id;
 
 /// The attributes for the variants that `json` may have: those whose constants it has; where variants have
 /// none, those of which it has all that is required.
@@ -21,6 +22,52 @@ pub(crate) fn matching(attributes: &[Attribute], json: &Json) -> Vec<&'static st
         has.then_some(variant.name)
     });
     fitting.collect()
+}
+
+/// Whether the variant is a string or an integer that a configuration may give in place of an object.
+fn is_key(variant: &Attribute) -> bool {
+    variant.whole && variant.is_argument() && matches!(variant.kind, Kind::String | Kind::Integer)
+}
+
+/// The value of a scalar variant, if the object `json` at the pointer `at` is its expansion: it has a member that
+/// is named like itself, or is a reference by `id`.
+pub(crate) fn contracted(
+    variant: &Attribute,
+    all: &[Attribute],
+    json: &Json,
+    at: &str,
+) -> Option<Value> {
+    let requires_id = |one: &Attribute| {
+        let mut members = one.kind.members().iter();
+        members.any(|member| member.name == "id" && member.presence == Presence::Required)
+    };
+    let own = at.rsplit('/').next().filter(|_| is_key(variant))?;
+    let id = || json.get("id").filter(|_| all.iter().any(requires_id));
+    let key = json.get(&pointer::unescape(own)).or_else(id)?;
+    takes(&variant.kind, key).then(|| decode_quietly(&variant.kind, key))
+}
+
+/// `response` with the expected scalar variant, if it has an object with that key.
+fn with_expected_key(
+    attributes: &[Attribute],
+    expected: &Value,
+    response: &Value,
+) -> Option<Value> {
+    let mut keys = attributes.iter().filter(|one| is_key(one));
+    let variant = keys.find(|one| !member(expected, one.name).is_null())?;
+    let key = member(expected, variant.name);
+    let objects = attributes.iter().filter(|one| one.is_form());
+    let mut objects = objects.map(|one| member(response, one.name));
+    objects.find(|object| id::KEYS.iter().any(|name| member(object, name) == key))?;
+    let mut contracted = response.clone();
+    for one in attributes.iter().filter(|one| one.is_form()) {
+        put(
+            &mut contracted,
+            one.name,
+            member(expected, one.name).clone(),
+        );
+    }
+    Some(contracted)
 }
 
 /// Whether all of `json` can be a value of `kind`, which is not text that stands for another type.
@@ -83,12 +130,15 @@ fn names(attribute: &Attribute) -> Vec<String> {
     }
 }
 
-/// `response` with one variant at most: that which `expected` has, or else the one that says most.
+/// `response` with one variant at most: that which `expected` has, or else a key, or the one that says most.
 pub(crate) fn chosen<'a>(
     attributes: &[Attribute],
     expected: &Value,
     response: &'a Value,
 ) -> Cow<'a, Value> {
+    if let Some(contracted) = with_expected_key(attributes, expected, response) {
+        return Cow::Owned(contracted);
+    }
     let given = |value: &Value, variant: &Attribute| {
         let variant = value.attribute(variant.name);
         variant.is_some_and(|variant| !variant.is_null())
@@ -102,6 +152,7 @@ pub(crate) fn chosen<'a>(
     }
     let said = |variant: &Attribute| match response.attribute(variant.name) {
         Some(Value::Object(members)) => members.values().filter(|value| !value.is_null()).count(),
+        _ if is_key(variant) => usize::MAX,
         _ => 0,
     };
     let wanted = possible.iter().find(|variant| given(expected, variant));

@@ -56,6 +56,8 @@ pub(super) struct Within {
     /// Sensitive, or under a map key that names a credential.
     pub secret: bool,
     pub create_only: bool,
+    /// Responses may lack it although the API has stored it.
+    pub withheld: bool,
     pub collection: bool,
     /// In a list or set.
     pub list: bool,
@@ -111,6 +113,7 @@ impl<'a> Node<'a> {
                 sensitive: self.within.sensitive || attribute.sensitive,
                 secret: self.within.secret || attribute.sensitive,
                 create_only: self.within.create_only || attribute.replaces,
+                withheld: self.within.withheld || attribute.may_be_withheld(),
                 plain_type: self.within.plain_type || is_plain,
                 strict: self.within.strict || attribute.is_strict() && !named.expected.is_null(),
                 ..self.within

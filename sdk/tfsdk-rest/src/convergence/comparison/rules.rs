@@ -13,6 +13,7 @@ use crate::value::equality::json_text;
 use crate::value::secrets::mask;
 use crate::value::{View, elements, enum_members, equal, is_empty, is_zero, member};
 use tfsdk::Value;
+use tfsdk_conventions::stamp;
 
 pub(super) enum Verdict {
     /// The values mean the same, so the expected spelling stays.
@@ -147,7 +148,9 @@ impl Comparison<'_> {
             return true;
         }
         // A secret is often not returned. Nor would a replacement make a create-only value appear.
-        if within.secret && is_empty(stored) || within.create_only && stored.is_null() {
+        if within.secret && is_empty(stored)
+            || (within.create_only || within.withheld) && stored.is_null()
+        {
             return node.prior.is_null() || recalled(node.prior).is_some();
         }
         if (self.memory.has_missed_write() || self.is_unordered(node))
@@ -260,8 +263,10 @@ fn is_equal(node: &Node<'_>, value: &Value) -> bool {
 }
 
 /// In an argument, a key whose value is null counts as absent. Servers list the keys that they know in that way.
-pub(super) fn is_absent(entry: &Node<'_>) -> bool {
-    entry.stored.is_null() && entry.attribute.is_argument()
+/// So does the time of the last change among the additional properties of an object.
+pub(super) fn is_absent(entry: &Node<'_>, key: &str) -> bool {
+    let is_stamp = entry.attribute.inline && stamp::is_of_server(key);
+    (entry.stored.is_null() || is_stamp) && entry.attribute.is_argument()
 }
 
 fn has_same_elements(node: &Node<'_>, value: &Value) -> bool {

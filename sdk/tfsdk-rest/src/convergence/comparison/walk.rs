@@ -138,7 +138,7 @@ impl Comparison<'_> {
         let entries = names.into_iter().filter_map(|name| {
             let mut entry = node.entry(name);
             let is_stated = expected.is_some_and(|expected| expected.contains_key(name));
-            if is_absent(&entry) && !is_stated {
+            if is_absent(&entry, name) && !is_stated {
                 return None;
             }
             let is_stored = stored.contains_key(name) || entry.expected.is_null();

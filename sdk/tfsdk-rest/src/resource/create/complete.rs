@@ -61,7 +61,7 @@ impl RestResource {
             .declaration
             .attributes
             .iter()
-            .filter(|attribute| attribute.sent == Sent::OnUpdate)
+            .filter(|attribute| attribute.sent == Sent::OnUpdate && attribute.is_shown())
             .filter(|attribute| !self.follows(When::Create, attribute))
             .filter(|attribute| !configured(attribute, request.config).is_null())
             .collect();

@@ -5,6 +5,7 @@ use crate::value::{decode_quietly, untyped};
 use std::collections::BTreeMap;
 use tfsdk::Value;
 use tfsdk::value::json::Json;
+use tfsdk_conventions::stamp;
 
 /// The one spelling of all that is equal to `json`. A response that has null is read as no value.
 pub(crate) fn canonical(json: Json, equality: Equality) -> Value {
@@ -85,7 +86,7 @@ pub(crate) fn stated_part(kind: &Kind, expected: &Value, stored: &Value) -> Opti
     }
 }
 
-/// `stored` without the null members that `expected` lacks; `None` if it has none.
+/// `stored` without the null members and timestamps that `expected` lacks; `None` if it has none.
 pub(crate) fn without_added_nulls(kind: &Kind, expected: &Value, stored: &Value) -> Option<Value> {
     let document = |value: &Value| match (kind, value) {
         (Kind::Json, Value::String(text)) => within(text),
@@ -93,8 +94,20 @@ pub(crate) fn without_added_nulls(kind: &Kind, expected: &Value, stored: &Value)
         _ => None,
     };
     let mut stored = document(stored)?;
-    drop_nulls(&mut stored, &document(expected).unwrap_or_default())
+    let expected = document(expected).unwrap_or_default();
+    (drop_nulls(&mut stored, &expected) | drop_stamps(&mut stored, &expected))
         .then(|| decode_quietly(kind, &stored))
+}
+
+/// A document with an `id` is a stored record, and the server's to stamp. Returns whether it had stamps.
+fn drop_stamps(stored: &mut Json, expected: &Json) -> bool {
+    let is_record = stored.get("id").is_some();
+    let (Json::Object(members), true) = (stored, is_record) else {
+        return false;
+    };
+    let before = members.len();
+    members.retain(|name, _| !stamp::is_of_server(name) || expected.get(name).is_some());
+    members.len() < before
 }
 
 /// Returns whether there were any.

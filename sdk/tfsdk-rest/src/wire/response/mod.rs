@@ -16,6 +16,7 @@ use crate::value::secrets::{Secrets, Shown};
 use crate::value::{Misfit, Weight, decode, pointer, projection, variant};
 use tfsdk::value::json::Json;
 use tfsdk::{AttributePath, Value};
+use tfsdk_conventions::envelope::is_generic;
 
 /// An object of a response. Attributes that do not fit are null and listed.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -106,6 +107,12 @@ pub(crate) fn unwrap<'a>(json: &'a Json, unwraps: &str) -> Option<&'a Json> {
         .filter(|json| !json.is_null())
 }
 
+/// Whether `unwraps` leads into an array of one that is empty, because there is no such object.
+pub(crate) fn has_no_element(json: &Json, unwraps: &str) -> bool {
+    let array = unwraps.strip_suffix("/0").and_then(|at| unwrap(json, at));
+    array.and_then(Json::as_array).is_some_and(<[_]>::is_empty)
+}
+
 /// The member of `json` that is the object, where the document omits an envelope: the root has none of the
 /// arguments, and exactly one member has more of the attributes than the root and every other member.
 pub(crate) fn undocumented_envelope<'a>(
@@ -149,9 +156,10 @@ pub(crate) fn undocumented_envelope<'a>(
         .collect();
     counted.sort_by_key(|(count, ..)| *count);
     let (most, name, object) = counted.pop()?;
-    let is_clear =
-        most > 2 * present(json).count() && counted.last().is_none_or(|(next, ..)| *next < most);
-    (is_clear && present(object).any(Attribute::is_argument)).then_some((name, object))
+    let arguments = present(object).filter(|one| one.is_argument()).count();
+    let outweighs = most > 2 * present(json).count() || arguments > 1 && is_generic(name);
+    let is_clear = outweighs && counted.last().is_none_or(|(next, ..)| *next < most);
+    (is_clear && arguments > 0).then_some((name, object))
 }
 
 /// Whether an object is not one that a lookup or a list is about: deleted, or of another variant.
