@@ -54,9 +54,11 @@ pub enum Rule {
     CompleteRules,
     /// Digest and OpenID Connect schemes get their own attributes, and a SigV4 scheme is no API key.
     SchemeMechanisms,
+    /// An object or a value that would be unreadable or unsendable is found by where the request's fields are.
+    CorrectedFields,
     /// Operations are also chosen by their verbs, nouns and schemas, and an id may be in the query or the body.
     OperationsByEvidence,
-    /// Envelopes, references and untyped values are found by where the request's fields are in the response.
+    /// The same evidence also reshapes resources that work: envelopes, typed references, derived values and owners.
     FieldsByEvidence,
     /// Names are singular and repeat no word, and variants are named by their content.
     PublishableNames,
@@ -92,6 +94,7 @@ impl Rule {
             | Self::SchemeMechanisms
             | Self::UpdatesInPlace
             | Self::AlternativeKeys
+            | Self::CorrectedFields
             | Self::SecretsInContext => Version::Two,
             Self::OperationsByEvidence
             | Self::FieldsByEvidence

@@ -13,8 +13,15 @@ pub(super) fn check(place: &str, attributes: &AttributeMap, findings: &mut Findi
         sent().filter(|(_, one)| one.wire.starts_with('/') || !one.sent_at.is_empty())
     {
         let path = moved.request_path();
-        let around =
-            sent().find(|(other, one)| *other != name && path.starts_with(&one.request_path()));
+        let is_apart = |sent| {
+            matches!(
+                (moved.sent, sent),
+                (Sent::OnCreate, Sent::OnUpdate) | (Sent::OnUpdate, Sent::OnCreate)
+            )
+        };
+        let around = sent().find(|(other, one)| {
+            *other != name && !is_apart(one.sent) && path.starts_with(&one.request_path())
+        });
         if let Some((other, _)) = around {
             let word = if moved.sent_at.is_empty() {
                 "from"

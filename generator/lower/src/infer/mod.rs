@@ -20,6 +20,7 @@ mod operations;
 mod pagination;
 mod path_template;
 mod paths;
+pub(crate) mod places;
 pub(crate) mod prose;
 pub(crate) mod receipt;
 mod request_fields;

@@ -7,7 +7,7 @@ use super::{
 };
 use crate::lower::field::per_body::Shapes;
 use crate::lower::field::usage::Usage;
-use crate::lower::field::{Field, compatibility};
+use crate::lower::field::{Field, compatibility, conventions};
 use crate::lower::schema::{description, formats, minimal_example, validators, values};
 use crate::mapping::version::Rule;
 use crate::model::{Attribute, Fact, Kind, Literal, Presence};
@@ -57,6 +57,7 @@ pub fn lower(
         parent,
         name,
         wire: &field.wire,
+        is_moved: field.sent_at.is_some(),
         usage,
         schema,
         kind,
@@ -85,6 +86,8 @@ struct TypedField<'a> {
     parent: &'a Shapes,
     name: &'a str,
     wire: &'a str,
+    /// Whether responses have it elsewhere than requests, perhaps as the id of another object.
+    is_moved: bool,
     usage: Usage,
     /// The schema that configured values are validated against.
     schema: Rc<Schema>,
@@ -100,12 +103,18 @@ impl TypedField<'_> {
             .default
             .as_ref()
             .filter(|_| self.default_fault.is_none());
+        let is_corrected = self.scope.follows(Rule::CorrectedFields);
         Facts {
             name: self.name,
             required: self.usage.required,
             required_in_update: self.usage.required_in_update,
             read_back: self.usage.read_back,
             masked: self.usage.is_masked(),
+            is_derived: is_corrected && !self.is_moved && self.usage.is_derived(),
+            is_empty_unless_set: is_corrected && self.usage.is_empty_unless_set(),
+            describes_target: is_corrected
+                && !self.scope.address.is_empty()
+                && conventions::describes_target(self.parent, self.wire),
             default: default.and_then(|default| values::literal(default, &self.kind)),
             ..Facts::of(
                 self.api,

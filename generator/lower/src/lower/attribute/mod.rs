@@ -29,5 +29,6 @@ pub mod settings;
 pub mod tree;
 pub mod undescribed;
 pub mod unordered;
+mod update_constant;
 mod variants;
 mod visible_constants;

@@ -4,13 +4,14 @@ use super::collision::{Claim, Collision};
 use super::scope::Scope;
 use super::{
     additional_properties, extensions, from_field, relocated, required_in_tests, undescribed,
-    variants, visible_constants,
+    update_constant, variants, visible_constants,
 };
 use crate::lower::field::per_body::Shapes;
 use crate::lower::field::{Field, Fields, compatibility, conventions};
 use crate::lower::schema::relations;
 use crate::lower::union::layout::{self, Layout};
 use crate::lower::union::speakeasy;
+use crate::mapping::version::Rule;
 use crate::model::AttributeMap;
 use crate::naming;
 use crate::openapi::Api;
@@ -105,7 +106,10 @@ fn named(api: &Api, shapes: &Shapes, scope: &Scope) -> AttributeMap {
                 });
             }
         }
-        attributes.insert(name, attribute);
+        attributes.insert(name.clone(), attribute);
+        if scope.follows(Rule::CorrectedFields) {
+            update_constant::add(api, kept, &name, &mut attributes);
+        }
     }
     scope.dropped.borrow_mut().extend(dropped);
     attributes

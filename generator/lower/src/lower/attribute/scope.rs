@@ -121,6 +121,7 @@ impl Scope {
             is_root: self.address.is_empty(),
             flattens_wrapper: self.follows(Rule::PublishableNames)
                 && !super::extensions::has_speakeasy_shapes(api, self),
+            may_reshape: self.follows(Rule::FieldsByEvidence),
             noun: &self.noun,
             parameters: &self.parameters,
             collections: self

@@ -3,5 +3,7 @@
 pub mod bare_list;
 pub mod envelope;
 pub mod list_response;
+pub mod located;
 pub mod shared_envelope;
 pub mod unsupported;
+pub mod untyped;

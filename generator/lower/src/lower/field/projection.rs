@@ -1,8 +1,8 @@
-//! Property paths that may lead through each element of an array: `roles.*.id`.
+//! Property paths that may lead through each element of an array or value of a map: `roles.*.id`.
 
 use super::Occurrence;
 use crate::infer;
-use crate::openapi::{Api, Schema, Shape};
+use crate::openapi::{Additional, Api, Schema, Shape};
 
 /// The step for each element of an array.
 pub const EACH: &str = "*";
@@ -19,11 +19,20 @@ pub fn follow(api: &Api, whole: &Occurrence, steps: &[String]) -> Option<Occurre
         return Some(whole.clone());
     };
     let outer = api.schema(&whole.schema);
-    let Shape::Array(Some(element)) = &outer.shape else {
-        let object = infer::flat(api, &whole.schema);
-        let mut inner = follow(api, &object.property(step)?.into(), rest)?;
-        inner.required &= whole.required && !outer.nullable;
-        return Some(inner);
+    let element = match &outer.shape {
+        Shape::Array(Some(element)) => element,
+        Shape::Object(map)
+            if let Additional::Schema(value) = &map.additional
+                && map.properties.is_empty() =>
+        {
+            value
+        }
+        _ => {
+            let object = infer::flat(api, &whole.schema);
+            let mut inner = follow(api, &object.property(step)?.into(), rest)?;
+            inner.required &= whole.required && !outer.nullable;
+            return Some(inner);
+        }
     };
     let element = Occurrence {
         required: true,
@@ -31,7 +40,10 @@ pub fn follow(api: &Api, whole: &Occurrence, steps: &[String]) -> Option<Occurre
     };
     let selected = follow(api, &element, rest).filter(|_| step == EACH)?;
     Some(whole.changed(api, &format!("{steps:?}"), |list| {
-        list.shape = Shape::Array(Some(selected.schema));
+        match &mut list.shape {
+            Shape::Object(map) => map.additional = Additional::Schema(selected.schema),
+            array => *array = Shape::Array(Some(selected.schema)),
+        }
         (list.example, list.default) = (None, None);
     }))
 }

@@ -110,6 +110,22 @@ impl Usage {
         }
     }
 
+    /// Whether requests accept it although responses mark it read-only: the server derives it if it is omitted.
+    pub fn is_derived(&self) -> bool {
+        let is_read_only = |one: &Rc<Schema>| one.read_only && !one.write_only;
+        self.shapes.update.is_some() && self.shapes.read.as_ref().is_some_and(is_read_only)
+    }
+
+    /// Whether responses never have null, and document the empty string as their default.
+    pub fn is_empty_unless_set(&self) -> bool {
+        let default = self
+            .shapes
+            .read
+            .as_ref()
+            .and_then(|one| one.default.as_ref());
+        self.read_back == ReadBack::Always && default.and_then(Tree::as_str) == Some("")
+    }
+
     /// Whether responses have a mask in place of the value.
     pub fn is_masked(&self) -> bool {
         self.shapes.read.as_deref().is_some_and(secrets::is_masked)

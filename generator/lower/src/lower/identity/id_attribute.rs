@@ -3,7 +3,9 @@
 use super::id_evidence;
 use super::path_parameters::{self, Paths};
 use crate::infer::id_names;
-use crate::model::{Attribute, AttributeMap, Kind, Presence, Returned, Sent, Told};
+use crate::model::{
+    Attribute, AttributeMap, Fact, Kind, Presence, Reason, Returned, Sent, Told, Topic,
+};
 use crate::naming;
 use crate::openapi::{Api, Operation, Shape};
 use std::collections::BTreeMap;
@@ -44,6 +46,44 @@ pub fn pick(
             !is_strict || id_evidence::fits(paths, parameter, name, &attributes[name.as_str()])
         })
         .find(|name| !is_upload(api, paths.create, &attributes[name.as_str()]))
+}
+
+/// The evidence for the `chosen` id and its runners-up, unless `parameter` is named after it.
+pub fn runners_up(
+    paths: &Paths<'_>,
+    (parameter, chosen): (&str, &str),
+    attributes: &AttributeMap,
+) -> Option<Reason> {
+    let is_made = attributes.get(chosen)?.is(Fact::PathParameter);
+    if !is_made && naming::fold(parameter).ends_with(&naming::fold(chosen)) {
+        return None;
+    }
+    let mut names = vec![chosen.to_owned()];
+    for name in id_names::candidates(parameter, &paths.subject.proposal.noun) {
+        if path_parameters::scalar(attributes, &name) && !names.contains(&name) {
+            names.push(name);
+        }
+    }
+    let evidence = |name: &String| {
+        let attribute = &attributes[name.as_str()];
+        let origin = match attribute.presence {
+            _ if attribute.is(Fact::PathParameter) => "is in no body, so a create must discover it",
+            Presence::Computed => "is assigned by the server",
+            Presence::Required => "is a required argument",
+            _ => "is an optional argument",
+        };
+        let objection = match () {
+            () if name == chosen => "",
+            () if !id_evidence::fits(paths, parameter, name, attribute) => {
+                ", but does not fit the parameter"
+            }
+            () if is_reference(attributes, name) => ", but refers to another object",
+            () => "",
+        };
+        format!("`{name}` {origin}{objection}")
+    };
+    let because = Vec::from_iter(names.iter().map(evidence)).join("; runner-up ");
+    (names.len() > 1).then(|| Topic::IDENTITY.because("candidates", because))
 }
 
 /// The attribute at the mapping's pointer, or a stable id where the parameter takes that or a name.

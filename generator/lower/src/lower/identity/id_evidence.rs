@@ -29,6 +29,10 @@ pub fn fits(paths: &Paths<'_>, parameter: &str, name: &str, attribute: &Attribut
     if attribute.presence == Presence::Computed {
         return true;
     }
+    let is_uuid_argument = matches!(name, "uuid" | "guid") || has_format(paths, attribute, "uuid");
+    if is_integer && is_uuid_argument && attribute.kind == Kind::String && !is_namesake {
+        return false;
+    }
     let is_free_text = attribute.kind == Kind::String
         && !is_namesake
         && !is_id_name(name)

@@ -22,7 +22,7 @@ use crate::lower::attribute::extensions;
 use crate::lower::context::Subject;
 use crate::lower::field::per_body::Shapes;
 use crate::lower::operation::crud::Crud;
-use crate::model::AttributeMap;
+use crate::model::{AttributeMap, Reason};
 use std::collections::BTreeMap;
 
 /// The attributes that fill the path parameters of a resource.
@@ -31,6 +31,8 @@ pub struct Identity {
     pub parameters: Vec<String>,
     /// Attribute addresses by parameter, for all of the resource's operations.
     pub bound: BTreeMap<String, String>,
+    /// The evidence for an inferred id and its runners-up.
+    pub candidates: Option<Reason>,
 }
 
 impl Identity {
@@ -67,13 +69,18 @@ impl Identity {
         let Self {
             parameters,
             mut bound,
+            candidates,
         } = paths.bind(attributes, sink);
         attributes.extend(rivals.into_iter().flatten());
         if let Some(id) = parameters.last().filter(|_| !is_mapped) {
             mapped_id::nested(id, &proposal.noun, attributes, &mut bound);
         }
         mapped_id::rebind(own, &parameters, unbound, attributes, &mut bound, sink);
-        Self { parameters, bound }
+        Self {
+            parameters,
+            bound,
+            candidates: candidates.filter(|_| !is_mapped),
+        }
     }
 
     /// The attribute of the last path parameter.

@@ -57,7 +57,7 @@ impl Paths<'_> {
         let foreign = self.foreign();
         let mut of_create = infer::parameters(&self.create.path);
         of_create.retain(|parameter| !foreign.contains(parameter));
-        let mut bound = BTreeMap::new();
+        let (mut bound, mut candidates) = (BTreeMap::new(), None);
         for (position, parameter) in parameters.iter().enumerate() {
             // At the position of another parameter, the same name is a coincidence.
             let is_same = |(at, own): (usize, &String)| {
@@ -70,6 +70,9 @@ impl Paths<'_> {
                 in_create: of_create.len() > position || of_create.iter().enumerate().any(is_same),
             };
             let (name, extension) = self.choose(&slot, &bound, attributes, sink);
+            if self.is_strict() && slot.is_id && !slot.in_create && extension.is_none() {
+                candidates = id_attribute::runners_up(self, (parameter, &name), attributes);
+            }
             if let Some(attribute) = attributes.get_mut(&name) {
                 self.constrain(&slot, &name, attribute);
                 attribute.reasons.extend(extension.map(extensions::reason));
@@ -100,7 +103,11 @@ impl Paths<'_> {
         for other in self.beside_item() {
             bind_aliases(api, other, &parameters, attributes, &mut bound);
         }
-        Identity { parameters, bound }
+        Identity {
+            parameters,
+            bound,
+            candidates,
+        }
     }
 
     pub(super) fn is_strict(&self) -> bool {

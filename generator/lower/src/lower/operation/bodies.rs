@@ -8,14 +8,15 @@ use crate::infer::evidence::values::Values;
 use crate::infer::{self, json_pointer, responses, whole_set};
 use crate::lower::attribute::examples;
 use crate::lower::body::bare_list::BareList;
-use crate::lower::body::{envelope, unsupported};
+use crate::lower::body::located::{Located, Search};
+use crate::lower::body::{envelope, unsupported, untyped};
 use crate::lower::context::Subject;
 use crate::lower::field::compatibility;
 use crate::lower::field::per_body::Shapes;
 use crate::mapping::OperationMapping;
 use crate::mapping::version::Rule;
 use crate::model::{AttributeMap, Body, Fact, Reason};
-use crate::openapi::{Api, Method, Operation, Property, Schema, Shape};
+use crate::openapi::{Api, Envelope, Method, Operation, Property, Schema, Shape};
 use crate::source::Position;
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -43,10 +44,14 @@ pub struct Bodies<'a> {
     pub parts: Vec<Part<'a>>,
     /// Set if the object is a list of other objects, and is written as their ids.
     pub whole_set: Option<whole_set::Ids>,
-    /// Variants of the bodies that are not objects.
-    pub dropped: Vec<Reason>,
+    /// Variants of the bodies that are not objects, and the candidates for the object.
+    pub reasons: Vec<Reason>,
     /// Set if the read response is a list that stands for one attribute.
     bare_list: Option<BareList>,
+    /// Whether the request's fields have shown the envelope, which no name did.
+    is_located: bool,
+    /// Whether the document leaves the read response open, so that `object` is assumed.
+    is_assumed: bool,
 }
 
 /// The object in a request.
@@ -92,29 +97,37 @@ impl<'a> Bodies<'a> {
             .unwrap_or_else(|| envelope::answer(api, crud.response, &inside, own_read));
         let (read_pointer, position) = crud.keep_own_field(subject, read_pointer, position);
         let (create, batch_pointer) = create_request(subject, crud.create, &inside, &position);
+        let located = locate(subject, crud, &create, (&read_pointer, &position));
+        let (read_pointer, position) = match &located.inner {
+            Some(inner) => (read_pointer + &inner.pointer(), inner.schema.clone()),
+            None => (read_pointer, position),
+        };
         let (update, json_patch) = crud
             .update
             .map(|update| update_request(subject, update, &inside, &create))
             .unwrap_or_default();
         let values = placed_values::of_update(subject, crud).filter(|_| json_patch.is_none());
         let update = update.placed(values.as_ref(), &create);
-        let mut dropped =
+        let mut reasons =
             unsupported::non_object_variants(api, crud.create, "takes", create.schema.as_ref());
         if let Some(operation) = crud.update {
-            dropped.extend(unsupported::non_object_variants(
+            reasons.extend(unsupported::non_object_variants(
                 api,
                 operation,
                 "takes",
                 update.schema.as_ref(),
             ));
         }
-        dropped.extend(unsupported::non_object_variants(
+        reasons.extend(unsupported::non_object_variants(
             api,
             read,
             "returns",
             Some(&position),
         ));
+        reasons.extend(located.reason);
         let mut bodies = Self {
+            is_located: located.inner.is_some(),
+            is_assumed: false,
             object: infer::flat(api, &position),
             shapes: Shapes::default(),
             parts: Vec::new(),
@@ -127,7 +140,7 @@ impl<'a> Bodies<'a> {
             batch_pointer,
             json_patch,
             values,
-            dropped,
+            reasons,
             bare_list: None,
         };
         bodies.shapes = bodies.schemas(subject, crud);
@@ -157,6 +170,9 @@ impl<'a> Bodies<'a> {
             );
         }
         bodies.parts = further_reads::merge(subject, &mut bodies.shapes, sink);
+        if subject.context.mapping.follows(Rule::CorrectedFields) && bodies.parts.is_empty() {
+            bodies.assume_untyped(subject, crud);
+        }
         match bodies.object.shape {
             Shape::Object(_) => Ok(bodies),
             _ => Err(format!(
@@ -166,11 +182,34 @@ impl<'a> Bodies<'a> {
         }
     }
 
-    /// Points the attribute of a bare list at the whole body.
-    pub fn place_bare_list(&self, attributes: &mut AttributeMap) {
+    /// Points the attribute of a bare list at the whole body, and marks those that an untyped response may lack.
+    pub fn adjust(&self, attributes: &mut AttributeMap) {
         if let Some(list) = &self.bare_list {
             list.place(attributes);
         }
+        if self.is_assumed {
+            untyped::mark(attributes);
+        }
+    }
+
+    /// Reads the requests' fields from a response that may be any object.
+    fn assume_untyped(&mut self, subject: Subject<'_>, crud: &Crud<'_>) {
+        let (api, mapping) = (subject.context.api, subject.context.mapping);
+        let created = crud.create.success().map(|schema| infer::flat(api, schema));
+        let id = created.as_ref().and_then(|one| one.property("id"));
+        let id = id.filter(|_| mapping.follows(Rule::FieldsByEvidence));
+        // An element of a list is found by its properties.
+        let applies = crud.reading.listed.is_none() && crud.raw_response.is_none();
+        self.is_assumed = applies && crud.reading.call.success().is_none();
+        if let Some(object) = untyped::assumed(api, &self.shapes, id).filter(|_| applies) {
+            self.shapes.read = Some(Rc::clone(&object));
+            (self.object, self.is_assumed) = (object, true);
+        }
+    }
+
+    /// The object in the `response` of a write that has the envelope which was located in the read's.
+    fn as_located(&self, api: &Api, response: &Position) -> Option<Position> {
+        json_pointer::schema_at(api, response, &self.read_pointer).filter(|_| self.is_located)
     }
 
     /// Takes the request of a whole set for its response, whose elements are other objects.
@@ -219,7 +258,13 @@ impl<'a> Bodies<'a> {
     /// The object in the create response, if it is the one that a read returns.
     fn created(&self, subject: Subject<'_>, crud: &Crud<'_>) -> Option<Rc<Schema>> {
         let (api, own) = (subject.context.api, subject.step(|own| &own.create));
-        let (pointer, created) = envelope::answer(api, crud.create.success()?, &self.inside, own);
+        let response = crud.create.success()?;
+        let (pointer, created) = match self.as_located(api, response) {
+            Some(object) if own.is_none_or(|own| own.unwrap.is_none()) => {
+                (self.read_pointer.clone(), object)
+            }
+            _ => envelope::answer(api, response, &self.inside, own),
+        };
         // The envelope of a list is no evidence for that of one object.
         let is_comparable =
             crud.reading.listed.is_none() && own.is_none_or(|own| own.unwrap.is_none());
@@ -236,6 +281,7 @@ impl<'a> Bodies<'a> {
         let (outer, payload) =
             infer::payload(api, response).unwrap_or_else(|| (String::new(), response.clone()));
         match &api.schema(&payload).shape {
+            _ if self.as_located(api, response).is_some() => self.read_pointer.clone(),
             Shape::Array(_) if self.bare_list.is_some() => outer,
             Shape::Array(Some(element)) => format!(
                 "{outer}/0{}",
@@ -247,6 +293,32 @@ impl<'a> Bodies<'a> {
             _ => responses::of_write(api, response, &self.inside, &self.object),
         }
     }
+}
+
+/// Looks for the object below the `known` one, unless the mapping says where it is.
+fn locate(
+    subject: Subject<'_>,
+    crud: &Crud<'_>,
+    create: &RequestBody,
+    known: (&str, &Position),
+) -> Located {
+    let context = subject.context;
+    let is_mapped = matches!(context.api.envelope, Some(Envelope::Documented(_)))
+        || (subject.step(|own| &own.read)).is_some_and(|own| own.unwrap.is_some());
+    let applies = context.mapping.follows(Rule::CorrectedFields)
+        && !is_mapped
+        && crud.reading.listed.is_none()
+        && !subject.proposal.is(Fact::WholeSet);
+    let search = Search {
+        api: context.api,
+        noun: &subject.proposal.noun,
+        own: subject.own,
+        collections: &context.objects.collections,
+        is_item: (crud.reading.call.path.trim_end_matches('/')).ends_with('}'),
+        may_reshape: context.mapping.follows(Rule::FieldsByEvidence),
+    };
+    let request = create.schema.as_ref().filter(|_| applies);
+    request.map_or_else(Located::default, |request| search.run(request, known))
 }
 
 /// The create request, and [`Bodies::batch_pointer`].

@@ -71,6 +71,7 @@ fn from_crud<'a>(
     let shapes = &bodies.shapes;
     let mut root = Root::of(subject, crud, &bodies, variant, sink)?;
     let identity = Identity::of(subject, crud, shapes, &mut root.attributes, sink);
+    root.reasons.extend(identity.candidates.clone());
     let binder = Binder::new(subject, crud, &bodies, &identity);
     let mut resource = binder.resource(root.attributes, root.reasons, sink)?;
     if let Some(ids) = &bodies.whole_set {

@@ -53,7 +53,7 @@ impl<'a> Root<'a> {
         let mut tree = AttributeTree::lower(context.api, &bodies.shapes, scope, name, sink);
         let mut reasons = proposal.reasons.clone();
         reasons.extend(tree.prune_resource(name, own, sink)?);
-        reasons.extend_from_slice(&bodies.dropped);
+        reasons.extend_from_slice(&bodies.reasons);
         reasons.extend(tree.take_dropped());
         let AttributeTree {
             mut attributes,
@@ -72,7 +72,7 @@ impl<'a> Root<'a> {
         if is_setting {
             leave_defaults_to_server(&mut attributes);
         }
-        bodies.place_bare_list(&mut attributes);
+        bodies.adjust(&mut attributes);
         settings.settle_secrets(&attributes, &scope);
         likely_secrets::report(&scope, name, own, sink);
         if attributes.is_empty() {

@@ -28,6 +28,12 @@ pub struct Facts<'a> {
     pub required_in_update: bool,
     /// Answers show something else in its place.
     pub masked: bool,
+    /// Requests accept it, and responses mark it read-only.
+    pub is_derived: bool,
+    /// It is an optional member of a reference, and describes the target that the `id` selects.
+    pub describes_target: bool,
+    /// Responses document the empty string as its default.
+    pub is_empty_unless_set: bool,
     /// It is one of several forms of the object that has it.
     pub is_form: bool,
     /// A secret is in it and has no attribute of its own that could be hidden.
@@ -62,6 +68,9 @@ impl<'a> Facts<'a> {
             required_in_update: false,
             version: scope.version,
             masked: false,
+            is_derived: false,
+            is_empty_unless_set: false,
+            describes_target: false,
             is_form: false,
             holds_secret: nested_secrets::is_inside(api, shapes, kind),
             default: None,

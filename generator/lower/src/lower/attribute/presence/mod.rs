@@ -10,7 +10,7 @@ use crate::infer::{self, prose, server_fields};
 use crate::lower::field::secrets;
 use crate::lower::field::usage::ReadBack;
 use crate::mapping::ServerDefaults;
-use crate::mapping::version::Rule::{RemovalResets, VolatileNames};
+use crate::mapping::version::Rule::{FieldsByEvidence, RemovalResets, VolatileNames};
 use crate::model::{Attribute, Clear, Fact, Kind, PlanRule, Presence, Reason, Returned, Sent};
 use crate::openapi::Schema;
 
@@ -86,6 +86,14 @@ const PRESENCE: &[Rule<Presence>] = &[
         |facts, _| {
             let all = facts.server_defaults == ServerDefaults::AllOptional;
             all.then_some(Presence::OptionalComputed)
+        },
+    ),
+    rule(
+        "presence.derived",
+        "it is optional in requests, and responses mark it read-only",
+        |facts, _| {
+            (facts.is_derived && facts.follows(FieldsByEvidence))
+                .then_some(Presence::OptionalComputed)
         },
     ),
     rule(
@@ -321,7 +329,23 @@ pub fn decide(facts: &Facts) -> Decided {
     if facts.follows(RemovalResets) {
         removal::decide(facts, &mut decided);
     }
+    follow_derived(facts, &mut decided);
     decided
+}
+
+/// An update may change a derived value that is not configured. This comes last, because removal decides whether
+/// the attribute is computed at all.
+fn follow_derived(facts: &Facts, decided: &mut Decided) {
+    let is_open = decided.presence == Presence::OptionalComputed
+        && decided.plan == PlanRule::KeepsPriorValue
+        && !decided.replaces
+        && !facts.required_in_update
+        && facts.schema.default.is_none();
+    if facts.is_derived && is_open && !server_fields::is_stable(facts.name) {
+        decided.plan = PlanRule::ChangesOnUpdate;
+        let because = "responses mark it read-only, so an update may derive it again";
+        decided.reasons.push(infer::reason("plan.derived", because));
+    }
 }
 
 /// What everybody can read in a document protects nothing: somebody has to choose another value.

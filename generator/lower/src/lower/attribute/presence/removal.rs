@@ -4,6 +4,7 @@ use super::{Decided, Facts, Rule, first, rule};
 use crate::infer::{prose, server_fields};
 use crate::lower::field::usage::ReadBack;
 use crate::mapping::ServerDefaults;
+use crate::mapping::version::Rule::FieldsByEvidence;
 use crate::model::{Kind, Literal, PlanRule, Presence, Reset, Returned, Topic};
 use crate::source::Tree;
 
@@ -26,6 +27,14 @@ const REMOVAL: &[Rule<Removal>] = &[
         |facts, _| default(facts).map(|_| Removal::Default),
     ),
     rule(
+        "removal.describes_target",
+        "the server fills it in from the object that the reference selects",
+        |facts, presence| {
+            (facts.describes_target && presence == Presence::OptionalComputed)
+                .then_some(Removal::Keeps)
+        },
+    ),
+    rule(
         "removal.flag",
         "removing it restores the server's default, or else false",
         |facts, _| (*facts.kind == Kind::Boolean).then_some(Removal::Resets),
@@ -39,6 +48,14 @@ const REMOVAL: &[Rule<Removal>] = &[
         let is_fixed = !facts.in_update && !has_empty_value(facts);
         (server_fields::is_chosen(facts.name) || is_generated || is_fixed).then_some(Removal::Keeps)
     }),
+    rule(
+        "removal.filled_in",
+        "the server derives it or adds the creator, so removing it lets the server choose again",
+        |facts, _| {
+            let is_filled = facts.is_derived || grants_creator(facts);
+            (is_filled && facts.follows(FieldsByEvidence)).then_some(Removal::Resets)
+        },
+    ),
     rule(
         "removal.clears",
         "it is empty unless it is configured, so removing it clears it",
@@ -89,6 +106,10 @@ pub fn decide(facts: &Facts, decided: &mut Decided) {
     decided.reset = match removal {
         Removal::Keeps => return,
         Removal::Default => default(facts).map(|value| Reset::To(Box::new(value))),
+        // A null that is never stored may well mean "unchanged".
+        Removal::Clears if facts.schema.nullable && facts.is_empty_unless_set => {
+            Some(Reset::To(Box::new(Literal::String(String::new()))))
+        }
         _ if facts.schema.nullable => Some(Reset::Null),
         Removal::Clears if decided.presence == Presence::OptionalComputed && !decided.replaces => {
             (decided.presence, decided.plan) = (Presence::Optional, PlanRule::AsConfigured);
@@ -110,6 +131,17 @@ fn default(facts: &Facts) -> Option<Literal> {
         None => (*facts.kind == Kind::Boolean
             && prose::defaults_to_true(&facts.schema.description))
         .then_some(Literal::Boolean(true)),
+    }
+}
+
+/// Owners and access control lists, to which servers add whoever creates the object.
+fn grants_creator(facts: &Facts) -> bool {
+    match facts.name {
+        "owners" | "owner_ids" | "acl" => true,
+        // A list of that name says what the object may do, and not who may use it.
+        "permissions" => matches!(facts.kind, Kind::Object(members)
+            if members.values().all(|one| matches!(one.kind, Kind::List(_) | Kind::Set(_)))),
+        _ => false,
     }
 }
 

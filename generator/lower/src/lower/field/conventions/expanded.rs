@@ -1,12 +1,12 @@
 //! Ids and names in requests that responses expand into objects: `editors: [4]` is read from `editors.*.id`.
 
 use super::row::{self, Row};
-use super::{Table, is_same_noun};
-use crate::infer;
+use super::{Table, is_same_noun, references};
+use crate::infer::{self, keywords};
 use crate::lower::field::projection::EACH;
 use crate::lower::field::{compatibility, secrets};
 use crate::naming;
-use crate::openapi::{Api, Schema, Shape};
+use crate::openapi::{Api, Property, Schema, Shape};
 use crate::source::Position;
 use std::rc::Rc;
 
@@ -64,6 +64,7 @@ pub struct Wanted<'a> {
 pub fn project(table: &mut Table<'_>) {
     let api = table.api;
     for at in table.select(|row| is_unread(api, row)) {
+        read_as_many(api, &mut table.rows[at]);
         let own = table.rows[at].clone();
         let wanted = own.sent.as_ref();
         let Some(wanted) = wanted.and_then(|sent| Wanted::of(api, &own.name, sent)) else {
@@ -86,6 +87,45 @@ pub fn project(table: &mut Table<'_>) {
         row.note("field.expanded", because);
     }
     table.remove_merged();
+}
+
+/// A list of ids that responses describe as one object with an id: generators confuse to-many with to-one.
+fn read_as_many(api: &Api, row: &mut Row) {
+    let (Some(sent), Some(object)) = (&row.sent, &row.read) else {
+        return;
+    };
+    let is_array = |one: &Property| matches!(api.schema(&one.schema).shape, Shape::Array(_));
+    let is_confused = Wanted::of(api, &row.name, sent).is_some_and(|wanted| wanted.is_list)
+        && references::id_steps(api, object).is_some_and(|(_, is_list)| !is_list)
+        && !object.properties().iter().any(is_array);
+    if let Some(read) = row.field.bodies.read.as_mut().filter(|_| is_confused) {
+        let element = Some(read.schema.clone());
+        *read = read.changed(api, "many", |list| list.shape = Shape::Array(element));
+        row.refresh(api);
+    }
+}
+
+/// The same for the values of a map: `parts: {front: [4]}` is read from `parts.*.*.id`.
+pub fn project_maps(table: &mut Table<'_>) {
+    let api = table.api;
+    let values = |map: &Option<Rc<Schema>>| {
+        keywords::map_value(api, map.as_ref().filter(|one| one.properties().is_empty())?)
+    };
+    for row in &mut table.rows {
+        let own = || Some((values(&row.sent)?, values(&row.read)?));
+        let Some((sent, read)) =
+            own().filter(|(sent, read)| !compatibility::agree(api, sent, read))
+        else {
+            continue;
+        };
+        let wanted = Wanted::of(api, &row.name, &sent);
+        if let Some(steps) = wanted.and_then(|one| one.inside(api, &read.position, one.is_list, 4))
+        {
+            row.read_from(api, &row.clone(), &[row::steps(&[EACH]), steps].concat());
+            let because = format!("responses have it at `{}`", row.source());
+            row.note("field.expanded", because);
+        }
+    }
 }
 
 fn is_unread(api: &Api, row: &Row) -> bool {
@@ -142,6 +182,23 @@ impl<'a> Wanted<'a> {
             .filter_map(|at| Some((at, self.locate(table.api, &table.rows[at])?)))
             .filter(|(at, steps)| !steps.is_empty() || self.may_be(&table.rows[*at]));
         located.min_by_key(|(_, steps)| steps.len())
+    }
+
+    /// The steps to the value in `row`, a member of a section.
+    pub fn in_member(&self, table: &Table<'_>, row: &Row) -> Option<Vec<String>> {
+        let steps = self.is_about(row).then(|| self.locate(table.api, row))??;
+        // Where ids have a type of their own, a plain string is none.
+        let is_typed = |id: &Schema| id.shape == Shape::Integer || id.format == "uuid";
+        let is_no_id = self.keys.is_empty()
+            && self.scalar.shape == Shape::String
+            && self.scalar.format.is_empty()
+            && table.own_id().is_some_and(is_typed);
+        let is_it = match (is_no_id, steps.last()) {
+            (true, None) => is_name(split_key(&row.name).1),
+            (true, Some(key)) => key != "id",
+            (false, last) => last.is_some() || self.may_be(row),
+        };
+        is_it.then_some(steps)
     }
 
     fn is_about(&self, row: &Row) -> bool {

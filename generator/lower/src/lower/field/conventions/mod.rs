@@ -5,6 +5,7 @@
 
 mod expanded;
 mod json_api;
+mod keys;
 mod lone_wrapper;
 pub mod noise;
 mod parents;
@@ -13,19 +14,24 @@ mod row;
 mod sections;
 pub mod server_owned;
 mod spelling;
+mod untyped;
 
 use self::row::Row;
 use super::Fields;
 use super::per_body::Shapes;
-use crate::openapi::Api;
+use crate::openapi::{Api, Schema};
 use std::collections::BTreeSet;
 
 pub use self::parents::PathParameters;
+pub use self::references::describes_target;
+pub use self::sections::is_section_name;
 
 /// Where an object is, and what the mapping specifies for its attributes.
 pub struct Site<'a> {
     pub is_root: bool,
     pub flattens_wrapper: bool,
+    /// Whether evidence may change the type of an attribute that could be used as it is.
+    pub may_reshape: bool,
     /// The noun of the resource.
     pub noun: &'a str,
     pub parameters: &'a PathParameters,
@@ -71,6 +77,7 @@ pub fn apply(api: &Api, shapes: &Shapes, site: &Site<'_>) -> (Fields, Vec<(Strin
         json_api::flatten(&mut table);
     }
     if shapes.request().is_some() {
+        keys::settle(&mut table);
         server_owned::withhold(&mut table);
         sections::lift_embedded(&mut table);
         references::collapse(&mut table);
@@ -78,6 +85,8 @@ pub fn apply(api: &Api, shapes: &Shapes, site: &Site<'_>) -> (Fields, Vec<(Strin
         sections::unwrap_requests(&mut table);
         expanded::project(&mut table);
         sections::read_from_sections(&mut table);
+        expanded::project_maps(&mut table);
+        untyped::assume(&mut table);
         parents::bind(&mut table);
         lone_wrapper::flatten(&mut table);
         noise::mark(&mut table);
@@ -91,6 +100,11 @@ pub fn apply(api: &Api, shapes: &Shapes, site: &Site<'_>) -> (Fields, Vec<(Strin
 impl Table<'_> {
     fn position(&self, name: &str) -> Option<usize> {
         self.rows.iter().position(|row| row.name == name)
+    }
+
+    /// The schema of the object's own id in responses.
+    fn own_id(&self) -> Option<&Schema> {
+        self.rows[self.position("id")?].read.as_deref()
     }
 
     fn is_taken(&self, name: &str) -> bool {

@@ -45,6 +45,12 @@ pub fn collections(api: &Api) -> BTreeSet<String> {
     names.map(|name| naming::singular(&name)).collect()
 }
 
+/// Whether the singular `name` ends like one of the `collections`, or like the role of a related object.
+pub fn is_elsewhere(collections: &BTreeSet<String>, name: &str) -> bool {
+    let mut ends = std::iter::successors(Some(name), |end| Some(end.split_once('_')?.1));
+    ends.any(|end| collections.contains(end) || ROLES.contains(&end))
+}
+
 pub(super) fn mark(table: &mut Table<'_>) {
     let api = table.api;
     let links = table.select(|row| row.is_response_only() && row.name.ends_with("_url"));
@@ -119,10 +125,7 @@ fn ids_of_copy(table: &Table<'_>, row: &Row) -> Option<(String, Vec<String>)> {
     let name = expanded::twin_of(&row.name).unwrap_or(&row.name);
     let noun = naming::singular(name);
     let schema = object.name().and_then(|name| naming::attribute(&name).ok());
-    let is_elsewhere = |name: &str| {
-        let mut ends = std::iter::successors(Some(name), |end| Some(end.split_once('_')?.1));
-        ends.any(|end| site.collections.contains(end) || ROLES.contains(&end))
-    };
+    let is_elsewhere = |name: &str| is_elsewhere(site.collections, name);
     let is_copy = name != row.name
         && (table.is_taken(name) || site.parameters.item.iter().any(|one| one == name))
         || row.read_at[0] == "_embedded"

@@ -2,6 +2,7 @@
 
 use super::Table;
 use super::row::{self, Row};
+use crate::lower::field::per_body::Shapes;
 use crate::lower::field::projection::{self, EACH};
 use crate::lower::field::{Occurrence, compatibility};
 use crate::naming;
@@ -47,6 +48,28 @@ pub fn collapse(table: &mut Table<'_>) {
         }
     }
     table.remove_merged();
+}
+
+/// Whether the property `wire` of a reference only describes the target, so that the server fills it in. The
+/// object is a reference if both directions share it, and it is named so or has only links beside its keys.
+pub fn describes_target(object: &Shapes, wire: &str) -> bool {
+    let (Some(sent), Some(read)) = (object.request(), &object.read) else {
+        return false;
+    };
+    let is_key = |name: &str| id::OF_REFERENCES.contains(&name) || name == "type";
+    let is_link = |name: &str| id::is_self_link(&naming::fold(name)) && !is_key(name);
+    let is_named = || {
+        let name = sent.name().and_then(|name| naming::attribute(&name).ok());
+        name.is_some_and(|name| matches!(name.rsplit('_').next(), Some("ref" | "reference")))
+    };
+    let has_only_links = || {
+        let mut names = sent.properties().iter().map(|one| one.name.as_str());
+        names.all(|name| is_key(name) || is_link(name) || name == "name")
+    };
+    sent.property("id").is_some()
+        && sent.position == read.position
+        && !is_key(wire)
+        && (is_link(wire) && has_only_links() || is_named())
 }
 
 /// `owner_id` for `owner`, `tag_ids` for `tags`.

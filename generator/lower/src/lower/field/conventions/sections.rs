@@ -1,7 +1,8 @@
 //! Fields that one direction has at the root of the object and the other in a section such as `settings`.
 
+use super::expanded::Wanted;
 use super::row::{self, Row};
-use super::{Table, references, spelling};
+use super::{Table, noise, references, spelling};
 use crate::lower::field::Occurrence;
 use crate::openapi::Api;
 
@@ -26,6 +27,10 @@ pub const SECTIONS: [&str; 18] = [
     "spec",
     "summary",
 ];
+
+pub fn is_section_name(name: &str) -> bool {
+    SECTIONS.contains(&name)
+}
 
 /// A property in a section of the response.
 struct Member {
@@ -127,11 +132,22 @@ pub fn read_from_sections(table: &mut Table<'_>) {
         let own = &table.rows[at];
         spelling::is_respelled(own, &member.row) && spelling::fits(api, own, &member.row)
     };
-    // One equal name in an object of any name may be a coincidence.
+    let repeated = members
+        .iter()
+        .filter(|one| unread.iter().any(|at| has(one, *at)));
+    let repeated: Vec<_> = repeated.collect();
+    // One equal name in an object of any name may be a coincidence, unless other sections have fields too.
     let is_section = |member: &Member| {
-        let siblings = members.iter().filter(|one| one.section == member.section);
-        let repeated = siblings.filter(|one| unread.iter().any(|at| has(one, *at)));
-        SECTIONS.contains(&member.section.as_str()) || !member.is_foreign && repeated.count() > 1
+        let in_same = repeated.iter().filter(|one| one.section == member.section);
+        let is_in_sections = || {
+            member.steps.len() == 1
+                && !noise::is_elsewhere(table.site.collections, &member.section)
+                && repeated
+                    .iter()
+                    .any(|one| one.steps.len() == 1 && is_section_name(&one.section))
+        };
+        is_section_name(&member.section)
+            || !member.is_foreign && (in_same.count() > 1 || is_in_sections())
     };
     let is_prefixed = |member: &Member, at: usize| {
         let own = &table.rows[at];
@@ -145,14 +161,47 @@ pub fn read_from_sections(table: &mut Table<'_>) {
             .filter(|one| has(one, at) && is_section(one) || is_prefixed(one, at));
         Some((at, all.next().filter(|_| all.next().is_none())?))
     });
-    for (at, member) in found.collect::<Vec<_>>() {
-        let row = &mut table.rows[at];
-        row.read_from(api, &member.row, &[]);
-        let because = format!("responses have it at `{}`", row.source());
-        row.note("field.section", because);
+    let found: Vec<_> = found.collect();
+    for (at, member) in &found {
+        read_from(api, &mut table.rows[*at], member, &[]);
         remove(api, &mut table.rows[member.owner], &member.steps);
     }
+    let is_proven = |member: &&Member| {
+        member.steps.len() == 1 && found.iter().any(|(_, one)| one.section == member.section)
+    };
+    read_references(table, &Vec::from_iter(members.iter().filter(is_proven)));
     table.remove_merged();
+}
+
+/// Reads ids and names from the objects that sections have in their place.
+fn read_references(table: &mut Table<'_>, members: &[&Member]) {
+    let api = table.api;
+    // The server's choice for an optional create-only value would replace an imported object.
+    let is_safe = |row: &Row| {
+        let bodies = &row.field.bodies;
+        bodies.update.is_some() || bodies.create.as_ref().is_some_and(|one| one.required)
+    };
+    for at in table.select(|row| !members.is_empty() && row.is_request_only() && is_safe(row)) {
+        let own = table.rows[at].clone();
+        let Some(wanted) = own
+            .sent
+            .as_ref()
+            .and_then(|sent| Wanted::of(api, &own.name, sent))
+        else {
+            continue;
+        };
+        let mut all =
+            (members.iter()).filter_map(|one| Some((one, wanted.in_member(table, &one.row)?)));
+        if let (Some((member, steps)), None) = (all.next(), all.next()) {
+            read_from(api, &mut table.rows[at], member, &steps);
+        }
+    }
+}
+
+fn read_from(api: &Api, row: &mut Row, member: &Member, steps: &[String]) {
+    row.read_from(api, &member.row, steps);
+    let because = format!("responses have it at `{}`", row.source());
+    row.note("field.section", because);
 }
 
 /// The members of `section`, two levels deep.

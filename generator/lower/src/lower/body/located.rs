@@ -1,0 +1,143 @@
+//! Finds the object in a read response by where the request's fields are, whatever its envelope is called.
+
+use crate::infer::places::{self, Place};
+use crate::infer::reason;
+use crate::lower::field::conventions::{self, noise};
+use crate::mapping::{Id, ResourceMapping};
+use crate::model::Reason;
+use crate::naming;
+use crate::openapi::{Api, Shape};
+use crate::source::Position;
+use std::cell::OnceCell;
+use std::collections::BTreeSet;
+use tfsdk_conventions::envelope::is_generic;
+
+/// So many runners-up are recorded.
+const RUNNERS_UP: usize = 3;
+
+/// What is known of the resource.
+pub struct Search<'a> {
+    pub api: &'a Api,
+    pub noun: &'a str,
+    pub own: Option<&'a ResourceMapping>,
+    /// See [`noise::collections`].
+    pub collections: &'a OnceCell<BTreeSet<String>>,
+    /// Whether the read's path names one object, so that an array has one element.
+    pub is_item: bool,
+    /// Whether an envelope may be taken off although its fields could be read as those of a section.
+    pub may_reshape: bool,
+}
+
+/// The result of a search.
+#[derive(Default)]
+pub struct Located {
+    /// The object, unless it is the root.
+    pub inner: Option<Place>,
+    /// The evidence for each candidate, if there are several.
+    pub reason: Option<Reason>,
+}
+
+impl Search<'_> {
+    /// Searches `response`, which is at the JSON Pointer `outer` of the body.
+    pub fn run(&self, request: &Position, (outer, response): (&str, &Position)) -> Located {
+        let sent = places::fields(self.api, request);
+        let root = Place::of(self.api, Vec::new(), response, &sent);
+        if 2 * root.fields.len() >= sent.len() {
+            return Located::default();
+        }
+        let mut ranked = places::below(self.api, &root, &sent);
+        ranked.retain(|one| one.fields.len() > root.fields.len());
+        let most = ranked.first().map_or(0, |best| best.fields.len());
+        let inner = (ranked.iter())
+            .take_while(|one| one.fields.len() == most)
+            .find(|one| self.objection(&root, one, sent.len()).is_none());
+        let evidence = |place: &Place| {
+            let name = match format!("{outer}{}", place.pointer()) {
+                pointer if pointer.is_empty() => "the root".to_owned(),
+                pointer => format!("`{pointer}`"),
+            };
+            let (has, all) = (place.fields.len(), sent.len());
+            let objection = (!place.steps.is_empty()).then(|| self.objection(&root, place, all));
+            let but = objection.flatten().map(|text| format!(", but {text}"));
+            format!(
+                "{name} has {has} of the request's {all} fields{}",
+                but.unwrap_or_default()
+            )
+        };
+        let winner = inner.unwrap_or(&root);
+        let others = ranked.iter().take(RUNNERS_UP).chain([&root]);
+        let all = [winner]
+            .into_iter()
+            .chain(others.filter(|one| one.steps != winner.steps));
+        let because = Vec::from_iter(all.map(evidence)).join("; runner-up ");
+        Located {
+            inner: inner.cloned(),
+            reason: (most > 0).then(|| reason("unwrap.fields", because)),
+        }
+    }
+
+    /// Why `inner` is not the object, although it has more of the `sent` fields than `root`.
+    fn objection(&self, root: &Place, inner: &Place, sent: usize) -> Option<&'static str> {
+        let name = naming::attribute(inner.name()).unwrap_or_default();
+        let noun = naming::singular(&name);
+        let is_named = name.is_empty()
+            || is_generic(&name)
+            || format!("_{}", self.noun).ends_with(&format!("_{noun}"));
+        let is_little = 2 * inner.fields.len() < sent
+            || inner.fields.len() == 1 && (root.has_id || !inner.has_id);
+        let is_elsewhere = || {
+            let collections = self
+                .collections
+                .get_or_init(|| noise::collections(self.api));
+            noise::is_elsewhere(collections, &noun)
+        };
+        let may_unwrap_section = self.may_reshape && inner.has_id && (is_named || !root.has_id);
+        // What is inside the elements of a list is mostly of other objects.
+        let may_be_element = self.is_item
+            && !root.has_id
+            && inner.steps.last().is_some_and(|last| last == "0")
+            && 2 * inner.fields.len() >= sent;
+        match () {
+            () if !inner.fields.is_superset(&root.fields) => Some("the root has others"),
+            () if inner.is_element() && !may_be_element => Some("it is in a list"),
+            () if !is_named && is_little => Some("that may be a coincidence"),
+            () if !is_named && is_elsewhere() => Some("it is named like another object"),
+            () if self.is_section(inner, &name) && !may_unwrap_section => {
+                Some("it is a section of the object")
+            }
+            () if self.is_mapped(inner) => Some("the mapping names it as an attribute"),
+            () => None,
+        }
+    }
+
+    /// Whether the fields' conventions read the fields from there.
+    fn is_section(&self, inner: &Place, name: &str) -> bool {
+        let schema = self.api.schema(&inner.schema);
+        let is_plain = matches!(&schema.shape, Shape::Object(one) if one.choice.is_none());
+        let is_reached = match &inner.steps[..] {
+            [_] => true,
+            [outer, _] => conventions::is_section_name(outer),
+            _ => false,
+        };
+        is_plain
+            && is_reached
+            && !inner.is_element()
+            && (conventions::is_section_name(name) || !inner.has_id && inner.fields.len() > 1)
+    }
+
+    fn is_mapped(&self, inner: &Place) -> bool {
+        let (Some(own), Some(outermost)) = (self.own, inner.steps.first()) else {
+            return false;
+        };
+        let ids = match own.identity.id.as_ref().map(|id| &id.value) {
+            Some(Id::Attributes(names)) => &names[..],
+            _ => &[],
+        };
+        let sources = own.attributes.values().filter_map(|one| one.from.as_ref());
+        let mut paths = own.attributes.keys().chain(sources).chain(ids);
+        paths.any(|path| {
+            let first = path.trim_start_matches('/').split(['.', '/']).next();
+            first.map(naming::fold) == Some(naming::fold(outermost))
+        })
+    }
+}

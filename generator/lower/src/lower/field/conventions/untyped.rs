@@ -1,0 +1,37 @@
+//! Properties that responses have without a type. They may return the members that requests send.
+
+use super::Table;
+use super::row::{self, Row};
+use crate::model::Fact;
+use crate::openapi::{Api, Shape};
+
+pub fn assume(table: &mut Table<'_>) {
+    let api = table.api;
+    for at in table.select(|row| hides_members(api, row) && !table.is_named(row)) {
+        let row = &mut table.rows[at];
+        let (Some(sent), Some(read)) = (&row.sent, &mut row.field.bodies.read) else {
+            continue;
+        };
+        let label = format!("sent at {}", sent.position.pointer);
+        *read = read.changed(api, &label, |schema| schema.shape = sent.shape.clone());
+        row.refresh(api);
+        let because = "responses do not describe it, so they may or may not have its members";
+        row.note(Fact::MaybeReturned.rule(), because);
+    }
+}
+
+/// A create-only value stays unread, because an import that did not find it would replace the object.
+fn hides_members(api: &Api, row: &Row) -> bool {
+    let (Some(sent), Some(read), Some(_)) = (&row.sent, &row.read, &row.field.bodies.update) else {
+        return false;
+    };
+    let is_open = || match (&sent.shape, &read.shape) {
+        (_, Shape::Any) | (Shape::Array(_), Shape::Array(None)) => true,
+        (Shape::Array(_), Shape::Array(Some(element))) => {
+            api.takes_any_object(&api.schema(element))
+        }
+        (Shape::Object(_), _) => api.takes_any_object(read),
+        _ => false,
+    };
+    is_open() && !row::element(api, sent).0.properties().is_empty()
+}
