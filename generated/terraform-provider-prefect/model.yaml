@@ -181,6 +181,8 @@ resources:
       because: '`DELETE /v2/concurrency_limits/{id_or_name}` scores 10: DELETE on the item (10)'
     - rule: name.noun
       because: '`concurrency_limit` is the last noun of its path'
+    - rule: identity.candidates
+      because: '`id` is assigned by the server; runner-up `name` is a required argument'
     - rule: unwrap.none
       because: requests and responses have no envelope
     - rule: identity.path_parameter

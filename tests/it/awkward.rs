@@ -9,6 +9,7 @@ mod choices;
 mod conventions;
 mod endings;
 mod envelopes;
+mod evidence;
 mod identity;
 mod in_place;
 mod parts;

@@ -133,10 +133,10 @@ resources:
         reset: server
         equality: exact
         reasons:
-        - rule: presence.optional_in_answer
-          because: it is optional in requests, and responses return the server's value if it is omitted
-        - rule: removal.resets
-          because: removing it lets the server choose the value again
+        - rule: presence.derived
+          because: it is optional in requests, and responses mark it read-only
+        - rule: removal.filled_in
+          because: the server derives it or adds the creator, so removing it lets the server choose again
         - rule: mapping.then
           because: '`PUT /pools/{poolId}/depth` sets it'
       id:

@@ -110,6 +110,8 @@ resources:
       because: '`GET /beds/{gardenKey}` scores 10: GET on the collection (10)'
     - rule: name.noun
       because: '`bed` is the last noun of its path'
+    - rule: identity.candidates
+      because: '`id` is assigned by the server; runner-up `name` is a required argument'
     - rule: unwrap.none
       because: requests and responses have no envelope
     - rule: parent.path_parameter

@@ -208,14 +208,29 @@ resources:
         kind: string
         presence: constant
         plan: as_configured
-        sent: always
-        returned: always
+        sent: on_create
+        returned: never
         equality: exact
         default:
           string: dig
         reasons:
         - rule: presence.constant
           because: requests require it, and only one value is allowed
+      step_on_update:
+        wire: step
+        kind: string
+        presence: constant
+        plan: as_configured
+        sent: on_update
+        returned: never
+        equality: exact
+        default:
+          string: rake
+        reasons:
+        - rule: presence.constant
+          because: the update request allows only this value, and the create request another
+        - rule: sent.repeated
+          because: it identifies the request
       water:
         wire: water
         kind:
@@ -326,6 +341,8 @@ resources:
         path_parameters:
           id: id
         body: by_method
+        always:
+        - step_on_update
       delete:
         method: DELETE
         path: /beds/{id}

@@ -114,6 +114,8 @@ resources:
       because: '`GET /stands/{stand}/drinks` scores 10: GET on the collection (10)'
     - rule: name.noun
       because: '`drink` is the last noun of its path'
+    - rule: identity.candidates
+      because: '`id` is assigned by the server; runner-up `name` is a required argument'
     - rule: unwrap.none
       because: requests and responses have no envelope
     - rule: parent.path_parameter
@@ -214,6 +216,8 @@ resources:
       because: '`DELETE /regions/{region}/stands/{stand}` scores 10: DELETE on the item (10)'
     - rule: name.noun
       because: '`stand` is the last noun of its path'
+    - rule: identity.candidates
+      because: '`id` is assigned by the server; runner-up `name` is a required argument'
     - rule: update.none
       because: no operation is used to update it
     - rule: unwrap.none

@@ -89,6 +89,8 @@ resources:
       because: '`DELETE /plots/{identifier}/beds/{bed_identifier}` scores 10: DELETE on the item (10)'
     - rule: name.noun
       because: '`bed` is the last noun of its path'
+    - rule: identity.candidates
+      because: '`id` is assigned by the server; runner-up `identifier` is in no body, so a create must discover it; runner-up `name` is an optional argument'
     - rule: update.none
       because: no operation is used to update it
     - rule: unwrap.none
