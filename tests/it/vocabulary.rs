@@ -9,6 +9,7 @@ use std::collections::BTreeMap;
 const UNUSED: &[(&str, &str)] = &[
     ("Form::Quantity", "see `awkward::conventions`"),
     ("Operation::supplies", "see `awkward::several_requests`"),
+    ("Attribute::identifies", "see `convergence::addressing`"),
     ("Attribute::maybe_returned", "see `awkward::evidence`"),
     ("Attribute::survives_renames", "see `convergence::origins`"),
     ("Extensions::unused_updates", "see `convergence::replacing`"),

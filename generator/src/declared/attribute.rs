@@ -61,6 +61,9 @@ fn attribute(
         model::PlanRule::KeepsPriorValue => made.keeps_prior_value(),
         model::PlanRule::ChangesOnUpdate => made.changes_on_update(),
     };
+    if attribute.is(model::Fact::Key) {
+        made = made.identifies();
+    }
     if attribute.is(model::Fact::MaybeReturned) {
         made = made.maybe_returned();
     }

@@ -1,7 +1,7 @@
 //! Lifecycles of objects whose id is in the query or the body, on servers that accept only the documented request.
 
 use super::WIDGET;
-use super::api::{Response, Store, api};
+use super::api::{Api, Response, Store, api};
 use crate::inference::conventions::document;
 use serde_json::{Value as Json, json};
 use tfsdk_testing::Action;
@@ -75,9 +75,10 @@ async fn every_request_may_be_a_post_with_the_id_in_its_body() {
 
 #[tokio::test]
 async fn an_update_may_take_a_list_of_objects() {
-    updates("put /widgets *id!,name,size - Update widgets", |_, body| {
-        Some(body[0].clone()).filter(|one| one["id"] == "w1" && body[1].is_null())
-    })
+    updates(
+        "put /widgets *id!,name,size,note - Update widgets",
+        |_, body| Some(body[0].clone()).filter(|one| one["id"] == "w1" && body[1].is_null()),
+    )
     .await;
 }
 
@@ -106,4 +107,39 @@ async fn an_update_without_a_schema_gets_the_body_of_the_create() {
         Some(body.clone()).filter(Json::is_object)
     })
     .await;
+}
+
+const UNRELATED_NAMES: &str = "post /CreateWidget name! widgetId
+                               post /GetWidget widgetId! id,name
+                               post /DeleteWidget ids[]! -";
+
+/// An API whose create returns `created`.
+async fn with_unrelated_names(created: Json) -> Api {
+    let mut document = document(UNRELATED_NAMES);
+    document["info"]["title"] = json!("Acme");
+    api(&document, "", move |store, line, body| {
+        let item = |method: &str, id: &Json| format!("{method} /widgets/{}", id.as_str().unwrap());
+        match line {
+            "POST /CreateWidget" => (store.respond("POST /widgets", body).0, created.clone()),
+            "POST /GetWidget" => store.respond(&item("GET", &body["widgetId"]), body),
+            _ => store.respond(&item("DELETE", &body["ids"][0]), body),
+        }
+    })
+    .await
+}
+
+#[tokio::test]
+async fn each_operation_may_have_its_own_name_for_the_id() {
+    let mut api = with_unrelated_names(json!({"widgetId": "w1"})).await;
+    api.converges(&json!({"name": "a"})).await;
+    api.core.destroy(WIDGET).await.unwrap();
+    assert_eq!(api.ids(), [""; 0]);
+}
+
+#[tokio::test]
+async fn no_request_is_sent_without_the_id() {
+    let mut api = with_unrelated_names(json!({})).await;
+    let error = api.try_apply(&json!({"name": "a"})).await.unwrap_err();
+    assert!(error.contains("lacks `id`"), "{error}");
+    assert_eq!(api.lines(), ["POST /CreateWidget"]);
 }

@@ -155,7 +155,7 @@ fn a_delete_must_name_the_object() {
     for delete in [
         "post /DeleteWidget - -",
         "post /DeleteAllWidgets?id - -",
-        "post /DeleteWidget ids[]! -",
+        "post /DeleteWidget labels[]! -",
     ] {
         let provider = inferred(&RPC.replace("post /DeleteWidget?id! - -", delete));
         assert!(
@@ -172,6 +172,7 @@ fn an_update_is_found_wherever_it_takes_the_id_and_the_values() {
         "put /widgets?id! name,size -",
         "put /widget/{widgetId} name,size -",
         "post /widgets/update id!,name -",
+        "post /widgets/{id}/rename name! -",
         "put /widgets/{id}?name&size - -",
         "put /widgets/{id} - - Update a widget",
         "put /widgets/{id}/dimensions size - Change the dimensions",
@@ -193,6 +194,10 @@ fn actions_and_writes_of_the_whole_collection_are_no_updates() {
         "put /widgets name,size -",
         "put /widgets *id!,name - Replace all widgets",
         "put /widgets *id,name - Update widgets",
+        "put /widgets *id!,name!,size - Update widgets",
+        "put /widgets *id!,name,size - Update widgets",
+        "post /widgets/{id}/saveAs name,size -",
+        "post /widgets/{id}/update - - Update the widget's software",
         "put /widgets/{id} - - Submit a widget for approval",
         "post /widgets/{id}/clone name,size -",
         "put /widgets/{id}/owner name,mail,phone - Set the owner",
@@ -287,4 +292,82 @@ fn version_2_gains_an_update_only_if_its_schema_stays() {
     assert!(has_update("put /widgets id!,name,size -"));
     assert!(!has_update("put /widgets id!,name,size,colour -"));
     assert!(!has_update("put /widgets/{id} - - Update a widget"));
+}
+
+#[test]
+fn a_stated_update_replaces_a_repeated_create() {
+    assert_widget(
+        "post /widgets/{name} size - Create a widget
+         get /widgets/{name} - name,size
+         post /widgets/{name}/update size -
+         delete /widgets/{name} - -",
+        "POST /widgets/{name}, GET /widgets/{name}, POST /widgets/{name}/update, DELETE /widgets/{name} by name",
+    );
+}
+
+#[test]
+fn the_version_that_an_update_takes_is_also_sent_with_the_delete() {
+    let provider = inferred(
+        "post /widgets size id,etag,size
+         get /widgets/{id} - id,etag,size
+         post /widgets/{id}/update id,etag!,size -
+         delete /widgets/{id}?etag&force - -",
+    );
+    let delete = provider.resources["x_widget"].operations.delete.as_ref();
+    assert_eq!(
+        Vec::from_iter(delete.expect("a delete").query.keys()),
+        ["etag"]
+    );
+}
+
+#[test]
+fn only_a_post_that_says_so_sets_the_property_of_its_subpath() {
+    let requests = |summary: &str| {
+        let calls = format!(
+            "{REST}\npatch /widgets/{{id}} name -\npost /widgets/{{id}}/size size - {summary}"
+        );
+        inferred(&calls).resources["x_widget"].operations.then.len()
+    };
+    assert_eq!(
+        ["Set the size", "Add a size", "Append a size"].map(requests),
+        [1, 0, 0]
+    );
+}
+
+#[test]
+fn keys_may_be_named_after_the_noun_or_a_parent() {
+    assert_widget(
+        "post /widgets.create name! id,name
+         get /widgets.info?widget - id,name
+         post /widgets.delete widget -",
+        "POST /widgets.create, GET /widgets.info, -, POST /widgets.delete by id",
+    );
+    assert_widget(
+        "post /widgets/create id!,name! widgetId,name
+         post /widgets/get id!,widgetId! widgetId,name
+         post /widgets/delete id!,widgetId! -",
+        "POST /widgets/create, POST /widgets/get, -, POST /widgets/delete by id/widget_id",
+    );
+}
+
+#[test]
+fn a_binding_is_read_from_the_list_of_what_it_links() {
+    let provider = inferred(
+        "post /teams/{team_id}/users user_id! - Add a user
+         get /teams/{team_id}/users - *id,mail
+         delete /teams/{team_id}/users user_id! -",
+    );
+    let read = provider
+        .resources
+        .values()
+        .find_map(|one| one.operations.read.as_ref());
+    assert_eq!(read.expect("a read").among["id"], "user_id");
+}
+
+#[test]
+fn a_name_does_not_fill_an_id_that_an_undescribed_response_may_have() {
+    assert_widget(
+        "post /widgets name!,size -\nget /widgets/{id} - -\ndelete /widgets/{id} - -",
+        "POST /widgets, GET /widgets/{id}, -, DELETE /widgets/{id} by id",
+    );
 }

@@ -225,42 +225,10 @@ fn configure(resource: &Resource, case: &mut Case) {
             }
         }
     }
-    for (name, value) in case.create.iter_mut().chain(&mut case.update) {
-        add_nulls(&attributes[name.as_str()].kind, value, false);
-    }
     if !resource.protected_by.is_empty() {
         case.create
             .insert(resource.protected_by.clone(), false.into());
         case.update.remove(&resource.protected_by);
-    }
-}
-
-/// Objects in a collection of collections have a plain type, of which Terraform requires every member.
-fn add_nulls(kind: &Kind, value: &mut Json, is_plain: bool) {
-    let add_to_element = |element: &Kind, value: &mut Json| {
-        add_nulls(
-            element,
-            value,
-            is_plain || !matches!(element, Kind::Object(_)),
-        );
-    };
-    match (kind, value) {
-        (Kind::List(element) | Kind::Set(element), Json::Array(all)) => {
-            all.iter_mut().for_each(|one| add_to_element(element, one))
-        }
-        (Kind::Map(element), Json::Object(all)) => all
-            .values_mut()
-            .for_each(|one| add_to_element(element, one)),
-        (Kind::Object(members), Json::Object(given)) => {
-            for (name, member) in members.iter() {
-                if let Some(value) = given.get_mut(name) {
-                    add_nulls(&member.kind, value, is_plain);
-                } else if is_plain && member.presence != Presence::Constant {
-                    given.insert(name.clone(), Json::Null);
-                }
-            }
-        }
-        _ => {}
     }
 }
 

@@ -43,6 +43,8 @@ facts! {
     /// The explanation is the pattern of the path parameter that the attribute fills.
     PathPattern = "example.path_pattern",
     FillsId = "identity.path_parameter",
+    /// It fills a query parameter or a property that addresses the object.
+    Key = "identity.key",
     FillsParent = "parent.path_parameter",
     RequiredParameter = "parameter.required",
     MappedParameter = "parameter.mapping",

@@ -127,7 +127,7 @@ fn prefect() {
     assert_eq!(provider.resources["prefect_variable"].import, ["id"]);
     assert_eq!(provider.resources["prefect_work_pool"].import, ["name"]);
     assert_eq!(
-        provider.resources["prefect_queue"].import,
+        provider.resources["prefect_work_queue"].import,
         ["work_pool_name", "name"]
     );
 }

@@ -74,6 +74,8 @@ pub enum Equality {
 const SURVIVES_RENAMES: u8 = 1;
 /// Responses may lack the value although the API has stored it.
 const MAYBE_RETURNED: u8 = 2;
+/// The value identifies the object, although no path has it.
+const IDENTIFIES: u8 = 4;
 
 /// An attribute of a resource, data source or nested object.
 ///
@@ -120,7 +122,7 @@ pub struct Attribute {
     compared: Compared,
     /// Whether removing it restores the server's default. `default` is then the server's, and not planned for a create.
     resets: bool,
-    /// [`SURVIVES_RENAMES`] and [`MAYBE_RETURNED`], in one byte to keep attributes small.
+    /// [`SURVIVES_RENAMES`], [`MAYBE_RETURNED`] and [`IDENTIFIES`], in one byte to keep attributes small.
     flags: u8,
     /// Validators for the configured value.
     pub validators: &'static [Validator],
@@ -256,6 +258,13 @@ impl Attribute {
     /// configured value is kept.
     pub const fn maybe_returned(mut self) -> Self {
         self.flags |= MAYBE_RETURNED;
+        self
+    }
+
+    /// States that requests address the object by this value in their query or body. It is then checked like a
+    /// path parameter, and must be a part of the import ID.
+    pub const fn identifies(mut self) -> Self {
+        self.flags |= IDENTIFIES;
         self
     }
 
@@ -410,6 +419,10 @@ impl Attribute {
         self.flags & SURVIVES_RENAMES == 0
             && self.presence == Presence::Computed
             && matches!(self.kind, Kind::String)
+    }
+
+    pub(crate) fn is_key(&self) -> bool {
+        self.flags & IDENTIFIES != 0
     }
 
     pub(crate) fn may_be_withheld(&self) -> bool {

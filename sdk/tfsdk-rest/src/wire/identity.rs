@@ -3,7 +3,7 @@
 use super::request::{parameter_attribute, path};
 use crate::declaration::Resource;
 
-/// The attributes in the path of the read operation, or else of update or delete; and those that distinguish
+/// The attributes in the path of the read operation, or else of update or delete; the keys outside it; and those that distinguish
 /// the object from the others of a list, where it is read in one.
 pub(crate) fn identity(resource: &Resource) -> Vec<&'static str> {
     let binding = resource.binding;
@@ -18,8 +18,14 @@ pub(crate) fn identity(resource: &Resource) -> Vec<&'static str> {
     let attributes = resource.attributes;
     let named = |parameter| parameter_attribute(parameter, attributes, binding.path_parameters);
     let mut identity: Vec<_> = path::parameters(operation.path).filter_map(named).collect();
-    for (_, name) in operation.among {
-        if !identity.contains(name) {
+    let is_key = |name: &&str| {
+        attributes
+            .iter()
+            .any(|one| one.name == *name && one.is_key())
+    };
+    let keys = path::parameters(binding.import_id).filter(is_key);
+    for name in keys.chain(operation.among.iter().map(|(_, name)| *name)) {
+        if !identity.contains(&name) {
             identity.push(name);
         }
     }

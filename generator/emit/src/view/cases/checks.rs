@@ -1,6 +1,6 @@
 //! What the test of each resource adds to its case: a removal, data sources, and its values on a real server.
 
-use super::{add_nulls, present};
+use super::present;
 use crate::infer::{key, parameters};
 use crate::model::{
     self, Attribute, AttributeMap, Authentication, DataSource, Kind, Method, OnDestroy, Presence,
@@ -46,7 +46,6 @@ pub fn removal(resource: &Resource, wanted: impl Fn(&str) -> bool) -> Values {
         .filter(|_| resource.operations.update.is_some() && resource.operations.read.is_some())
         .filter(|(name, _)| wanted(name) && !is_part_of_id(name));
     let chosen = candidates.take(1).map(|(name, mut value)| {
-        add_nulls(&resource.attributes[name.as_str()].kind, &mut value, false);
         present(resource, name, &mut value);
         (name.clone(), value)
     });

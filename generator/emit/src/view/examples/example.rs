@@ -122,6 +122,7 @@ fn value(sample: &Sample) -> String {
         Sample::Boolean(value) => value.to_string(),
         Sample::Json => "jsonencode({})".to_owned(),
         Sample::Dynamic => "{}".to_owned(),
+        Sample::Null => "null".to_owned(),
         Sample::List(elements) => hcl::list(elements.iter().map(value)),
         Sample::Map(entries) => hcl::object(entries.iter().map(|(key, one)| (key, value(one)))),
         Sample::Object(members) => {

@@ -9,7 +9,7 @@ mod text;
 pub use change::{Change, change, removable};
 pub use members::{Member, members};
 
-use crate::model::{Attribute, AttributeMap, Kind, Literal, Scalar, Validator};
+use crate::model::{Attribute, AttributeMap, Kind, Literal, Presence, Scalar, Validator};
 use serde_json::Value as Json;
 
 /// Elements of a longer list, and members of a longer map, are not shown.
@@ -29,6 +29,7 @@ pub enum Sample {
     Json,
     /// An empty object.
     Dynamic,
+    Null,
     List(Vec<Sample>),
     Map(Vec<(String, Sample)>),
     Object(Vec<Member>),
@@ -65,6 +66,7 @@ impl Sample {
             Sample::Number(digits) => serde_json::from_str(digits).ok()?,
             Sample::Boolean(value) => Json::Bool(*value),
             Sample::Json => Json::String("{}".to_owned()),
+            Sample::Null => Json::Null,
             Sample::Dynamic => Json::Object(serde_json::Map::new()),
             Sample::List(elements) => {
                 let elements: Option<_> = elements.iter().map(Sample::to_json).collect();
@@ -103,6 +105,47 @@ fn of(attribute: &Attribute, which: usize) -> Option<Sample> {
         .and_then(|example| shown(example, &attribute.kind))
         .filter(|sample| passes(sample, &attribute.kind, &attribute.validators))
         .or_else(|| made(&attribute.kind, attribute, which, Level::Outermost))
+        .map(|mut sample| {
+            add_nulls(&attribute.kind, &mut sample, false);
+            sample
+        })
+}
+
+/// Objects in a collection of collections have a plain type, of which Terraform requires every member.
+fn add_nulls(kind: &Kind, sample: &mut Sample, is_plain: bool) {
+    let in_element = |element: &Kind, one: &mut Sample| {
+        add_nulls(
+            element,
+            one,
+            is_plain || !matches!(element, Kind::Object(_)),
+        )
+    };
+    match (kind, sample) {
+        (Kind::List(element) | Kind::Set(element), Sample::List(all)) => {
+            all.iter_mut().for_each(|one| in_element(element, one))
+        }
+        (Kind::Map(element), Sample::Map(all)) => {
+            all.iter_mut().for_each(|(_, one)| in_element(element, one))
+        }
+        (Kind::Object(members), Sample::Object(given)) if is_plain => {
+            for (name, member) in members
+                .iter()
+                .filter(|(_, one)| one.presence != Presence::Constant)
+            {
+                match given.iter_mut().find(|one| one.name == *name) {
+                    Some(own) => own
+                        .value
+                        .iter_mut()
+                        .for_each(|one| add_nulls(&member.kind, one, true)),
+                    None => given.push(Member {
+                        name: name.clone(),
+                        value: Some(Sample::Null),
+                    }),
+                }
+            }
+        }
+        _ => {}
+    }
 }
 
 /// Sizes are checked of the outermost collection alone.

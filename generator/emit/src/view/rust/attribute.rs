@@ -125,6 +125,9 @@ fn element(name: &str, attribute: &model::Attribute, object: String) -> Expressi
         model::PlanRule::KeepsPriorValue => words.method("keeps_prior_value", []),
         model::PlanRule::ChangesOnUpdate => words.method("changes_on_update", []),
     };
+    if attribute.is(model::Fact::Key) {
+        words = words.method("identifies", []);
+    }
     if attribute.is(model::Fact::MaybeReturned) {
         words = words.method("maybe_returned", []);
     }

@@ -47,6 +47,11 @@ pub(super) fn resource(old: &Resource, new: &Resource, is_relocated: bool, log: 
         ["operations", "list", ..] | ["find" | "waiting" | "hooks", ..] => true,
         ["operations", "create", "method" | "path"] | ["operations", "update", "path"] => true,
         ["operations", "delete", "gone", ..] => true,
+        // Such requests only send what a configuration changes.
+        ["operations", "then"] if one.old.is_null() => {
+            let mut added = one.new.as_array().into_iter().flatten();
+            added.all(|then| then["when"] == "update")
+        }
         ["operations", "then", _, "call", field @ ..] | ["operations", _, field @ ..] => {
             is_transport(field, one)
         }

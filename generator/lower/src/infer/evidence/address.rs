@@ -5,7 +5,8 @@
 
 use super::fields::{self, Input, Object, is_same_key, own_key};
 use crate::infer::{self, id_names, parameters, shared_parameters};
-use crate::openapi::{Api, Operation};
+use crate::naming::fold;
+use crate::openapi::{Api, Method, Operation};
 use tfsdk_conventions::id;
 
 /// A create, and the values that it produces.
@@ -43,6 +44,12 @@ impl<'a> Producer<'a> {
         exact
             .or_else(|| self.returned.key(key, &self.noun))
             .or_else(|| self.taken.key(key, &self.noun))
+            .or_else(|| {
+                self.returned
+                    .own
+                    .get("id")
+                    .filter(|_| fold(key) == fold(&self.noun))
+            })
     }
 
     pub fn takes(&self, key: &str) -> bool {
@@ -93,8 +100,11 @@ impl<'a> Producer<'a> {
     /// Fails for a property that the body requires and the create does not yield.
     pub fn check_required(&self, operation: &Operation) -> Result<(), String> {
         let mut inputs = fields::inputs(self.api, operation).into_iter();
-        let unknown = inputs
-            .find(|one| one.is_required && !one.is_in_query && self.yields(&one.name).is_none());
+        let is_known = |one: &Input| {
+            self.yields(&one.name).is_some()
+                || one.key().is_some_and(|key| self.yields(&key).is_some())
+        };
+        let unknown = inputs.find(|one| one.is_required && !one.is_in_query && !is_known(one));
         unknown.map_or(Ok(()), |one| Err(one.name))
     }
 
@@ -117,20 +127,31 @@ impl<'a> Producer<'a> {
         // A `key` or `uid` that no response has may be a credential.
         let is_shown = |one: &Input| {
             one.is_required
-                || [&self.returned, &shown]
-                    .iter()
-                    .any(|object| object.key(&one.name, &self.noun).is_some())
+                || [&self.returned, &shown].iter().any(|object| {
+                    object
+                        .key(self.yields(&one.name).unwrap_or(&one.name), &self.noun)
+                        .is_some()
+                })
         };
         let of_delete = delete.map(|delete| fields::inputs(self.api, delete));
+        // Without a read, all that the delete repeats of the create identifies a binding.
+        let is_binding = item.method != Method::Get
+            && delete.is_none()
+            && inputs
+                .iter()
+                .all(|one| self.taken.own.get(&one.name).is_some())
+            && shown.own.is_empty();
         let is_shared = |one: &Input| {
             let mut others = of_delete.iter().flatten();
-            others.any(|other| is_same_key(&one.name, &other.name, &self.noun))
+            is_binding || others.any(|other| is_same_key(&one.name, &other.name, &self.noun))
         };
         let own = inputs
             .iter()
             .filter(|one| is_shown(one))
             .filter_map(|one| Some((self.rank(one)?, one)));
-        let own = own.min_by_key(|(rank, one)| (!one.is_required, !is_shared(one), *rank));
+        let is_taken = |one: &Input| self.taken.own.get(&one.name).is_some();
+        let own =
+            own.min_by_key(|(rank, one)| (!one.is_required, !is_shared(one), *rank, is_taken(one)));
         let own = own.map(|(_, one)| one);
         if let Some(id) = unknown_id.filter(|_| own.is_none()) {
             return Err(id);
@@ -164,6 +185,7 @@ impl<'a> Producer<'a> {
     fn rank(&self, input: &Input) -> Option<u8> {
         match own_key(&input.name, &self.noun) {
             Some(kind) => Some(u8::from(!id::OPAQUE.contains(&kind))),
+            None if fold(&input.name) == fold(&self.noun) && !self.takes(&input.name) => Some(0),
             None => (input.is_required && !self.takes(&input.name)).then_some(0),
         }
     }

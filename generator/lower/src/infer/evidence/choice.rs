@@ -133,7 +133,7 @@ impl Assembly<'_> {
         let has_structure = inputs.iter().any(|one| !one.is_scalar && !one.is_in_query);
         let address = match reverses && has_structure && !has_get {
             true => Address::in_path(delete.operation),
-            false => self.address(delete, Some(delete).filter(|_| reverses))?,
+            false => self.address(delete, None)?,
         };
         let is_item = self.is_item(&address);
         let is_binding =

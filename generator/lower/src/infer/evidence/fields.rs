@@ -58,6 +58,12 @@ impl Names {
         self.get(name)
             .or_else(|| names.find(|own| is_same_key(own, name, noun)))
     }
+
+    /// The same among scalars, where the noun itself may name the id, as `channel` does in `channels.info`.
+    pub fn scalar_key(&self, name: &str, noun: &str) -> Option<&str> {
+        let by_noun = || self.get(noun).filter(|_| own_key(name, noun) == Some("id"));
+        self.key(name, noun).or_else(by_noun)
+    }
 }
 
 impl<'a> FromIterator<&'a str> for Names {
@@ -89,6 +95,18 @@ pub struct Input {
     pub is_in_query: bool,
     pub is_required: bool,
     pub is_scalar: bool,
+    pub is_list_of_scalars: bool,
+}
+
+impl Input {
+    /// The key that it can take: `id` for a scalar `id` and for a list `ids`.
+    pub fn key(&self) -> Option<String> {
+        let singular = || Some(naming::singular(&naming::attribute(&self.name).ok()?));
+        match self.is_scalar {
+            true => Some(self.name.clone()),
+            false => singular().filter(|_| self.is_list_of_scalars),
+        }
+    }
 }
 
 /// The inputs that a user or another operation has to supply, or may.
@@ -97,6 +115,7 @@ pub fn inputs(api: &Api, operation: &Operation) -> Vec<Input> {
         let shape = &api.schema(schema).shape;
         is_single(shape) || *shape == Shape::Any
     };
+    let is_list = |schema: &Position| matches!(&api.schema(schema).shape, Shape::Array(Some(element)) if is_scalar(element));
     let is_constant = |schema: &Position| {
         let schema = api.schema(schema);
         schema.values.len() == 1 || schema.default.is_some()
@@ -108,6 +127,7 @@ pub fn inputs(api: &Api, operation: &Operation) -> Vec<Input> {
         is_in_query: true,
         is_required: one.required && !one.schema.as_ref().is_some_and(is_constant),
         is_scalar: one.schema.as_ref().is_none_or(is_scalar),
+        is_list_of_scalars: false,
     });
     let body = request(operation).map(|schema| infer::flat(api, schema));
     let properties = body.iter().flat_map(|body| body.properties());
@@ -116,6 +136,7 @@ pub fn inputs(api: &Api, operation: &Operation) -> Vec<Input> {
         is_in_query: false,
         is_required: one.required,
         is_scalar: is_scalar(&one.schema),
+        is_list_of_scalars: is_list(&one.schema),
     });
     query.chain(properties).collect()
 }

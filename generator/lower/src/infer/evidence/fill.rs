@@ -3,15 +3,17 @@
 use super::address::{Address, Producer};
 use super::family::{Families, Kinship, Relative};
 use super::fields::Object;
-use super::meaning::Route;
+use super::meaning::{Meaning, Route};
+use super::verb::Verb;
 use super::{steps, update};
 use crate::infer::{Form, Proposal, parameters, score};
 use crate::model::{Fact, Topic};
-use crate::openapi::Operation;
+use crate::openapi::{Api, Method, Operation};
 
 pub fn fill(families: &Families<'_>, proposal: &mut Proposal) {
     let api = families.api;
-    let steps = [proposal.read, proposal.delete, proposal.update];
+    let update = proposal.update.filter(|_| !repeats_create(api, proposal));
+    let steps = [proposal.read, proposal.delete, update];
     let is_link = proposal.is(Fact::Association) || proposal.is(Fact::WholeSet);
     let item = steps
         .into_iter()
@@ -38,7 +40,7 @@ pub fn fill(families: &Families<'_>, proposal: &mut Proposal) {
         let deletes = deletes.filter_map(|one| steps::delete(&producer, &address, one));
         proposal.delete = score::winner(api, &score::ranked(deletes), &mut proposal.reasons);
     }
-    if proposal.update.is_none() {
+    if update.is_none() {
         let shown = read.map(|read| Object::returned(api, read, &producer.noun));
         let search = update::Search {
             producer: &producer,
@@ -48,6 +50,17 @@ pub fn fill(families: &Families<'_>, proposal: &mut Proposal) {
         relatives.extend(families.parts(&route.collection()));
         super::choose_update(&search, &relatives, proposal);
     }
+}
+
+/// Whether the update is only the create again, which a server may ignore or refuse.
+fn repeats_create(api: &Api, proposal: &Proposal) -> bool {
+    let create = proposal
+        .create
+        .filter(|_| proposal.create == proposal.update);
+    let create = create.map(|index| &api.operations[index]);
+    create.is_some_and(|create| {
+        create.method == Method::Post && Meaning::of(create).states(Verb::Create)
+    })
 }
 
 fn relatives<'a>(

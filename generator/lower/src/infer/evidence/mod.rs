@@ -22,7 +22,7 @@ use self::meaning::{Meaning, Route};
 use self::verb::Verb;
 use super::{Form, Proposal, score, wording};
 use crate::model::{Fact, Topic};
-use crate::openapi::{Api, Method};
+use crate::openapi::{Api, Method, Operation};
 use std::borrow::Cow;
 use std::collections::HashSet;
 
@@ -142,9 +142,10 @@ fn assemble_all(families: &mut Families<'_>, proposals: &[Proposal]) -> Vec<Prop
 fn choose_update(search: &update::Search<'_>, relatives: &[Relative<'_>], proposal: &mut Proposal) {
     let api = search.producer.api;
     let ranked = search.ranked(relatives);
-    if !ranked.is_empty() {
-        Topic::retract(&[Topic::UPDATE], &mut proposal.reasons);
+    if ranked.is_empty() {
+        return;
     }
+    Topic::retract(&[Topic::UPDATE], &mut proposal.reasons);
     proposal.update = score::winner(api, &ranked, &mut proposal.reasons);
     let doubt = proposal
         .update
@@ -166,4 +167,18 @@ pub fn rest_path<'a>(api: &'a Api, proposal: &Proposal) -> Cow<'a, str> {
         false => route.path_for_names(),
     }
     .into()
+}
+
+/// Whether a write at a subpath sets the property of that name. A POST may add to it instead, unless it says otherwise.
+pub fn sets_property(operation: &Operation) -> bool {
+    let stated = verb::stated(operation);
+    let is_wordless =
+        operation.id.is_none() && operation.summary.is_empty() && operation.description.is_empty();
+    match operation.method {
+        Method::Post => {
+            !wording::has_status(operation, "201")
+                && (matches!(stated, Some(Verb::Update | Verb::Upsert)) || is_wordless)
+        }
+        _ => stated.is_none_or(|verb| matches!(verb, Verb::Update | Verb::Upsert | Verb::Create)),
+    }
 }

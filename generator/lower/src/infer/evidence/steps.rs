@@ -2,7 +2,7 @@
 
 use super::address::{Address, Producer};
 use super::family::{Kinship, Relative};
-use super::fields::{self, Names, Object};
+use super::fields::{self, Input, Names, Object};
 use super::verb::Verb;
 use crate::infer::{self, parameters, score::Scored};
 use crate::model::Fact;
@@ -57,9 +57,11 @@ pub fn list(producer: &Producer<'_>, one: &Relative<'_>) -> Option<Scored> {
         && !one.meaning.route.has_item()
         && inputs.all(|input| !input.is_required || producer.takes(&input.name));
     let element = Object::listed(api, operation).filter(|_| is_list)?;
+    // Its elements are the objects that the create refers to by their id.
     let is_linked = || {
         let last = parameters(&producer.create.path).pop();
-        last.is_some_and(|last| element.key(&last, &producer.noun).is_some())
+        let mut keys = last.as_deref().into_iter().chain(producer.taken.own.iter());
+        keys.any(|key| element.key(key, &producer.noun).is_some())
     };
     (shows(producer, &element) || is_linked()).then(|| scored(Fact::ListByEvidence, one))
 }
@@ -69,8 +71,8 @@ pub fn delete(producer: &Producer<'_>, address: &Address, one: &Relative<'_>) ->
     let operation = one.operation;
     let is_delete = one.meaning.verb == Verb::Delete && one.kinship != Kinship::Part;
     let inputs = is_delete.then(|| fields::inputs(producer.api, operation))?;
-    let scalars = inputs.iter().filter(|input| input.is_scalar);
-    let names = Names::from_iter(scalars.map(|input| input.name.as_str()));
+    let keys = Vec::from_iter(inputs.iter().filter_map(Input::key));
+    let names = Names::from_iter(keys.iter().map(String::as_str));
     let is_addressed = reaches(producer, address, operation, &names);
     (is_addressed && producer.check_required(operation).is_ok()).then(|| {
         scored(Fact::DeleteByEvidence, one).with(operation.method == Method::Delete, 1, "DELETE")
@@ -93,7 +95,7 @@ pub fn reaches(
     let Some(missing) = address.missing(operation, producer.create, &producer.noun) else {
         return false;
     };
-    let is_taken = |key: &String| names.key(key, &producer.noun).is_some();
+    let is_taken = |key: &String| names.scalar_key(key, &producer.noun).is_some();
     let last = address.parameters.last();
     let is_unique = last.is_some_and(|last| fields::own_key(last, &producer.noun).is_some());
     // An id of its own may do without the parents; a key of several parts may not.

@@ -7,7 +7,7 @@ use super::steps;
 use super::values::Values;
 use super::verb::Verb;
 use crate::infer::score::{self, Scored};
-use crate::infer::{self, line};
+use crate::infer::{self, line, wording};
 use crate::model::{Confidence, Doubt, Fact};
 use crate::openapi::{Method, Operation};
 
@@ -50,7 +50,11 @@ impl Search<'_> {
         let keys = Names::from_iter(keys.chain(names.iter()));
         let is_key = |name: &str| {
             let mut parameters = self.address.parameters.iter();
-            parameters.any(|key| fields::is_same_key(key, name, &producer.noun))
+            parameters.any(|key| {
+                Names::from_iter([name])
+                    .scalar_key(key, &producer.noun)
+                    .is_some()
+            })
         };
         let names = Names::from_iter(
             names
@@ -60,9 +64,11 @@ impl Search<'_> {
         let covered = names.shared(&producer.taken.all);
         let is_stated = one.meaning.states(Verb::Update);
         let is_update = match (&values, one.kinship) {
+            // A POST without any body is an action, such as an upgrade of the object's software.
             (Values::Undocumented, kinship) => {
                 is_stated
                     && kinship == Kinship::Collection
+                    && (operation.method != Method::Post || operation.request.is_some())
                     && fields::request(producer.create).is_some()
             }
             _ if values.is_bulk() => {
@@ -71,7 +77,12 @@ impl Search<'_> {
             // One shared name may be chance, and a part with other fields is another object.
             (_, Kinship::Part) => {
                 let covered = names.shared(&producer.taken.own);
-                (one.meaning.is_stated || operation.method == Method::Patch)
+                let is_named = names.get(&one.meaning.route.noun()).is_some();
+                let sets = match operation.method {
+                    Method::Post => is_stated || is_named && one.meaning.is_stated,
+                    method => one.meaning.is_stated || method == Method::Patch,
+                };
+                sets && !wording::has_status(operation, "201")
                     && covered > 0
                     && (covered == names.len() || covered > 1 && covered * 2 > names.len())
             }
@@ -104,9 +115,18 @@ impl Search<'_> {
         };
         let element = infer::flat(api, schema);
         let mut required = element.properties().iter().filter(|one| one.required);
+        // Elements that may lack what a new object needs cannot replace the collection.
+        let inputs = fields::inputs(api, self.producer.create);
+        let mut needed = inputs
+            .iter()
+            .filter(|one| one.is_required && !one.is_in_query);
+        let is_partial = needed
+            .any(|one| element.property(&one.name).is_none_or(|own| !own.required))
+            && Names::of(api, schema) != self.shown.own;
         let text =
             format!("{} {}", one.operation.summary, one.operation.description).to_lowercase();
         one.kinship == Kinship::Collection
+            && is_partial
             && required.any(|one| fields::is_same_key(&one.name, id, noun))
             && !["replac", "overwrit", "remov", "delet"]
                 .iter()

@@ -31,7 +31,7 @@ const WORDS: [(Verb, &str, &str); 7] = [
     (
         Verb::Update,
         "update edit modify",
-        "patch change alter configure",
+        "patch change alter configure rename",
     ),
     (
         Verb::Delete,

@@ -26,6 +26,8 @@ pub struct Search<'a> {
     pub is_item: bool,
     /// Whether an envelope may be taken off although its fields could be read as those of a section.
     pub may_reshape: bool,
+    /// Whether the previous model has an attribute for a property of the response.
+    pub was_attribute: &'a dyn Fn(&str) -> bool,
 }
 
 /// The result of a search.
@@ -106,6 +108,7 @@ impl Search<'_> {
                 Some("it is a section of the object")
             }
             () if self.is_mapped(inner) => Some("the mapping names it as an attribute"),
+            () if self.is_released(inner) => Some("the previous model has it as an attribute"),
             () => None,
         }
     }
@@ -123,6 +126,17 @@ impl Search<'_> {
             && is_reached
             && !inner.is_element()
             && (conventions::is_section_name(name) || !inner.has_id && inner.fields.len() > 1)
+    }
+
+    /// Whether configurations may refer to the envelope. A member of its name would be that attribute instead.
+    fn is_released(&self, inner: &Place) -> bool {
+        let outermost = inner.steps.first().filter(|_| !self.may_reshape);
+        outermost.is_some_and(|name| {
+            (self.was_attribute)(name)
+                && crate::infer::flat(self.api, &inner.schema)
+                    .property(name)
+                    .is_none()
+        })
     }
 
     fn is_mapped(&self, inner: &Place) -> bool {

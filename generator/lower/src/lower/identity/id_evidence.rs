@@ -3,8 +3,9 @@
 
 use super::missing_id;
 use super::path_parameters::Paths;
-use crate::infer::prose;
+use crate::infer::{self, prose};
 use crate::mapping::Id;
+use crate::mapping::version::Rule;
 use crate::model::{Attribute, Kind, Presence, Returned, Sent, Told};
 use crate::naming;
 use crate::openapi::Shape;
@@ -40,7 +41,18 @@ pub fn fits(paths: &Paths<'_>, parameter: &str, name: &str, attribute: &Attribut
     if told(paths).is_some() {
         return attribute.presence != Presence::Required && !is_free_text;
     }
-    let is_linked = missing_id::has_location(paths.create)
+    // An undescribed response may have the id. If not, the provider tries the name.
+    let is_undescribed = paths
+        .subject
+        .context
+        .mapping
+        .follows(Rule::FieldsByEvidence)
+        && !infer::wording::has_status(paths.create, "204")
+        && paths
+            .create
+            .success()
+            .is_none_or(|schema| api.takes_any_object(&api.schema(schema)));
+    let is_linked = (missing_id::has_location(paths.create) || is_undescribed)
         && naming::attribute(parameter).is_ok_and(|own| is_id_name(&own));
     !(is_free_text && (is_uuid || is_integer || is_linked))
 }

@@ -31,6 +31,7 @@ pub struct Identity {
     pub parameters: Vec<String>,
     /// Attribute addresses by parameter, for all of the resource's operations.
     pub bound: BTreeMap<String, String>,
+    is_id_picked: bool,
     /// The evidence for an inferred id and its runners-up.
     pub candidates: Option<Reason>,
 }
@@ -69,9 +70,13 @@ impl Identity {
         let Self {
             parameters,
             mut bound,
-            candidates,
+            is_id_picked,
+            ..
         } = paths.bind(attributes, sink);
         attributes.extend(rivals.into_iter().flatten());
+        let picked = parameters.last().filter(|_| is_id_picked && !is_mapped);
+        let candidates = picked
+            .and_then(|id| id_attribute::runners_up(&paths, (id, bound.get(id)?), attributes));
         if let Some(id) = parameters.last().filter(|_| !is_mapped) {
             mapped_id::nested(id, &proposal.noun, attributes, &mut bound);
         }
@@ -79,7 +84,8 @@ impl Identity {
         Self {
             parameters,
             bound,
-            candidates: candidates.filter(|_| !is_mapped),
+            is_id_picked,
+            candidates,
         }
     }
 

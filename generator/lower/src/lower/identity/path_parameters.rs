@@ -57,7 +57,7 @@ impl Paths<'_> {
         let foreign = self.foreign();
         let mut of_create = infer::parameters(&self.create.path);
         of_create.retain(|parameter| !foreign.contains(parameter));
-        let (mut bound, mut candidates) = (BTreeMap::new(), None);
+        let (mut bound, mut is_id_picked) = (BTreeMap::new(), false);
         for (position, parameter) in parameters.iter().enumerate() {
             // At the position of another parameter, the same name is a coincidence.
             let is_same = |(at, own): (usize, &String)| {
@@ -70,9 +70,8 @@ impl Paths<'_> {
                 in_create: of_create.len() > position || of_create.iter().enumerate().any(is_same),
             };
             let (name, extension) = self.choose(&slot, &bound, attributes, sink);
-            if self.is_strict() && slot.is_id && !slot.in_create && extension.is_none() {
-                candidates = id_attribute::runners_up(self, (parameter, &name), attributes);
-            }
+            is_id_picked |=
+                self.is_strict() && slot.is_id && !slot.in_create && extension.is_none();
             if let Some(attribute) = attributes.get_mut(&name) {
                 self.constrain(&slot, &name, attribute);
                 attribute.reasons.extend(extension.map(extensions::reason));
@@ -106,7 +105,8 @@ impl Paths<'_> {
         Identity {
             parameters,
             bound,
-            candidates,
+            is_id_picked,
+            candidates: None,
         }
     }
 

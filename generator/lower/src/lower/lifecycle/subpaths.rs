@@ -2,7 +2,7 @@
 //! `DELETE /pets/{id}/tags` add and remove the elements of another.
 
 use super::then::Followed;
-use crate::infer;
+use crate::infer::{self, evidence::sets_property};
 use crate::lower::operation::request;
 use crate::lower::reference::lookup;
 use crate::mapping::Step;
@@ -124,9 +124,12 @@ impl<'a> Followed<'a> {
             | Kind::Dynamic => &[Method::Put][..],
             _ => &[Method::Put, Method::Patch, Method::Post],
         };
-        let mut found = methods
+        let at_name = methods
             .iter()
             .filter_map(|method| self.at_subpath(attribute, &[*method], ""));
+        let renames = methods.iter().filter(|_| name == "name");
+        let renames = renames.filter_map(|method| self.below(*method, "rename"));
+        let mut found = at_name.filter(|one| sets_property(one)).chain(renames);
         let (operation, body) =
             found.find_map(|one| Some((one, self.body_with(one, name, attribute)?)))?;
         let then = self.on_update(operation, &body, attributes)?;

@@ -315,6 +315,7 @@ fn locate(
         own: subject.own,
         collections: &context.objects.collections,
         is_item: (crud.reading.call.path.trim_end_matches('/')).ends_with('}'),
+        was_attribute: &|wire| context.objects.pinned.had("", wire),
         may_reshape: context.mapping.follows(Rule::FieldsByEvidence),
     };
     let request = create.schema.as_ref().filter(|_| applies);

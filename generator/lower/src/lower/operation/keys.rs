@@ -41,18 +41,20 @@ pub fn item(subject: Subject<'_>, create: &Operation) -> Option<Operation> {
         .or(delete)
         .filter(|_| proposal.form == Form::Item && are_inferred(subject, step))?;
     let producer = Producer::new(context.api, create, &proposal.noun);
-    let delete = delete.filter(|_| read.is_some() || proposal.is(Fact::Unread));
+    let delete = delete.filter(|_| read.is_some());
     let address = producer
         .address(item, delete)
         .ok()
         .filter(|one| one.keys > 0)?;
     let mut addressed = item.clone();
+    // A segment without a name, so that no key is called after the verb before it.
+    addressed.path = format!("{}/-", item.path.trim_end_matches('/'));
     for key in &address.parameters[address.parameters.len() - address.keys..] {
         let input = find(subject, item, key)?;
         if is_mapped(subject, step, &input) || key.contains(['{', '}', '/', '#']) {
             return None;
         }
-        addressed.path = format!("{}/{{{key}}}", addressed.path.trim_end_matches('/'));
+        addressed.path += &format!("/{{{key}}}");
         addressed
             .parameters
             .insert(0, parameter(subject, item, &input, key));
@@ -66,7 +68,7 @@ pub fn find(subject: Subject<'_>, operation: &Operation, key: &str) -> Option<In
     inputs.retain(|one| one.is_scalar);
     inputs.sort_by_key(|one| !one.is_required);
     let names = Names::from_iter(inputs.iter().map(|one| one.name.as_str()));
-    let name = names.key(key, &subject.proposal.noun)?;
+    let name = names.scalar_key(key, &subject.proposal.noun)?;
     inputs.iter().find(|one| one.name == name).cloned()
 }
 

@@ -59,7 +59,7 @@ pub fn reshape(
         let keys = missing
             .iter()
             .flatten()
-            .filter_map(|key| names.key(key, noun));
+            .filter_map(|key| names.scalar_key(key, noun));
         let keys = Vec::from_iter(keys);
         let id = infer::parameters(&update.path).pop().unwrap_or_default();
         let repeats_id = names.key(&id, noun).is_some() || !keys.is_empty();

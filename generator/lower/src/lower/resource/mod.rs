@@ -96,7 +96,7 @@ fn from_crud<'a>(
     apply_overrides(subject, &root.settings, &mut resource, sink);
     secrets::mark_copies(subject, &mut resource);
     lifecycle::decide(subject, crud, &bodies, &mut resource, sink);
-    binder.addressing().in_bodies(&mut resource);
+    binder.addressing().complete(&mut resource);
     resource.description = describe(subject.context.api, crud, &bodies);
     resource.deprecated = description::deprecation(create.deprecated);
     Ok(resource)

@@ -1,0 +1,113 @@
+//! Keys and values as query parameters.
+
+use super::Addressing;
+use crate::infer::evidence::fields;
+use crate::infer::evidence::values::Values;
+use crate::lower::operation::{keys, parameter, placed_values};
+use crate::mapping::version::Rule;
+use crate::model::{self, Argument, AttributeMap, Body, IfMatch, Presence, Resource, Sent};
+use crate::openapi::{Location, Operation};
+
+impl Addressing<'_> {
+    /// Binds the keys and the values that are query parameters.
+    pub fn in_queries(&self, operations: &mut model::Operations, attributes: &AttributeMap) {
+        let Self {
+            subject,
+            crud,
+            bodies,
+            ..
+        } = *self;
+        let is_listed = crud.reading.listed.is_some();
+        let steps = [
+            (
+                keys::READ,
+                Some(crud.reading.call).filter(|_| !is_listed),
+                &mut operations.read,
+            ),
+            (keys::UPDATE, crud.update, &mut operations.update),
+            (keys::DELETE, crud.delete, &mut operations.delete),
+        ];
+        for (step, operation, call) in steps {
+            let Some((operation, call)) = operation
+                .zip(call.as_mut())
+                .filter(|_| keys::are_inferred(subject, step))
+            else {
+                continue;
+            };
+            for (key, name) in self.missing(call) {
+                let input = keys::find(subject, operation, key);
+                if let Some(input) =
+                    input.filter(|one| one.is_in_query && !keys::is_mapped(subject, step, one))
+                {
+                    call.query
+                        .insert(input.name, Argument::Attribute(name.clone()));
+                }
+            }
+        }
+        if placed_values::creates_by_query(subject, crud, bodies.values.as_ref()) {
+            values_in_query(
+                crud.create,
+                &mut operations.create,
+                attributes,
+                Sent::OnCreate,
+            );
+        }
+        if let (Some(Values::Query), Some(update), Some(call)) =
+            (&bodies.values, crud.update, &mut operations.update)
+        {
+            values_in_query(update, call, attributes, Sent::OnUpdate);
+        }
+    }
+
+    /// A delete that takes the version of the object as the update does gets it too (AIP-154).
+    pub(super) fn version_in_delete(&self, resource: &mut Resource) -> Option<()> {
+        let Resource {
+            operations,
+            attributes,
+            ..
+        } = resource;
+        let IfMatch::Field(name) = operations.update.as_ref()?.if_match.as_ref()? else {
+            return None;
+        };
+        let is_new = keys::are_inferred(self.subject, keys::UPDATE)
+            || self
+                .subject
+                .context
+                .mapping
+                .follows(Rule::OperationsByEvidence);
+        let declared = fields::in_query(self.crud.delete.filter(|_| is_new)?);
+        let parameter = declared.get(&attributes.get(name)?.wire)?.to_owned();
+        let query = &mut operations.delete.as_mut()?.query;
+        query
+            .entry(parameter)
+            .or_insert_with(|| Argument::Attribute(name.clone()));
+        Some(())
+    }
+}
+
+/// Binds the query parameters that `placed_values` has made attributes of.
+fn values_in_query(
+    operation: &Operation,
+    call: &mut model::Operation,
+    attributes: &AttributeMap,
+    step: Sent,
+) {
+    let parameters = operation
+        .parameters
+        .iter()
+        .filter(|one| one.location == Location::Query);
+    for parameter in parameters {
+        let mut sent = attributes
+            .iter()
+            .filter(|(_, one)| [Sent::Always, step].contains(&one.sent));
+        let found = sent.find(|(_, one)| one.request_property() == parameter.name);
+        let Some((name, attribute)) = found
+            .filter(|(_, one)| !matches!(one.presence, Presence::Computed | Presence::Constant))
+        else {
+            continue;
+        };
+        let argument = parameter::argument(parameter, name, &attribute.kind);
+        call.query.entry(parameter.name.clone()).or_insert(argument);
+    }
+    call.body = Body::None;
+}
