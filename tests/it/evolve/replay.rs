@@ -177,3 +177,38 @@ fn a_hostile_value_anywhere_is_refused_or_stays_data() {
     }
     assert!(accepted > 20, "{accepted} of {}", places.len());
 }
+
+#[test]
+fn a_crate_of_version_2_keeps_an_envelope_that_it_has_as_an_attribute() {
+    let case = tests::build::root().join("tests/cases/envelope-beside-an-id/openapi.yaml");
+    let model = |lock: Lock| {
+        let sources = Sources::default();
+        let inputs = Inputs {
+            document: sources.read(&case).expect("a document"),
+            lock,
+            ..Inputs::default()
+        };
+        understand(sources, &inputs, &mut Sink::default())
+            .1
+            .ok()
+            .expect("a model")
+    };
+    let has_envelope = |model: &Provider| {
+        model
+            .resources
+            .values()
+            .any(|one| one.attributes.contains_key("result"))
+    };
+    assert!(!has_envelope(&model(Lock::of_version(Version::Two))));
+    let released = model(Lock::of_version(Version::One));
+    let under = |version| {
+        model(Lock::of(Provider {
+            mapping_version: Some(version),
+            ..released.clone()
+        }))
+    };
+    assert_eq!(
+        [2, 3].map(|version| has_envelope(&under(version))),
+        [true, false]
+    );
+}

@@ -371,3 +371,32 @@ fn a_name_does_not_fill_an_id_that_an_undescribed_response_may_have() {
         "POST /widgets, GET /widgets/{id}, -, DELETE /widgets/{id} by id",
     );
 }
+
+#[test]
+fn a_post_needs_a_verb_or_a_response_to_be_a_create() {
+    let provider = inferred(
+        "post /jobs/{id}/schedule start,end -
+         get /jobs/{id}/schedules - *id,start
+         delete /jobs/{id}/schedules/{schedule_id} - -",
+    );
+    assert_eq!(summary(&provider), [""; 0]);
+}
+
+#[test]
+fn a_record_is_a_resource_if_others_refer_to_it_and_it_has_no_parent() {
+    let mut calls = Vec::from_iter(
+        ('a'..='h')
+            .map(|one| format!("crud /{one}{one}x name,channel_ids[],scan_point_id id,name")),
+    );
+    for path in ["/channels", "/notices", "/aax/{aax}/points"] {
+        calls.push(format!(
+            "post {path} text id,text\nget {path}/{{id}} - id,text"
+        ));
+    }
+    let provider = inferred(&calls.join("\n"));
+    assert!(provider.resources.contains_key("x_channel"));
+    assert_eq!(
+        Vec::from_iter(provider.candidates.keys()),
+        ["aax_point", "notice"]
+    );
+}

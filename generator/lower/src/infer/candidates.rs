@@ -4,7 +4,9 @@
 use super::evidence::rest_path;
 use super::paths::Paths;
 use super::request_fields::Taken;
-use super::{Form, Proposal, bulk, create, key, names, path, path_template, settings, wording};
+use super::{
+    Form, Proposal, bulk, create, key, names, parameters, path, path_template, settings, wording,
+};
 use crate::model::{Confidence, Doubt, Fact};
 use crate::naming;
 use crate::openapi::{Api, Method};
@@ -182,10 +184,10 @@ impl Document<'_> {
         let is_written = [Method::Put, Method::Patch]
             .iter()
             .any(|method| self.paths.at(&item, *method).is_some());
-        // What other resources refer to is a part of the configuration.
+        // What other resources refer to is a part of the configuration, unless it is the history of a parent.
         let is_referenced = || {
-            self.references
-                .contains(&names::noun_of(&rest_path(self.api, proposal)))
+            let path = rest_path(self.api, proposal);
+            parameters(&path).len() == 1 && self.references.contains(&names::noun_of(&path))
         };
         self.is_established
             && is_final

@@ -33,6 +33,14 @@ pub fn doubt(
             "create.switch",
             "sets one value that cannot be deleted, which `then` and `read` can add to its parent",
         ))
+    } else if proposal.form == Form::Singleton
+        && proposal.is(Fact::Assembled)
+        && operation.request.is_none()
+    {
+        Some((
+            "create.switch",
+            "switches on a setting of another object, and takes no values",
+        ))
     } else if is_permanent && operation.path == own && is_command(api, proposal, create) {
         Some((
             "create.command",

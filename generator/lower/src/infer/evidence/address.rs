@@ -163,15 +163,14 @@ impl<'a> Producer<'a> {
             Some(*one) != own && (one.is_required || is_shared(one) && !is_alternative(one))
         });
         let keys = Vec::from_iter(parents.chain(own));
-        // Only the last key can be assigned by the server.
-        match keys.iter().rev().skip(1).find(|one| !self.takes(&one.name)) {
-            Some(unknown) => Err(unknown.name.clone()),
-            None => Ok(keys
-                .iter()
-                .filter_map(|one| self.yields(&one.name))
-                .map(str::to_owned)
-                .collect()),
+        // Only the last key can be assigned by the server, and no value stands for two keys.
+        let id = keys.last().and_then(|id| self.yields(&id.name));
+        let is_unknown = |one: &Input| !self.takes(&one.name) || self.yields(&one.name) == id;
+        if let Some(unknown) = keys.iter().rev().skip(1).find(|one| is_unknown(one)) {
+            return Err(unknown.name.clone());
         }
+        let names = keys.iter().filter_map(|one| self.yields(&one.name));
+        Ok(names.map(str::to_owned).collect())
     }
 
     /// Whether the create has the same query parameter beside its values, such as a project.

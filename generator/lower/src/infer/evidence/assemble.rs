@@ -38,9 +38,14 @@ fn may_create(families: &Families<'_>, index: usize, meaning: &Meaning) -> bool 
     let (api, route) = (families.api, &meaning.route);
     let create = &api.operations[index];
     // Without a word for it, only its response shows that a POST is no action, and a PUT on an item may only update.
-    let responds = create.success().is_some() || wording::has_status(create, "201");
-    let is_evident = match create.request {
-        Some(_) => takes_object(api, index) && (meaning.is_stated || responds && !route.has_item()),
+    let responds = || {
+        wording::has_status(create, "201")
+            || !Object::returned(api, create, &route.noun()).own.is_empty()
+    };
+    let is_evident = || match create.request {
+        Some(_) => {
+            takes_object(api, index) && (meaning.is_stated || !route.has_item() && responds())
+        }
         None => {
             meaning.is_stated
                 && (route.has_item()
@@ -54,7 +59,7 @@ fn may_create(families: &Families<'_>, index: usize, meaning: &Meaning) -> bool 
         && !route.is_qualified
         && !route.noun().is_empty()
         && !families.is_occupied(&route.collection())
-        && is_evident
+        && is_evident()
 }
 
 impl<'a> Assembly<'a> {
@@ -69,7 +74,7 @@ impl<'a> Assembly<'a> {
             || meaning.verb != Verb::Upsert
                 && producer.returned.own.len() > 2
                 && !producer.takes("id");
-        if is_new && !route.has_item() {
+        if is_new && !route.has_item() && producer.create.request.is_some() {
             relatives.extend(families.namesakes(&producer, &[collection]));
         }
         Self {
