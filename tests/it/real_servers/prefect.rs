@@ -24,7 +24,7 @@ resource "prefect_work_pool" "main" {{
   concurrency_limit = 3
 }}
 
-resource "prefect_queue" "slow" {{
+resource "prefect_work_queue" "slow" {{
   work_pool_name = prefect_work_pool.main.name
   name           = "slow"
   priority       = 7
