@@ -190,7 +190,6 @@ fn a_crate_of_version_2_keeps_an_envelope_that_it_has_as_an_attribute() {
         };
         understand(sources, &inputs, &mut Sink::default())
             .1
-            .ok()
             .expect("a model")
     };
     let has_envelope = |model: &Provider| {

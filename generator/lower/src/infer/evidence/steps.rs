@@ -33,11 +33,14 @@ fn shows(producer: &Producer<'_>, object: &Object) -> bool {
 
 pub fn read(producer: &Producer<'_>, one: &Relative<'_>) -> Option<Scored> {
     let (api, operation) = (producer.api, one.operation);
+    if one.meaning.verb != Verb::Read {
+        return None;
+    }
     let object = Object::returned(api, operation, &producer.noun);
     let is_undescribed = object.own.is_empty() && Object::listed(api, operation).is_none();
     let is_object = shows(producer, &object) || is_undescribed && one.meaning.route.verb.is_some();
     let is_page = infer::paging(api, operation).is_some() && !one.meaning.route.has_item();
-    (one.meaning.verb == Verb::Read && is_object && !is_page).then(|| {
+    (is_object && !is_page).then(|| {
         let is_same = !is_undescribed && object.own == producer.returned.own;
         scored(Fact::ReadByEvidence, one)
             .with(is_same, 2, "has the same response as the create")
@@ -56,7 +59,7 @@ pub fn list(producer: &Producer<'_>, one: &Relative<'_>) -> Option<Scored> {
         && parameters(&operation.path).len() <= parameters(&producer.create.path).len()
         && !one.meaning.route.has_item()
         && inputs.all(|input| !input.is_required || producer.takes(&input.name));
-    let element = Object::listed(api, operation).filter(|_| is_list)?;
+    let element = is_list.then(|| Object::listed(api, operation))??;
     // Its elements are the objects that the create refers to by their id.
     let is_linked = || {
         let last = parameters(&producer.create.path).pop();

@@ -2,6 +2,8 @@
 
 use crate::naming;
 use crate::openapi::{Method, Operation};
+use std::collections::HashMap;
+use std::sync::LazyLock;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Verb {
@@ -41,24 +43,28 @@ const WORDS: [(Verb, &str, &str); 7] = [
 ];
 
 /// After these, a phrase no longer names the verb or its object.
-const PREPOSITIONS: &str = "by for from if in of on to with";
+const PREPOSITIONS: [&str; 9] = ["by", "for", "from", "if", "in", "of", "on", "to", "with"];
 
-fn is_in(list: &str, word: &str) -> bool {
-    list.split_whitespace().any(|one| one == word)
-}
+/// The verb of each word, and whether it is certain.
+static BY_WORD: LazyLock<HashMap<&str, (Verb, bool)>> = LazyLock::new(|| {
+    let rows = WORDS
+        .iter()
+        .flat_map(|(verb, sure, other)| [(sure, (*verb, true)), (other, (*verb, false))]);
+    let words =
+        rows.flat_map(|(words, meaning)| words.split_whitespace().map(move |word| (word, meaning)));
+    words.collect()
+});
 
 impl Verb {
     /// The verb of a word that begins a phrase.
     pub fn leading(word: &str) -> Option<Self> {
-        let mut rows = WORDS.iter();
-        let row = rows.find(|(_, sure, other)| is_in(sure, word) || is_in(other, word));
-        row.map(|row| row.0)
+        BY_WORD.get(word).map(|(verb, _)| *verb)
     }
 
     /// The verb of a word that is no noun.
     pub fn certain(word: &str) -> Option<Self> {
-        let mut rows = WORDS.iter();
-        rows.find(|(_, sure, _)| is_in(sure, word)).map(|row| row.0)
+        let (verb, is_certain) = BY_WORD.get(word)?;
+        is_certain.then_some(*verb)
     }
 
     pub fn is_read(self) -> bool {
@@ -85,7 +91,7 @@ pub fn phrase(words: &[String]) -> &[String] {
     let end = words
         .iter()
         .skip(1)
-        .position(|one| is_in(PREPOSITIONS, one));
+        .position(|one| PREPOSITIONS.contains(&one.as_str()));
     &words[..end.map_or(words.len(), |end| end + 1)]
 }
 

@@ -1,6 +1,7 @@
 //! Every operation of the document is called by something of the provider, or the model says why not.
 
-use crate::infer::{self, evidence::miss};
+use crate::infer;
+use crate::infer::evidence::miss::{self, Miss};
 use crate::lower::body::unsupported;
 use crate::lower::context::Context;
 use crate::lower::reference::lookup;
@@ -42,10 +43,8 @@ pub fn report(context: Context<'_>, provider: &mut Provider, before: Before<'_>)
     }
 
     let is_unused = |index: usize| !called.contains(&spelled[index]) && !before.chosen[index];
-    let is_open =
-        |index: usize| is_unused(index) || api.operations[index].method == openapi::Method::Get;
     let misses = match mapping.follows(Rule::OperationsByEvidence) {
-        true => miss::misses(api, (0..api.operations.len()).map(is_open).collect()),
+        true => misses(api, provider, is_unused),
         false => BTreeMap::new(),
     };
     for (index, operation) in api.operations.iter().enumerate() {
@@ -83,6 +82,21 @@ pub fn report(context: Context<'_>, provider: &mut Provider, before: Before<'_>)
             deliberate: true,
             reason: "it neither reads nor changes an object".to_owned(),
         }));
+}
+
+/// What the unused creates lack. A read that is only a data source might still be theirs.
+fn misses(
+    api: &Api,
+    provider: &Provider,
+    is_unused: impl Fn(usize) -> bool,
+) -> BTreeMap<usize, Miss> {
+    let resources = provider.resources.values().map(|one| &one.operations);
+    let reads = resources.flat_map(|own| [&own.read, &own.list]).flatten();
+    let taken = BTreeSet::from_iter(reads.map(|read| read.path.as_str()));
+    let open = api.operations.iter().enumerate().map(|(index, one)| {
+        is_unused(index) || one.method == openapi::Method::Get && !taken.contains(one.path.as_str())
+    });
+    miss::misses(api, open.collect())
 }
 
 /// Why no group of operations has it.
