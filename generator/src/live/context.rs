@@ -10,8 +10,9 @@ use crate::model::{Authentication, Provider};
 use crate::report::Analysis;
 use reqwest::Url;
 use serde_json::{Value as Json, json};
-use std::cell::{Cell, RefCell};
+use std::cell::{Cell, OnceCell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 use std::sync::Arc;
 use tfsdk_rest::RestProvider;
 
@@ -25,6 +26,7 @@ const MOST_ABANDONED: usize = 3;
 /// The exit code of a process that a signal ended.
 const INTERRUPTED: i32 = 130;
 
+#[derive(Clone)]
 pub struct Context<'a> {
     pub options: &'a Options,
     pub server: Arc<Server>,
@@ -33,12 +35,14 @@ pub struct Context<'a> {
     pub sink: String,
     url: Url,
     /// The types that the user agreed to create.
-    confirmed: BTreeSet<String>,
+    confirmed: Rc<BTreeSet<String>>,
     /// Types whose objects stay `pending`, or the like, when the server has finished.
-    pub pending: RefCell<BTreeSet<String>>,
-    markers: Cell<usize>,
-    abandoned: RefCell<BTreeSet<usize>>,
-    adjustments: RefCell<BTreeMap<String, Adjustments>>,
+    pub pending: Rc<RefCell<BTreeSet<String>>>,
+    markers: Rc<Cell<usize>>,
+    abandoned: Rc<RefCell<BTreeSet<usize>>>,
+    adjustments: Rc<RefCell<BTreeMap<String, Adjustments>>>,
+    /// Its limits count the requests of all providers.
+    first_provider: Rc<OnceCell<RestProvider>>,
 }
 
 impl<'a> Context<'a> {
@@ -65,12 +69,21 @@ impl<'a> Context<'a> {
             progress,
             sink,
             url,
-            confirmed,
-            pending: RefCell::default(),
-            markers: Cell::default(),
-            abandoned: RefCell::default(),
-            adjustments: RefCell::default(),
+            confirmed: Rc::new(confirmed),
+            pending: Rc::default(),
+            markers: Rc::default(),
+            abandoned: Rc::default(),
+            adjustments: Rc::default(),
+            first_provider: Rc::default(),
         })
+    }
+
+    /// The context of one more test, which may run concurrently with the others.
+    pub fn lane(&self) -> Self {
+        Self {
+            server: self.server.new_lane(),
+            ..self.clone()
+        }
     }
 
     /// Runs the lifecycle of one resource, or only until the check `focus` fails.
@@ -150,8 +163,11 @@ impl<'a> Context<'a> {
         self.server.prepare(model);
         let extensions = declared::extensions(model).layouts(&[]);
         let provider = RestProvider::new(declared::provider(model)).extended(&extensions);
+        let first = self.first_provider.get_or_init(|| provider.clone());
         (
-            provider.observed_by(self.server.clone()),
+            provider
+                .limited_with(first)
+                .observed_by(self.server.observer()),
             self.provider_block(model),
         )
     }

@@ -1,5 +1,8 @@
 //! A live run changes only its own objects, and leaves none behind.
 
+mod journal;
+mod keys;
+
 use super::printed;
 use super::shop::{Call, ISSUED_KEY, Shop, TOKEN};
 use serde_json::{Value as Json, json};

@@ -1,15 +1,11 @@
 //! The last steps, and removing whatever a test has left.
 
-use super::read::import_id;
-use super::terraform::Terraform;
 use super::{Instance, Lifecycle};
-use crate::live::Context;
 use crate::live::body::{self, Stored};
 use crate::live::fix::Fix;
 use crate::live::outcome::{Cause, Checked, Failure, Step};
-use crate::live::report::Leftover;
 use crate::live::server::{Lookup, Object, Stage};
-use crate::model::{LifeStep, Presence, Provider, Sign, Wait};
+use crate::model::{LifeStep, Sign, Wait};
 use serde_json::{Value as Json, json};
 use std::time::Duration;
 use tfsdk_testing::Action;
@@ -108,88 +104,6 @@ impl Lifecycle<'_> {
         Err(failure)
     }
 
-    /// Keeps the values of a singleton that does not lie below a test object.
-    pub(super) async fn remember_original(&mut self, instance: &Instance) {
-        let (server, resource) = (&self.context.server, &self.recipe.resource);
-        let read = Object::new("", resource, "").read;
-        let parameters = read.iter().flat_map(|read| read.attributes());
-        let parameters = parameters
-            .filter_map(|name| {
-                Some((
-                    name.to_owned(),
-                    body::text(body::get(&instance.config, name))?,
-                ))
-            })
-            .collect();
-        let Some(request) = read.as_ref().and_then(|read| read.request(&parameters)) else {
-            return;
-        };
-        if self.original.is_some() || server.is_own_path(&request.path) {
-            return;
-        }
-        let address = format!("{}.original", self.recipe.type_name);
-        let found = server
-            .send(&request)
-            .await
-            .ok()
-            .filter(|one| one.is_success() && !body::is_empty(&one.body));
-        if let Some(found) = found {
-            let imported = self
-                .terraform
-                .import(&address, &import_id(resource, &instance.config))
-                .await;
-            self.original = Some((
-                imported
-                    .map(|()| self.terraform.attributes(&address))
-                    .unwrap_or_default(),
-                found.body,
-            ));
-        }
-    }
-
-    /// Writes back every argument that differs from the singleton's original state.
-    async fn restore_original(&mut self) {
-        let server = &self.context.server;
-        let (Some((state, before)), Some(index)) =
-            (self.original.clone(), server.latest(&self.subject.marker))
-        else {
-            return;
-        };
-        let arguments: Vec<_> = self
-            .recipe
-            .resource
-            .attributes
-            .iter()
-            .filter(|(_, one)| !matches!(one.presence, Presence::Computed | Presence::Constant))
-            .map(|(name, _)| name)
-            .collect();
-        let now = self.state();
-        for name in arguments
-            .iter()
-            .filter(|name| now[name.as_str()] != state[name.as_str()])
-        {
-            body::set(&mut self.subject.config, name, state[name.as_str()].clone());
-        }
-        let _ = self
-            .terraform
-            .apply(&self.subject.address, &self.subject.config)
-            .await;
-        self.settle(&self.subject).await;
-        let after = self.look().await.found().unwrap_or_default();
-        let is_restored = arguments.iter().all(|name| {
-            let value = |object| {
-                self.stored(object, name, &Json::Null)
-                    .value()
-                    .cloned()
-                    .filter(|one| !body::is_empty(one))
-            };
-            value(&before) == value(&after)
-        });
-        if is_restored {
-            server.update(index, |object| object.stage = Stage::Gone);
-        }
-    }
-
     /// Destroys an instance through the provider, which knows the API's steps, and checks by raw requests.
     pub(super) async fn discard(&mut self, instance: &Instance) {
         let server = &self.context.server;
@@ -244,7 +158,7 @@ impl Lifecycle<'_> {
             self.discard(&instance).await;
         }
         for index in server
-            .remaining()
+            .remaining_in_lane()
             .into_iter()
             .filter(|index| *index >= first_object)
         {
@@ -254,73 +168,4 @@ impl Lifecycle<'_> {
         server.set_cleaning(false);
         server.take_traffic();
     }
-}
-
-/// Deletes every object in the journal, and returns those that remain.
-///
-/// # Errors
-/// The provider cannot be configured.
-pub async fn clean_up(context: &Context<'_>, model: &Provider) -> Result<Vec<Leftover>, String> {
-    let (server, limit) = (&context.server, context.options.timeout);
-    let objects: Vec<_> = server
-        .remaining()
-        .into_iter()
-        .map(|index| (index, server.object(index)))
-        .collect();
-    if objects.is_empty() {
-        return Ok(Vec::new());
-    }
-    let types: Vec<_> = objects
-        .iter()
-        .map(|(_, one)| one.type_name.as_str())
-        .collect();
-    let model = context.provider_for(model, &types);
-    let mut terraform = Terraform::start(context, &model).await?;
-    server.set_cleaning(true);
-    let mut reasons = Vec::new();
-    for (index, _) in &objects {
-        let mut result = server.remove(*index, limit).await;
-        let object = server.object(*index);
-        if let (Err(_), Some(resource), Stage::Created) = (
-            &result,
-            model.resources.get(&object.type_name),
-            object.stage,
-        ) {
-            let mut state = Json::Null;
-            object
-                .id()
-                .iter()
-                .for_each(|(name, value)| body::set(&mut state, name, value.as_str().into()));
-            let address = format!("{}.leftover", object.type_name);
-            if terraform
-                .import(&address, &import_id(resource, &state))
-                .await
-                .is_ok()
-                && terraform.destroy(&address).await.is_ok()
-            {
-                result = server.remove(*index, limit).await;
-            }
-        }
-        reasons.extend(result.err().map(|reason| (*index, reason)));
-    }
-    // Deleting a parent may have removed a child that could not be deleted itself.
-    let remaining = server.remaining();
-    let leftovers = reasons
-        .into_iter()
-        .filter(|(index, _)| remaining.contains(index))
-        .map(|(index, reason)| {
-            let object = server.object(index);
-            Leftover {
-                path: server.mask(
-                    &object
-                        .paths()
-                        .last()
-                        .unwrap_or_else(|| object.created_at.clone()),
-                ),
-                reason: server.mask(&reason),
-                type_name: object.type_name,
-                marker: object.marker,
-            }
-        });
-    Ok(leftovers.collect())
 }

@@ -2,10 +2,12 @@
 
 mod arguments;
 mod change;
+mod cleanup;
 mod create;
 mod destroy;
 mod read;
 mod remove;
+mod singleton;
 mod task;
 mod terraform;
 mod wait;
@@ -22,7 +24,7 @@ use std::collections::BTreeMap;
 use tfsdk_testing::Action;
 use tfsdk_testing::changes::Summary;
 
-pub use destroy::clean_up;
+pub use cleanup::clean_up;
 pub use terraform::Terraform;
 
 /// The check that a trial is about. If it fails, nothing else matters.

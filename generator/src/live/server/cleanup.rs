@@ -66,9 +66,9 @@ impl Object {
 impl Server {
     /// While `is_cleaning`, requests are sent although the run has stopped.
     pub fn set_cleaning(&self, is_cleaning: bool) {
-        let mut state = self.state();
-        state.is_cleaning = is_cleaning;
-        state.intent = None;
+        let mut lane = self.lane();
+        lane.is_cleaning = is_cleaning;
+        lane.intent = None;
     }
 
     /// The indexes of the objects that may still exist, children first.
@@ -77,6 +77,13 @@ impl Server {
         let alive =
             |index: &usize| !matches!(state.objects[*index].stage, Stage::Gone | Stage::Rejected);
         (0..state.objects.len()).rev().filter(alive).collect()
+    }
+
+    /// Those of [`Self::remaining`] that this lane created.
+    pub fn remaining_in_lane(&self) -> Vec<usize> {
+        let (lane, mut all) = (self.lane().number, self.remaining());
+        all.retain(|index| self.state().objects[*index].lane == lane);
+        all
     }
 
     /// Marks the object as gone, and the objects below its URL unless they can still be read.

@@ -10,7 +10,7 @@ use tfsdk_rest::observe::HttpRequest;
 impl Server {
     pub(super) fn is_read(&self, request: &HttpRequest) -> bool {
         let is_search = || {
-            self.state()
+            self.lane()
                 .searches
                 .iter()
                 .any(|route| route.matches(request).is_some())
@@ -22,7 +22,7 @@ impl Server {
         if self.is_read(request) {
             return self.expect_findable(request).await;
         }
-        let intent = self.state().intent.clone();
+        let intent = self.lane().intent.clone();
         let create =
             intent.and_then(|one| one.object.create.matches(request).map(|found| (one, found)));
         let verdict = match create {
@@ -44,14 +44,8 @@ impl Server {
     async fn expect_findable(&self, request: &HttpRequest) -> Result<(), String> {
         let is_miss =
             |one: &&Exchange| !one.is_raw && one.status == 404 && one.request.path == request.path;
-        let misses = self
-            .state()
-            .traffic
-            .iter()
-            .rev()
-            .take_while(is_miss)
-            .count();
-        let Some(index) = self.object_count().checked_sub(1).filter(|_| misses == 2) else {
+        let misses = self.lane().traffic.iter().rev().take_while(is_miss).count();
+        let Some(index) = self.newest().filter(|_| misses == 2) else {
             return Ok(());
         };
         let object = self.object(index);
@@ -174,21 +168,19 @@ impl Server {
                 return Err("an object of this name exists".to_owned());
             }
         }
-        {
-            let mut state = self.state();
-            state.creating = Some(state.objects.len());
-            state.objects.push(object);
-        }
+        object.lane = self.lane().number;
+        let index = self.object_count();
+        self.state().objects.push(object);
         self.save().inspect_err(|why| {
             self.stop(why);
-            let mut state = self.state();
-            state.creating = None;
-            state.objects.pop();
-        })
+            self.state().objects.pop();
+        })?;
+        self.lane().creating = Some(index);
+        Ok(())
     }
 
     pub(super) fn finish_create(&self, exchange: &Exchange) {
-        let Some(index) = self.state().creating.take() else {
+        let Some(index) = self.lane().creating.take() else {
             return;
         };
         if exchange.is_success() {

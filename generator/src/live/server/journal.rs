@@ -35,7 +35,7 @@ impl Server {
         let mut objects = self.state().objects.clone();
         objects.retain(|one| !matches!(one.stage, Stage::Gone | Stage::Rejected));
         if objects.is_empty() {
-            return (self.store)(None);
+            return (self.run.store)(None);
         }
         for object in &mut objects {
             // An object whose id is a secret is found again by its marker.
@@ -44,12 +44,12 @@ impl Server {
                 .retain(|id| id.values().all(|value| self.mask(value) == *value));
         }
         let journal = Journal {
-            url: self.url.clone(),
+            url: self.run.url.clone(),
             token: self.token.clone(),
             objects,
         };
         let text = serde_json::to_string_pretty(&journal).map_err(|error| error.to_string())?;
-        (self.store)(Some(&text))
+        (self.run.store)(Some(&text))
     }
 
     /// Changes an object and the journal. A journal that cannot be written stops the run.

@@ -53,7 +53,7 @@ pub(super) fn is_absence(read: &Exchange) -> bool {
 }
 
 impl Server {
-    /// Notes the id under which the provider has read one of the run's objects, or that it has deleted one.
+    /// Notes the id under which a request has read one of the run's objects, or that it has deleted one.
     pub(super) fn recognise(&self, exchange: &Exchange) {
         for object in self
             .state()
@@ -288,7 +288,7 @@ impl Server {
 
     /// An absolute path without the endpoint's base path.
     pub fn relative(&self, path: &str) -> String {
-        let client = self.state().client.clone();
+        let client = self.lane().client.clone();
         client
             .and_then(|client| client.below_endpoint(path))
             .unwrap_or(path)
@@ -328,7 +328,7 @@ impl Server {
     /// The elements of the object's collection, and whether they are certainly all.
     pub async fn list(&self, object: &Object) -> Option<(Vec<Json>, bool)> {
         let mut request = object.list.as_ref()?.request(object.id())?;
-        if request.method != tfsdk_rest::declaration::Method::Get {
+        if request.method != tfsdk_rest::declaration::Method::Get && request.body.is_empty() {
             request.body = object.search.as_deref().unwrap_or("{}").into();
         }
         let mut all: Vec<Json> = Vec::new();

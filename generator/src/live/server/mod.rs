@@ -7,6 +7,7 @@ mod cleanup;
 mod exchange;
 mod guard;
 mod journal;
+mod keys;
 mod locate;
 mod object;
 mod route;
@@ -24,40 +25,53 @@ use crate::model::{Provider, Resource};
 use async_trait::async_trait;
 use secrets::Secrets;
 use serde_json::Value as Json;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
 use tfsdk_rest::Client;
 use tfsdk_rest::observe::{HttpRequest, HttpResponse, Observer};
 
 /// So many 401 or 403 responses without an accepted write in between mean bad credentials.
 const MOST_DENIALS: u32 = 3;
 
+/// The server as one lane sees it. A lane runs one test at a time, concurrently with other lanes.
 pub struct Server {
     /// Unique to the run, and part of every marker.
     pub token: String,
+    run: Arc<Run>,
+    lane: Mutex<Lane>,
+}
+
+struct Run {
     url: String,
     most_requests: u32,
     store: Store,
     state: Mutex<State>,
 }
 
+/// What all lanes share.
 #[derive(Default)]
 struct State {
-    client: Option<Arc<Client>>,
     objects: Vec<Object>,
-    /// The create that the provider may send next.
-    intent: Option<Intent>,
-    /// The object whose create request is in flight.
-    creating: Option<usize>,
-    /// Operations that read although their method is not `GET`.
-    searches: Vec<Route>,
-    traffic: Vec<Exchange>,
     secrets: Secrets,
+    lanes: usize,
     requests: u32,
     denials: u32,
     has_response: bool,
     has_written: bool,
     /// Why nothing but cleanup is sent any more.
     stopped: Option<String>,
+}
+
+#[derive(Default)]
+struct Lane {
+    number: usize,
+    client: Option<Arc<Client>>,
+    /// The create that may be sent next.
+    intent: Option<Intent>,
+    /// The object whose create request is in flight.
+    creating: Option<usize>,
+    /// Operations that read although their method is not `GET`.
+    searches: Vec<Route>,
+    traffic: Vec<Exchange>,
     is_cleaning: bool,
 }
 
@@ -80,8 +94,7 @@ impl std::fmt::Debug for Server {
 
 impl Server {
     pub fn new(journal: Journal, most_requests: u32, store: Store) -> Arc<Self> {
-        Arc::new(Self {
-            token: journal.token,
+        let run = Run {
             url: journal.url,
             most_requests,
             store,
@@ -89,11 +102,45 @@ impl Server {
                 objects: journal.objects,
                 ..State::default()
             }),
+        };
+        Arc::new(Self {
+            token: journal.token,
+            run: Arc::new(run),
+            lane: Mutex::default(),
         })
     }
 
+    /// Another lane of the same run. It uses this lane's client until it has a provider of its own.
+    pub fn new_lane(&self) -> Arc<Self> {
+        let mut state = self.state();
+        state.lanes += 1;
+        let own = self.lane();
+        Arc::new(Self {
+            token: self.token.clone(),
+            run: self.run.clone(),
+            lane: Mutex::new(Lane {
+                number: state.lanes,
+                client: own.client.clone(),
+                searches: own.searches.clone(),
+                ..Lane::default()
+            }),
+        })
+    }
+
+    /// Shows a provider's requests to this lane.
+    pub fn observer(self: &Arc<Self>) -> Arc<dyn Observer> {
+        Arc::new(LaneObserver(Arc::downgrade(self)))
+    }
+
+    fn lane(&self) -> MutexGuard<'_, Lane> {
+        self.lane.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
     fn state(&self) -> MutexGuard<'_, State> {
-        self.state.lock().unwrap_or_else(PoisonError::into_inner)
+        self.run
+            .state
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Learns the secrets and the read operations of the provider under test.
@@ -114,11 +161,11 @@ impl Server {
             });
             own.map(|one| Route::of(one, &[])).collect::<Vec<_>>()
         };
-        state.searches = model.resources.values().flat_map(reads).collect();
+        self.lane().searches = model.resources.values().flat_map(reads).collect();
     }
 
     pub fn expect_create(&self, intent: Option<Intent>) {
-        self.state().intent = intent;
+        self.lane().intent = intent;
     }
 
     pub fn object(&self, index: usize) -> Object {
@@ -137,13 +184,22 @@ impl Server {
             .rposition(|one| one.marker == marker)
     }
 
-    /// The exchanges since the last call.
+    /// The index of the object that this lane created last.
+    fn newest(&self) -> Option<usize> {
+        let lane = self.lane().number;
+        self.state()
+            .objects
+            .iter()
+            .rposition(|one| one.lane == lane)
+    }
+
+    /// The lane's exchanges since the last call.
     pub fn take_traffic(&self) -> Vec<Exchange> {
-        std::mem::take(&mut self.state().traffic)
+        std::mem::take(&mut self.lane().traffic)
     }
 
     pub fn traffic(&self) -> Vec<Exchange> {
-        self.state().traffic.clone()
+        self.lane().traffic.clone()
     }
 
     pub fn requests(&self) -> u32 {
@@ -169,12 +225,9 @@ impl Server {
     }
 
     pub fn mask(&self, text: &str) -> String {
-        let state = self.state();
-        let masked = state
-            .client
-            .as_ref()
-            .map(|client| client.mask_credentials(text));
-        state.secrets.mask(masked.as_deref().unwrap_or(text))
+        let client = self.lane().client.clone();
+        let masked = client.map(|client| client.mask_credentials(text));
+        self.state().secrets.mask(masked.as_deref().unwrap_or(text))
     }
 
     /// A body as text for the report.
@@ -185,8 +238,23 @@ impl Server {
 
     /// Sends a request of the test's own, which passes the same guard as the provider's.
     pub async fn send(&self, request: &HttpRequest) -> Result<Exchange, String> {
-        self.before(request).await?;
-        self.send_unguarded(request).await
+        self.admit(request).await?;
+        let exchange = self.send_unguarded(request).await?;
+        self.conclude(&exchange);
+        Ok(exchange)
+    }
+
+    async fn admit(&self, request: &HttpRequest) -> Result<(), String> {
+        // A create that timed out has no response to wait for.
+        self.lane().creating = None;
+        self.count()?;
+        self.authorise(request).await
+    }
+
+    /// Notes what an admitted request has done to the run's objects.
+    fn conclude(&self, exchange: &Exchange) {
+        self.finish_create(exchange);
+        self.recognise(exchange);
     }
 
     /// Sends a read.
@@ -197,7 +265,7 @@ impl Server {
 
     async fn send_unguarded(&self, request: &HttpRequest) -> Result<Exchange, String> {
         let client = self
-            .state()
+            .lane()
             .client
             .clone()
             .ok_or("The provider is not configured.")?;
@@ -208,15 +276,16 @@ impl Server {
     }
 
     fn count(&self) -> Result<(), String> {
+        let is_cleaning = self.lane().is_cleaning;
         let mut state = self.state();
-        if state.requests >= self.most_requests && !state.is_cleaning {
+        if state.requests >= self.run.most_requests && !is_cleaning {
             let reason = format!(
                 "the limit of {} requests was reached; raise `--max-requests`",
-                self.most_requests
+                self.run.most_requests
             );
             state.stopped.get_or_insert(reason);
         }
-        if let Some(reason) = state.stopped.as_ref().filter(|_| !state.is_cleaning) {
+        if let Some(reason) = state.stopped.as_ref().filter(|_| !is_cleaning) {
             return Err(format!("The live test has stopped: {reason}."));
         }
         state.requests += 1;
@@ -224,6 +293,7 @@ impl Server {
     }
 
     fn record(&self, exchange: Exchange) {
+        let newest = self.newest();
         let mut state = self.state();
         state.secrets.learn(&exchange.sent, &self.token);
         // The text of an error is no secret, and neither are the ids of a whole list.
@@ -233,13 +303,13 @@ impl Server {
         if let Some(reason) = state.access_failure(&exchange) {
             state.stopped.get_or_insert(reason);
         }
-        let creator = state.objects.last_mut();
+        let creator = newest.map(|index| &mut state.objects[index]);
         if let Some(object) =
             creator.filter(|one| exchange.is_success() && one.is_polled_by(&exchange))
         {
             object.task = exchange.body.clone();
         }
-        state.traffic.push(exchange);
+        self.lane().traffic.push(exchange);
     }
 }
 
@@ -286,21 +356,28 @@ impl State {
     }
 }
 
+/// Weak, because the lane owns the client that owns its observer.
+#[derive(Debug)]
+struct LaneObserver(Weak<Server>);
+
 #[async_trait]
-impl Observer for Server {
+impl Observer for LaneObserver {
     fn configured(&self, client: &Arc<Client>) {
-        self.state().client = Some(client.clone());
+        if let Some(server) = self.0.upgrade() {
+            server.lane().client = Some(client.clone());
+        }
     }
 
     async fn before(&self, request: &HttpRequest) -> Result<(), String> {
-        self.count()?;
-        self.authorise(request).await
+        let server = self.0.upgrade().ok_or("The live test has ended.")?;
+        server.admit(request).await
     }
 
     fn after(&self, request: &HttpRequest, response: Result<&HttpResponse, &str>) {
-        let exchange = Exchange::new(request, response, false);
-        self.record(exchange.clone());
-        self.finish_create(&exchange);
-        self.recognise(&exchange);
+        if let Some(server) = self.0.upgrade() {
+            let exchange = Exchange::new(request, response, false);
+            server.record(exchange.clone());
+            server.conclude(&exchange);
+        }
     }
 }

@@ -3,7 +3,7 @@
 use super::exchange::Exchange;
 use super::route::{Parameters, Route};
 use crate::live::body::{self, covers, is_marked, members};
-use crate::model::{Body, Method, OnDestroy, Resource, SoftDelete};
+use crate::model::{Method, OnDestroy, Resource, SoftDelete};
 use serde::{Deserialize, Serialize};
 use serde_json::Value as Json;
 
@@ -38,14 +38,16 @@ pub struct Object {
     pub create: Route,
     pub read: Option<Route>,
     pub list: Option<Route>,
-    /// The fixed body of a list that is a search.
-    #[serde(default)]
+    /// The fixed body of `list`, where older journals have it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub search: Option<String>,
-    /// Only a request that needs no body.
     pub delete: Option<Route>,
     /// Every operation that changes it.
     pub writes: Vec<Route>,
     pub soft_delete: Option<SoftDelete>,
+    /// The lane that created it.
+    #[serde(skip)]
+    pub lane: usize,
     #[serde(skip)]
     pub creation: Option<Exchange>,
     /// The latest response for the task that its create has started.
@@ -62,7 +64,7 @@ pub struct Object {
 impl Object {
     pub fn new(type_name: &str, resource: &Resource, marker: &str) -> Self {
         let operations = &resource.operations;
-        let route = |operation| Route::of(operation, &resource.import);
+        let route = |operation| Route::to_object(operation, resource);
         let (direct, listed): (Vec<_>, Vec<_>) = operations
             .read
             .iter()
@@ -87,16 +89,14 @@ impl Object {
             created_at: String::new(),
             parents: Parameters::new(),
             ids: Vec::new(),
-            create: route(&operations.create),
+            create: Route::to_create(resource),
             read: direct.into_iter().next().map(route),
-            list: list.map(|list| Route::of(list, &[])),
-            search: list.and_then(|list| match &list.body {
-                Body::Fixed(text) => Some(text.clone()),
-                _ => None,
-            }),
+            list: list.map(|list| Route::to_list(list, resource)),
+            search: None,
             delete: operations.delete.as_ref().filter(|_| deletes).map(route),
             writes: writes.map(route).collect(),
             soft_delete: resource.soft_delete.clone(),
+            lane: 0,
             creation: None,
             task: Json::Null,
             was_deleted: false,
@@ -120,7 +120,10 @@ impl Object {
 
     /// Whether its URL has no id of its own, so that a delete only resets it.
     pub fn is_singleton(&self) -> bool {
-        let has_id = |read: &Route| read.path.trim_end_matches('/').ends_with('}');
+        let has_id = |read: &Route| {
+            let in_path = read.path.matches('{').count();
+            read.path.trim_end_matches('/').ends_with('}') || read.attributes().len() > in_path
+        };
         self.is_created_in_place() && !self.read.as_ref().is_some_and(has_id)
     }
 
@@ -270,8 +273,9 @@ impl Object {
             || delete.method == Method::Delete
                 && delete.path == self.create.path
                 && delete.path.ends_with('}');
+        let created = self.creation.as_ref().map_or(&Json::Null, |one| &one.sent);
         delete
-            .request(id)
+            .request_like(id, created)
             .filter(|_| is_specific && self.stage != Stage::Borrowed)
     }
 }

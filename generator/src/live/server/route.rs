@@ -1,9 +1,12 @@
 //! An operation as a template that recognises requests and builds raw ones.
 
-use crate::model::{self, Argument, Operation};
+use super::exchange::parse;
+use super::keys::{self, BodyKey};
+use crate::model::{self, Argument, Operation, Presence, Resource};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeMap;
+use serde_json::Value as Json;
+use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_rest::declaration::Method;
 use tfsdk_rest::observe::HttpRequest;
 
@@ -23,6 +26,15 @@ pub struct Route {
     pub path: String,
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     query: BTreeMap<String, Argument>,
+    /// The operation's fixed body.
+    #[serde(default, skip_serializing_if = "Json::is_null")]
+    template: Json,
+    /// By JSON pointer.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    body_keys: BTreeMap<String, BodyKey>,
+    /// The attributes of the query and the body that an object may lack.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    optional: BTreeSet<String>,
     /// Not journaled, because a mapping may put a credential there.
     #[serde(skip)]
     headers: Vec<(String, String)>,
@@ -67,10 +79,69 @@ impl Route {
             method: operation.method,
             path: pieces.collect(),
             query,
+            template: keys::template(operation),
+            body_keys: BTreeMap::new(),
+            optional: BTreeSet::new(),
             headers: headers.collect(),
             server: operation.server.clone(),
             signing: operation.signing.clone(),
         }
+    }
+
+    /// An operation on one object of `resource`, with its keys wherever the model has them.
+    pub fn to_object(operation: &Operation, resource: &Resource) -> Self {
+        let identity = keys::identity(resource);
+        Self::with_keys(operation, resource, &identity, &identity)
+    }
+
+    /// The create of `resource`, whose keys are those that it has in common with the read's address.
+    pub fn to_create(resource: &Resource) -> Self {
+        let (identity, operations) = (keys::identity(resource), &resource.operations);
+        let mut in_body = parents(resource);
+        in_body.retain(|name| {
+            let mut in_path = operations
+                .read
+                .iter()
+                .flat_map(|read| read.path_parameters.values());
+            in_path.all(|other| other != name)
+        });
+        let mut route = Self::with_keys(&operations.create, resource, &identity, &in_body);
+        route.optional.extend(identity);
+        route
+    }
+
+    /// A list of the objects of `resource` that have the same parents.
+    pub fn to_list(operation: &Operation, resource: &Resource) -> Self {
+        let parents = parents(resource);
+        let mut route = Self::with_keys(operation, resource, &parents, &parents);
+        route.optional.extend(parents);
+        route
+    }
+
+    fn with_keys(
+        operation: &Operation,
+        resource: &Resource,
+        in_query: &[String],
+        in_body: &[String],
+    ) -> Self {
+        let mut route = Self::of(operation, in_query);
+        let mut in_body = in_body.to_vec();
+        in_body.retain(|name| !route.attributes().contains(&name.as_str()));
+        let is_stated = |pointer: &String| route.template.pointer(pointer).is_some();
+        let mut body_keys = keys::in_body(operation, resource, &in_body);
+        // Beside an id in the URL, a name in the body is a value that the request may change.
+        let has_id = in_query
+            .last()
+            .is_some_and(|id| route.attributes().contains(&id.as_str()));
+        body_keys.retain(|pointer, _| !has_id || is_stated(pointer));
+        route.body_keys = body_keys;
+        let is_optional = |name: &&String| {
+            let attribute = resource.attributes.find(name);
+            Some(*name) != in_query.last()
+                && attribute.is_some_and(|one| one.presence == Presence::Optional)
+        };
+        route.optional = in_query.iter().filter(is_optional).cloned().collect();
+        route
     }
 
     /// A `GET` of `path` at the same server.
@@ -79,6 +150,8 @@ impl Route {
             method: model::Method::Get,
             path: path.to_owned(),
             query: BTreeMap::new(),
+            template: Json::Null,
+            body_keys: BTreeMap::new(),
             ..self.clone()
         }
     }
@@ -87,21 +160,57 @@ impl Route {
     pub fn attributes(&self) -> Vec<&str> {
         let in_path = self.path.split(['{', '}']).skip(1).step_by(2);
         let in_query = self.query.values().filter_map(Argument::attribute);
+        let in_body = self.body_keys.values().map(|key| &key.attribute);
+        let others = in_query
+            .chain(in_body)
+            .filter(|name| !self.optional.contains(*name));
         in_path
             .map(|name| name.trim_end_matches('+'))
-            .chain(in_query.map(String::as_str))
+            .chain(others.map(String::as_str))
             .collect()
     }
 
+    /// The parameters of `request`, if it is this operation and has all that it needs.
     pub fn matches(&self, request: &HttpRequest) -> Option<Parameters> {
         let is_alike = method(self.method) == request.method && !request.is_from_host;
         let mut found = self.matches_path(&request.path).filter(|_| is_alike)?;
         for (name, value) in &request.query {
-            if let Some(attribute) = self.query.get(&decoded(name)).and_then(Argument::attribute) {
-                found.insert(attribute.clone(), decoded(value));
+            let value = decoded(value);
+            match self.query.get(&decoded(name)) {
+                Some(Argument::Constant(own)) if is_other_word(own, &value) => return None,
+                Some(argument) => {
+                    if let Some(attribute) = argument.attribute()
+                        && found
+                            .insert(attribute.clone(), value.clone())
+                            .is_some_and(|other| other != value)
+                    {
+                        return None;
+                    }
+                }
+                None => {}
             }
         }
-        Some(found)
+        if !self.body_keys.is_empty() || !self.template.is_null() {
+            found.extend(self.matches_body(&parse(&request.body))?);
+        }
+        let is_complete = self
+            .attributes()
+            .iter()
+            .all(|name| found.contains_key(*name));
+        is_complete.then_some(found)
+    }
+
+    fn matches_body(&self, sent: &Json) -> Option<Parameters> {
+        let mut constants = self.template.as_object().into_iter().flatten();
+        let is_other = constants.any(|(name, own)| {
+            let texts = own.as_str().zip(sent[name].as_str());
+            keys::placeholder(own).is_none()
+                && texts.is_some_and(|(own, sent)| is_other_word(own, sent))
+        });
+        let found = self.body_keys.iter().filter_map(|(pointer, key)| {
+            Some((key.attribute.clone(), BodyKey::read(sent, pointer)?))
+        });
+        (!is_other).then(|| found.collect())
     }
 
     pub fn matches_path(&self, path: &str) -> Option<Parameters> {
@@ -110,6 +219,18 @@ impl Route {
 
     /// `None` if a parameter is missing, or would lead to another path.
     pub fn request(&self, parameters: &Parameters) -> Option<HttpRequest> {
+        self.request_like(parameters, &Json::Null)
+    }
+
+    /// The same, and the other attributes of a fixed body have the values of the body `example`.
+    pub fn request_like(&self, parameters: &Parameters, example: &Json) -> Option<HttpRequest> {
+        if !self
+            .attributes()
+            .iter()
+            .all(|name| parameters.contains_key(*name))
+        {
+            return None;
+        }
         let pieces = self
             .path
             .split(['{', '}'])
@@ -128,7 +249,7 @@ impl Route {
                     .all(|one| !matches!(one.as_str(), "" | "." | ".."));
                 is_safe.then(|| segments.join("/"))
             });
-        let query = self.query.iter().map(|(name, argument)| {
+        let query = self.query.iter().filter_map(|(name, argument)| {
             let value = match argument {
                 Argument::Constant(value) => value,
                 other => parameters.get(other.attribute()?)?,
@@ -143,13 +264,43 @@ impl Route {
             method: method(self.method),
             path: pieces.collect::<Option<_>>()?,
             is_from_host: false,
-            query: query.collect::<Option<_>>()?,
+            query: query.collect(),
             headers: self.headers.clone(),
-            body: Vec::new(),
+            body: self.body(parameters, example),
             server: self.server.clone(),
             signing: Vec::from_iter(self.signing.iter().map(leak)).leak(),
         })
     }
+
+    fn body(&self, parameters: &Parameters, example: &Json) -> Vec<u8> {
+        let mut body = self.template.clone();
+        for pointer in keys::placeholders(&self.template).keys() {
+            let value = example.pointer(pointer).cloned();
+            keys::put(&mut body, pointer, value.unwrap_or_default());
+        }
+        for (pointer, key) in &self.body_keys {
+            if let Some(text) = parameters.get(&key.attribute) {
+                keys::put(&mut body, pointer, key.value(text));
+            }
+        }
+        match body {
+            Json::Null => Vec::new(),
+            body => body.to_string().into(),
+        }
+    }
+}
+
+/// The identity without the object's own id.
+fn parents(resource: &Resource) -> Vec<String> {
+    let mut identity = keys::identity(resource);
+    let own = identity.pop();
+    identity.retain(|name| Some(name) != own.as_ref());
+    identity
+}
+
+/// Whether a constant such as `action=get` has another value. Pagination may change a number.
+fn is_other_word(own: &str, sent: &str) -> bool {
+    own != sent && !own.is_empty() && own.parse::<f64>().is_err()
 }
 
 fn bind(template: &str, path: &str) -> Option<Parameters> {

@@ -71,6 +71,13 @@ impl RestProvider {
         self
     }
 
+    /// The same provider, whose requests count towards the `rate_limit` and `concurrency` of `other`.
+    #[must_use]
+    pub fn limited_with(mut self, other: &Self) -> Self {
+        self.limit = other.limit.clone();
+        self
+    }
+
     #[cfg(test)]
     pub(crate) fn with_limits(mut self, limits: Limits) -> Self {
         self.limits = limits;

@@ -1,0 +1,92 @@
+//! Restoring a singleton that existed before the test.
+
+use super::read::import_id;
+use super::{Instance, Lifecycle};
+use crate::live::body;
+use crate::live::server::{Object, Stage};
+use crate::model::Presence;
+use serde_json::Value as Json;
+
+impl Lifecycle<'_> {
+    /// Keeps the values of a singleton that does not lie below a test object.
+    pub(super) async fn remember_original(&mut self, instance: &Instance) {
+        let (server, resource) = (&self.context.server, &self.recipe.resource);
+        let read = Object::new("", resource, "").read;
+        let parameters = read.iter().flat_map(|read| read.attributes());
+        let parameters = parameters
+            .filter_map(|name| {
+                Some((
+                    name.to_owned(),
+                    body::text(body::get(&instance.config, name))?,
+                ))
+            })
+            .collect();
+        let Some(request) = read.as_ref().and_then(|read| read.request(&parameters)) else {
+            return;
+        };
+        if self.original.is_some() || server.is_own_path(&request.path) {
+            return;
+        }
+        let address = format!("{}.original", self.recipe.type_name);
+        let found = server
+            .send(&request)
+            .await
+            .ok()
+            .filter(|one| one.is_success() && !body::is_empty(&one.body));
+        if let Some(found) = found {
+            let imported = self
+                .terraform
+                .import(&address, &import_id(resource, &instance.config))
+                .await;
+            self.original = Some((
+                imported
+                    .map(|()| self.terraform.attributes(&address))
+                    .unwrap_or_default(),
+                found.body,
+            ));
+        }
+    }
+
+    /// Writes back every argument that differs from the singleton's original state.
+    pub(super) async fn restore_original(&mut self) {
+        let server = &self.context.server;
+        let (Some((state, before)), Some(index)) =
+            (self.original.clone(), server.latest(&self.subject.marker))
+        else {
+            return;
+        };
+        let arguments: Vec<_> = self
+            .recipe
+            .resource
+            .attributes
+            .iter()
+            .filter(|(_, one)| !matches!(one.presence, Presence::Computed | Presence::Constant))
+            .map(|(name, _)| name)
+            .collect();
+        let now = self.state();
+        for name in arguments
+            .iter()
+            .filter(|name| now[name.as_str()] != state[name.as_str()])
+        {
+            body::set(&mut self.subject.config, name, state[name.as_str()].clone());
+        }
+        let _ = self
+            .terraform
+            .apply(&self.subject.address, &self.subject.config)
+            .await;
+        self.settle(&self.subject).await;
+        let after = self.look().await.found().unwrap_or_default();
+        let is_restored = arguments.iter().all(|name| {
+            let value = |object| {
+                self.stored(object, name, &Json::Null)
+                    .value()
+                    .cloned()
+                    .filter(|one| !body::is_empty(one))
+            };
+            value(&before) == value(&after)
+        });
+        if is_restored {
+            server.update(index, |object| object.stage = Stage::Gone);
+        }
+    }
+}

@@ -1,0 +1,28 @@
+//! `--cleanup` with the journal of an earlier run.
+
+use crate::live::shop::Shop;
+use serde_json::{Value as Json, json};
+
+/// As version 0.1 wrote it.
+const RELEASED: &str = include_str!("journal-0dfe6773.json");
+
+/// A shop in which the journal's shelf 101 is `shelf`.
+fn killed_with(shelf: Json) -> Shop {
+    let mut shelf = Some(shelf);
+    let shop = Shop::start(move |call| {
+        let left = shelf.take().map(|one| ("/shelves/101".to_owned(), one));
+        call.objects.extend(left);
+        call.usual()
+    });
+    let journal = RELEASED.replace("http://127.0.0.1:1", &shop.api.url);
+    shop.project.write("gen-live-journal.json", &journal);
+    shop
+}
+
+#[test]
+fn a_journal_of_the_released_version_is_cleaned_up() {
+    let shop = killed_with(json!({"id": 101, "name": "tf-acc-bcdfghaaa"}));
+    assert_eq!(shop.project.json("--cleanup", 0)["leftovers"], json!([]));
+    assert_eq!(shop.writes(), ["DELETE /shelves/101"]);
+    shop.assert_untouched();
+}
