@@ -38,6 +38,15 @@ pub fn provider(model: &model::Provider) -> &'static declared::Provider {
     })
 }
 
+/// The declaration of one resource.
+pub(crate) fn resource(type_name: &str, resource: &model::Resource) -> &'static declared::Resource {
+    leak(types::resource(
+        text(type_name),
+        resource,
+        &mut attribute::Objects::default(),
+    ))
+}
+
 /// The Rust code that the mapping refers to, which only the compiled crate can run.
 pub fn hand_written(model: &model::Provider) -> Vec<String> {
     let hooked = model

@@ -90,6 +90,37 @@ pub fn is_empty(value: &Json) -> bool {
     }
 }
 
+/// Whether it is empty, or an object with only such members.
+pub fn is_blank(value: &Json) -> bool {
+    match value {
+        Json::Object(all) => all.values().all(is_blank),
+        _ => is_empty(value),
+    }
+}
+
+/// All strings in a value, at any depth.
+pub fn texts(value: &Json) -> Vec<&str> {
+    match value {
+        Json::String(text) => vec![text],
+        Json::Array(all) => all.iter().flat_map(texts).collect(),
+        Json::Object(all) => all.values().flat_map(texts).collect(),
+        _ => Vec::new(),
+    }
+}
+
+/// Whether an error says that a value cannot be changed.
+pub fn says_immutable(error: &Json) -> bool {
+    let message = normalised(&error.to_string());
+    let phrases = [
+        "immutable",
+        "readonly",
+        "notbechanged",
+        "notbemodified",
+        "notchange",
+    ];
+    phrases.iter().any(|phrase| message.contains(phrase))
+}
+
 /// Whether `marker` appears anywhere, in any letter case.
 pub fn mentions(value: &Json, marker: &str) -> bool {
     value.to_string().to_lowercase().contains(marker)
@@ -179,6 +210,11 @@ pub fn set(object: &mut Json, path: &str, value: Json) {
     {
         all.remove(name);
     }
+}
+
+/// Sets the value at such a path, and keeps the objects around a null.
+pub fn put(object: &mut Json, path: &str, value: Json) {
+    *path.split('.').fold(object, |inner, name| &mut inner[name]) = value;
 }
 
 /// What a raw response shows of one argument.

@@ -1,9 +1,7 @@
 //! What all tests of a run share, and the provider that each of them starts.
 
 use super::Options;
-use super::lifecycle::{self, Focus};
-use super::outcome::Outcome;
-use super::plan::Adjustments;
+use super::plan::{Adjustments, Recipe};
 use super::server::{Journal, Server, Store};
 use crate::declared;
 use crate::model::{Authentication, Provider};
@@ -86,16 +84,11 @@ impl<'a> Context<'a> {
         }
     }
 
-    /// Runs the lifecycle of one resource, or only until the check `focus` fails.
+    /// The recipes of the resource and of all that it needs, parents first.
     ///
     /// # Errors
     /// Why it cannot be tested.
-    pub async fn test(
-        &self,
-        analysis: &Analysis,
-        type_name: &str,
-        focus: Option<Focus<'_>>,
-    ) -> Result<Outcome, String> {
+    pub fn recipes(&self, analysis: &Analysis, type_name: &str) -> Result<Vec<Recipe>, String> {
         let recipes = self.options.planner(analysis).with_parents(type_name)?;
         match recipes
             .iter()
@@ -105,7 +98,7 @@ impl<'a> Context<'a> {
                 "it now needs `{}`, which was not confirmed; run the test again",
                 other.type_name
             )),
-            None => lifecycle::run(self, analysis, &recipes, focus).await,
+            None => Ok(recipes),
         }
     }
 

@@ -1,20 +1,26 @@
 //! `gen test --live`: proves a provider on a real server, and derives the mapping that it needs.
 //!
-//! `plan` decides what to create. `lifecycle` takes one resource through its steps, and reaches the API only
-//! through `server`, which guards and journals every write. `diagnose` turns a failure in the `outcome` into
-//! candidate mapping entries, `fix` keeps those that help, and `report` presents the result.
+//! `plan` decides what to create. For each resource, `schedule` lets `experiment` fill a `table` by raw requests,
+//! `derive` turns that into mapping entries, which `fix` writes, and `lifecycle` verifies the provider. Both work on a
+//! `bench`, and reach the API only through `server`, which guards and journals every write.
 
+mod bench;
 mod body;
 mod context;
-mod diagnose;
+mod derive;
+mod experiment;
 mod fix;
 mod lifecycle;
 mod outcome;
 mod plan;
+mod removal;
 mod report;
+mod schedule;
 mod server;
+mod table;
+mod trace;
 
-pub use fix::{OVERLAY, Rebuild};
+pub use fix::{Files, OVERLAY, Rebuild};
 pub use report::Report;
 pub use server::{Journal, Store};
 
@@ -35,6 +41,8 @@ pub struct Options {
     pub timeout: Duration,
     pub most_requests: u32,
     pub every_attribute: bool,
+    /// How many resources are tested at a time.
+    pub jobs: Option<usize>,
     /// Whether the real program runs the commands.
     pub real_terraform: bool,
     /// The overrides file.
@@ -99,11 +107,11 @@ impl Options {
 pub struct Environment<'a> {
     pub journal: Store,
     pub progress: &'a dyn Fn(&str),
-    /// Present with `--fix`.
+    /// Absent if the inputs cannot be read again.
     pub rebuild: Option<Rebuild<'a>>,
 }
 
-/// Tests the selected resources. The report has the new mapping, if there is one.
+/// Tests the selected resources.
 ///
 /// # Errors
 /// Why the run could not start.
@@ -131,16 +139,15 @@ pub async fn run(
         confirmed,
     )
     .await?;
-    lifecycle::Terraform::start(&context, &context.provider_for(&analysis.model, &[])).await?;
-    let mut fixer = Fixer::new(&context, analysis, environment.rebuild);
-    for (type_name, _) in &selection.tests {
-        if context.server.stopped().is_none() {
-            fixer.test(type_name).await;
-        }
-    }
-    fixer.generalise().await;
+    bench::Terraform::start(&context, &context.provider_for(&analysis.model, &[])).await?;
+    let fixer = std::cell::RefCell::new(Fixer::new(&context, analysis, environment.rebuild));
+    let results = schedule::run(&context, &fixer, &selection).await;
+    let mut fixer = fixer.into_inner();
+    fixer.generalise();
     let leftovers = lifecycle::clean_up(&context, &fixer.analysis.model).await?;
-    Ok(Report::new(&context, &selection, &fixer, leftovers))
+    Ok(Report::new(
+        &context, &selection, &fixer, &results, leftovers,
+    ))
 }
 
 /// Deletes what the run that wrote `journal` has left.

@@ -1,12 +1,9 @@
-//! What one run of a resource's lifecycle found, with the evidence that diagnosis needs.
+//! What one run of a resource's lifecycle found.
 
-use super::body::Stored;
-use super::fix::Fix;
-use super::server::{Exchange, Object};
+use super::server::Exchange;
 use serde::Serialize;
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
-use tfsdk_rest::findings::Finding;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "snake_case")]
@@ -40,15 +37,6 @@ impl Step {
         Self::Destroy,
         Self::Disappears,
     ];
-
-    /// Whether its checks can run only if those of `other` do.
-    pub fn needs(self, other: Self) -> bool {
-        self == other
-            || matches!(
-                (self, other),
-                (Self::Remove | Self::Drift, Self::Update) | (Self::Disappears, Self::Destroy)
-            )
-    }
 }
 
 impl std::fmt::Display for Step {
@@ -104,21 +92,7 @@ pub struct Failure {
     pub attribute: String,
     /// The configuration at the time.
     pub config: Json,
-    /// The server's value of the attribute before the test set it, or the object before its delete.
-    pub before: Stored,
-    /// The object as a raw read returned it.
-    pub stored: Option<Json>,
-    pub object: Option<Box<Object>>,
-    pub findings: Vec<Finding>,
     pub traffic: Vec<Exchange>,
-    /// Mapping entries that the step itself has derived.
-    pub fixes: Vec<Fix>,
-    /// Whether the server has updated some argument of the resource in place.
-    pub has_other_update: bool,
-    /// Whether the list shows the attribute for other objects only.
-    pub is_returned_for_others: bool,
-    /// Whether the sample may be to blame. A fix is still tried, but the report only has a note.
-    pub is_doubtful: bool,
 }
 
 impl Failure {
@@ -128,15 +102,7 @@ impl Failure {
             message: message.into(),
             attribute: String::new(),
             config: Json::Null,
-            before: Stored::Absent,
-            stored: None,
-            object: None,
-            findings: Vec::new(),
             traffic: Vec::new(),
-            fixes: Vec::new(),
-            has_other_update: false,
-            is_returned_for_others: false,
-            is_doubtful: false,
         })
     }
 
@@ -146,15 +112,6 @@ impl Failure {
             attribute.clone_into(&mut self.attribute);
         }
         self
-    }
-
-    /// For a failure that the sample of the argument at `path` may have caused.
-    pub fn as_note(&self, type_name: &str, path: &str) -> String {
-        format!(
-            "`{path}` is not tested, because its sample was rejected; give one under \
-             `resources.{type_name}.update` in the `--overrides` file. {}",
-            self.message
-        )
     }
 
     /// The provider's last write, if the server rejected it.
@@ -199,9 +156,8 @@ pub struct Outcome {
     pub notes: Vec<String>,
     /// Arguments that no response showed.
     pub unreturned: BTreeSet<String>,
-
-    /// Texts and collections that the provider leaves on the server when they are removed.
-    pub kept: BTreeSet<String>,
+    /// Arguments that were not verified, with the reason.
+    pub unverified: BTreeMap<String, String>,
 }
 
 impl Outcome {
@@ -240,28 +196,5 @@ impl Outcome {
     pub fn has_failed(&self, step: Step, subject: &str) -> bool {
         self.failures()
             .any(|(own, name, _)| (own, name) == (step, subject))
-    }
-
-    /// Whether a check that passed in `earlier` fails or is evaded now, or a whole step has stopped passing.
-    pub fn is_worse_than(&self, earlier: &Self) -> bool {
-        earlier.steps.iter().any(|(&step, before)| {
-            // A removal lapses if its argument becomes required.
-            let mut passed = before
-                .passed
-                .iter()
-                .filter(|one| earlier.has_passed(step, one));
-            let has_lapsed = self
-                .steps
-                .get(&step)
-                .is_none_or(|now| now.passed.is_empty());
-            let is_evaded = |one: &String| match step {
-                Step::Drift => self.has_passed(Step::Update, one) && !self.has_passed(step, one),
-                Step::Remove => self.kept.contains(one),
-                _ => false,
-            };
-            passed.any(|one| {
-                has_lapsed && step != Step::Remove || self.has_failed(step, one) || is_evaded(one)
-            })
-        })
     }
 }

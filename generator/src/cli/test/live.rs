@@ -5,11 +5,12 @@ use crate::cli::arguments::{Format, InputArguments};
 use crate::cli::{DONE, WRONG, input, report};
 use crate::diagnostic::{Sink, harmless};
 use crate::files::Problem;
-use crate::live::{self, Environment, Journal, Options, Rebuild, Report, Selection, Store};
+use crate::live::{self, Environment, Files, Journal, Options, Rebuild, Report, Selection, Store};
 use crate::report::Analysis;
 use crate::source;
 use indicatif::{ProgressBar, ProgressStyle};
 use std::cell::RefCell;
+use std::collections::BTreeSet;
 use std::io::Write as _;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -29,7 +30,7 @@ pub struct LiveArguments {
     )]
     pub url: Option<String>,
 
-    /// Add the mapping entries that make failed steps pass
+    /// Add the mapping entries that the server's behaviour calls for
     #[arg(long, requires = "live")]
     fix: bool,
 
@@ -62,6 +63,10 @@ pub struct LiveArguments {
         default_value_t = 20_000
     )]
     max_requests: u32,
+
+    /// How many resources to test at a time [default: 4 for more than ten resources, else 1]
+    #[arg(long, value_name = "COUNT", requires = "live", value_parser = clap::value_parser!(u16).range(1..=64))]
+    jobs: Option<u16>,
 
     /// Also write the report as JUnit XML
     #[arg(long, value_name = "FILE", requires = "live")]
@@ -100,6 +105,7 @@ pub fn run(
     let runtime = runtime.map_err(|error| Problem::bug(&error.to_string()))?;
     let mapping = mapping_path(input);
     let analyse = |text: &str, overlay: Option<&str>| analyse_with(input, &mapping, text, overlay);
+    let save = |files: &Files| save_mapping(&mapping, files);
     let result = if own.cleanup {
         let journal = read_journal(&own.journal, url)?;
         runtime.block_on(live::clean_up(&options, &analysis, journal, environment))
@@ -114,13 +120,16 @@ pub fn run(
                 "delete them with `--cleanup`; if you have dealt with them yourself, remove the file",
             ));
         }
-        if own.fix {
-            environment.rebuild = Some(Rebuild {
-                mapping: read_mapping(input, &mapping)?,
-                overlay: std::fs::read_to_string(mapping.with_file_name(live::OVERLAY)).ok(),
-                analyse: &analyse,
-            });
-        }
+        let text = match read_mapping(input, &mapping) {
+            Err(problem) if own.fix => return Err(problem),
+            text => text.ok(),
+        };
+        environment.rebuild = text.map(|text| Rebuild {
+            mapping: text,
+            overlay: std::fs::read_to_string(mapping.with_file_name(live::OVERLAY)).ok(),
+            analyse: &analyse,
+            save: own.fix.then_some(&save),
+        });
         let selection = options.select(&analysis, own.fix);
         confirm(arguments, url, &selection)?;
         runtime.block_on(live::run(&options, analysis, selection, environment))
@@ -128,7 +137,7 @@ pub fn run(
     progress.bar.finish_and_clear();
     let help = "check the URL, and the provider's environment variables, which `gen model` lists";
     let result = result.map_err(|why| problem(why, help))?;
-    publish(arguments, &result, &mapping)?;
+    publish(arguments, &result)?;
     let code = if result.is_success() { DONE } else { WRONG };
     Ok(report::strictly(
         input,
@@ -165,6 +174,7 @@ fn options(arguments: &Arguments, url: &str, analysis: &Analysis) -> Result<Opti
         timeout: Duration::from_secs(arguments.timeout.unwrap_or(TIMEOUT).into()),
         most_requests: arguments.live.max_requests,
         every_attribute: arguments.attributes.is_some(),
+        jobs: arguments.live.jobs.map(usize::from),
         real_terraform: arguments.live.terraform,
         overrides: text
             .and_then(|text| source::from_yaml(&text).ok())
@@ -207,7 +217,7 @@ fn confirm(arguments: &Arguments, url: &str, selection: &Selection) -> Result<()
     }
 }
 
-fn publish(arguments: &Arguments, result: &Report, mapping: &Path) -> Result<(), Problem> {
+fn publish(arguments: &Arguments, result: &Report) -> Result<(), Problem> {
     let (own, input) = (&arguments.live, &arguments.input);
     match input.format {
         Format::Json => report::json(result),
@@ -216,12 +226,6 @@ fn publish(arguments: &Arguments, result: &Report, mapping: &Path) -> Result<(),
     let save = |path: &Path, text: &str| {
         write(path, text).map_err(|why| problem(why, "check the folder and its permissions"))
     };
-    if let Some((text, overlay)) = &result.files {
-        if let Some(overlay) = overlay {
-            save(&mapping.with_file_name(live::OVERLAY), overlay)?;
-        }
-        save(mapping, text)?;
-    }
     if let Some(path) = &own.junit {
         save(path, &result.junit())?;
     }
@@ -235,6 +239,13 @@ fn publish(arguments: &Arguments, result: &Report, mapping: &Path) -> Result<(),
         save(path, &crate::render::coverage_page(&coverage)?)?;
     }
     Ok(())
+}
+
+fn save_mapping(path: &Path, (text, overlay): &Files) -> Result<(), String> {
+    if let Some(overlay) = overlay {
+        write(&path.with_file_name(live::OVERLAY), overlay)?;
+    }
+    write(path, text)
 }
 
 /// Replaces the file in one step, so that a kill leaves the old text or the new one.
@@ -349,11 +360,11 @@ fn analyse_with(
         .ok()
 }
 
-/// The current step on a terminal; elsewhere a line for each resource and each trial.
+/// The current step on a terminal; elsewhere a line for each resource.
 struct Progress {
     bar: ProgressBar,
     format: Format,
-    last: RefCell<String>,
+    begun: RefCell<BTreeSet<String>>,
 }
 
 impl Progress {
@@ -364,21 +375,19 @@ impl Progress {
         Self {
             bar,
             format,
-            last: RefCell::default(),
+            begun: RefCell::default(),
         }
     }
 
     fn show(&self, text: &str) {
-        let (type_name, activity) = text.split_once(": ").unwrap_or((text, ""));
-        let previous = self.last.replace(type_name.to_owned());
+        let (type_name, _) = text.split_once(": ").unwrap_or((text, ""));
+        let is_new = self.begun.borrow_mut().insert(type_name.to_owned());
         if !self.bar.is_hidden() {
-            if previous.is_empty() {
+            if is_new {
                 self.bar.enable_steady_tick(Duration::from_millis(100));
             }
             self.bar.set_message(harmless(text));
-        } else if self.format == Format::Text && activity.starts_with("trying") {
-            report::err(&format!("  {}\n", harmless(activity)));
-        } else if self.format == Format::Text && previous != type_name {
+        } else if self.format == Format::Text && is_new {
             report::err(&format!("testing {type_name}\n"));
         }
     }

@@ -11,48 +11,26 @@ const SETTINGS: [&str; 8] = [
 ];
 
 impl Fixer<'_> {
-    pub async fn generalise(&mut self) {
-        let mut seen = Vec::new();
-        for addition in self.additions.clone() {
-            let pattern = (addition.keys[2..].to_vec(), addition.value.clone());
-            if !seen.contains(&pattern)
-                && let Some(additions) = generalised(&self.additions, &addition)
-            {
-                self.adopt_unless_worse(additions).await;
-            }
-            seen.push(pattern);
-        }
-    }
-
-    /// A default also reaches resources that did not need it, so all that it changes are tested again.
-    async fn adopt_unless_worse(&mut self, additions: Vec<Addition>) {
-        let Some(analysis) = self.analyse(&additions) else {
-            return;
-        };
-        let (old, new) = (&self.analysis.model.resources, &analysis.model.resources);
-        if !old.keys().eq(new.keys()) {
-            return;
-        }
-        let mut outcomes = self.outcomes.clone();
-        for (type_name, result) in outcomes
-            .iter_mut()
-            .filter(|(name, _)| old.get(*name) != new.get(*name))
+    pub fn generalise(&mut self) {
+        let mut additions = self.additions.clone();
+        for addition in self
+            .additions
+            .iter()
+            .filter(|one| one.keys[0] == "resources")
         {
-            let Ok(before) = result else { continue };
-            match self.context.test(&analysis, type_name, None).await {
-                Ok(after)
-                    if !after.is_worse_than(before) && self.context.server.stopped().is_none() =>
-                {
-                    *before = after
-                }
-                _ => return,
-            }
+            additions = generalised(&additions, addition, &self.measured).unwrap_or(additions);
         }
-        (self.additions, self.analysis, self.outcomes) = (additions, analysis, outcomes);
+        if additions != self.additions
+            && let Ok(analysis) = self.analyse(&additions)
+        {
+            (self.additions, self.analysis) = (additions, analysis.into());
+            self.save();
+        }
     }
 }
 
-fn generalised(all: &[Addition], model: &Addition) -> Option<Vec<Addition>> {
+/// A default reaches all resources, so each of the `measured` ones must have called for it.
+fn generalised(all: &[Addition], model: &Addition, measured: &[String]) -> Option<Vec<Addition>> {
     let is_equal = |one: &&Addition| {
         one.keys[0] == "resources" && one.keys[2..] == model.keys[2..] && one.value == model.value
     };
@@ -77,7 +55,10 @@ fn generalised(all: &[Addition], model: &Addition) -> Option<Vec<Addition>> {
         evidence,
     };
     match &model.keys[2..] {
-        [key] if DEFAULTS.contains(&key.as_str()) => {
+        [key]
+            if DEFAULTS.contains(&key.as_str())
+                && measured.iter().all(|one| owners.contains(&one.as_str())) =>
+        {
             let count = rest.len();
             rest.retain(|one| {
                 key != "unwrap"

@@ -2,11 +2,15 @@
 
 use super::Lifecycle;
 use crate::live::body::{self, Stored, covers};
+use crate::live::derive::Standing;
 use crate::live::outcome::{Cause, Checked, Failure, Step};
 use crate::live::plan::renamed;
 use crate::live::server::Stage;
 use serde_json::Value as Json;
 use tfsdk_testing::Action;
+
+/// Each needs an object of its own.
+const MOST_REFERENCES: usize = 2;
 
 /// A method that returns `bool` says whether a sound object is left for the following steps.
 impl Lifecycle<'_> {
@@ -21,7 +25,7 @@ impl Lifecycle<'_> {
         let server = &self.context.server;
         let warning = match (action, server.latest(&subject.marker)) {
             (Action::Replace, Some(old)) => {
-                let result = self.apply_creating(self.recipe, &subject).await;
+                let result = self.bench.apply_creating(self.recipe, &subject).await;
                 let new = server.latest(&subject.marker).filter(|new| *new != old);
                 // Otherwise the cleanup checks that the old object is gone.
                 if new.is_some_and(|new| server.object(new).id() == server.object(old).id()) {
@@ -30,13 +34,14 @@ impl Lifecycle<'_> {
                 result?
             }
             _ => {
-                self.terraform
+                self.bench
+                    .terraform
                     .apply(&subject.address, &subject.config)
                     .await?
             }
         };
         self.expect_awaited().await?;
-        self.expect_identified(self.recipe, &subject).await?;
+        self.bench.expect_identified(self.recipe, &subject).await?;
         Ok(warning)
     }
 
@@ -45,7 +50,8 @@ impl Lifecycle<'_> {
         let earlier = body::get(&self.subject.config, path).clone();
         body::set(&mut self.subject.config, path, value.clone());
         self.context.server.learn_secrets(&self.subject.config);
-        self.terraform
+        self.bench
+            .terraform
             .validate(&self.subject.address, &self.subject.config)
             .await?;
         let action = self.plan().await?.action;
@@ -126,7 +132,7 @@ impl Lifecycle<'_> {
             return true;
         }
         let own = self.subject.clone();
-        let (state, attributes) = (self.terraform.state(&own.address), self.state());
+        let (state, attributes) = (self.bench.terraform.state(&own.address), self.state());
         body::set(&mut self.subject.config, path, other.clone());
         let changed = self.apply(Action::Update).await;
         let has_drifted = changed.is_ok()
@@ -149,22 +155,19 @@ impl Lifecycle<'_> {
         if !has_drifted || has_moved {
             return self.apply(Action::Update).await.is_ok();
         }
-        self.terraform.set_state(&self.subject.address, state);
+        self.bench.terraform.set_state(&self.subject.address, state);
         self.context.server.take_traffic();
-        let result = self.repair(path, &value, other).await;
+        let result = self.repair(path, &value).await;
         self.record(
             Step::Drift,
             path,
             result.map_err(|failure| failure.of(path)),
         )
-        .await
     }
 
-    async fn repair(&mut self, path: &str, value: &Json, other: &Json) -> Checked {
+    async fn repair(&mut self, path: &str, value: &Json) -> Checked {
         let plan = self.plan().await?;
         if plan.action == Action::NoOp {
-            // Diagnosis looks for the value that the server has now.
-            body::set(&mut self.subject.config, path, other.clone());
             return Err(Failure::new(
                 Cause::NotRead,
                 format!("`{path}` was changed on the server, and the plan is empty"),
@@ -185,40 +188,42 @@ impl Lifecycle<'_> {
 
     pub(super) async fn change_reference(&mut self) -> bool {
         let recipe = self.recipe;
-        let changeable = recipe.references.iter().filter(|(path, one)| {
-            !one.is_parent && self.can_change(path) && !self.is_left_out(path)
+        let mut changeable: Vec<_> = recipe.references.iter().collect();
+        changeable.retain(|(path, one)| {
+            let is_unusable = matches!(self.standings.get(*path), Some(Standing::Unusable(_)));
+            !one.is_parent && self.can_change(path) && (one.is_needed || !is_unusable)
         });
-        for (path, reference) in changeable.take(2).collect::<Vec<_>>() {
+        changeable.sort_by_key(|(path, _)| self.standings.get(*path) != Some(&Standing::Suspect));
+        for (path, reference) in changeable.into_iter().take(MOST_REFERENCES) {
             if !self.applies(Step::Reference) {
                 break;
             }
             let configured = body::get(&self.subject.config, path).clone();
-            let result = match self.create_referenced(reference).await {
+            let result = match self.bench.create_referenced(reference).await {
                 Ok(target) => {
                     self.context.server.take_traffic();
-                    self.change(path, &self.referenced(recipe, path, reference, &target))
-                        .await
+                    self.change(
+                        path,
+                        &self.bench.referenced(recipe, path, reference, &target),
+                    )
+                    .await
                 }
                 Err(failure) => Err(failure),
             };
             // An optional reference is inferred from its name alone.
             let is_sound = match result {
-                Err(failure)
-                    if failure.cause == Cause::Parent
-                        || !reference.is_needed && self.is_disliked(&failure) =>
-                {
-                    self.note_rejection(path, &configured, &failure).await
-                }
                 Err(failure) => {
-                    self.record_change(
+                    let failure = failure.of(path);
+                    self.judge(
                         Step::Reference,
                         path,
-                        failure.of(path),
+                        &configured,
+                        failure,
                         !reference.is_needed,
                     )
                     .await
                 }
-                Ok(()) => self.record(Step::Reference, path, Ok(())).await,
+                Ok(()) => self.record(Step::Reference, path, Ok(())),
             };
             if !is_sound && !self.renew().await {
                 return false;
@@ -253,7 +258,14 @@ impl Lifecycle<'_> {
         if !self.applies(Step::Rename) {
             return true;
         }
+        let replaces = self.recipe.attribute(path).is_some_and(|one| one.replaces);
         match self.change(path, &new.into()).await {
+            Ok(()) if replaces => {
+                let note = format!("a new `{path}` destroys the object and creates another");
+                self.outcome.not_applicable(Step::Rename, &note);
+                self.outcome.notes.push(note);
+                true
+            }
             Err(failure) if failure.cause == Cause::InvalidConfiguration => {
                 self.outcome
                     .not_applicable(Step::Rename, "no second name passes validation");
@@ -262,7 +274,6 @@ impl Lifecycle<'_> {
             }
             result => {
                 self.record(Step::Rename, "", result.map_err(|failure| failure.of(path)))
-                    .await
                     || self.renew().await
             }
         }

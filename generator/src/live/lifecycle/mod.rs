@@ -1,4 +1,4 @@
-//! One run of a resource through all steps. Each result is checked by a raw request.
+//! One run of the provider through all steps. Each result is checked by a raw request.
 
 mod arguments;
 mod change;
@@ -8,61 +8,34 @@ mod destroy;
 mod read;
 mod remove;
 mod singleton;
-mod task;
-mod terraform;
 mod wait;
 
 use super::Context;
+use super::bench::{Bench, Instance};
 use super::body::Stored;
+use super::derive::Standing;
 use super::outcome::{Cause, Checked, Failure, Outcome, Step};
-use super::plan::{Recipe, Sampler};
+use super::plan::Recipe;
 use super::server::{Lookup, MASK};
-use crate::model::Provider;
 use crate::report::Analysis;
 use serde_json::Value as Json;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use tfsdk_testing::Action;
 use tfsdk_testing::changes::Summary;
 
 pub use cleanup::clean_up;
-pub use terraform::Terraform;
-
-/// The check that a trial is about. If it fails, nothing else matters.
-#[derive(Clone, Copy)]
-pub struct Focus<'a> {
-    pub step: Step,
-    pub subject: &'a str,
-    /// Whether all that it does not depend on is left out.
-    pub is_alone: bool,
-}
-
-/// A resource instance of the test.
-#[derive(Clone, Debug, Default)]
-struct Instance {
-    address: String,
-    marker: String,
-    config: Json,
-}
 
 struct Lifecycle<'a> {
     context: &'a Context<'a>,
-    analysis: &'a Analysis,
-    /// The part of the provider that this test needs.
-    model: Provider,
-    /// Those of the parents, and last that of `recipe`.
-    recipes: &'a [Recipe],
     recipe: &'a Recipe,
-    terraform: Terraform,
-    /// The parents and referenced objects, by type name.
-    parents: BTreeMap<String, Instance>,
-    /// Everything that was applied, in order.
-    created: Vec<Instance>,
+    bench: Bench<'a>,
+    /// What the experiment has shown of each argument.
+    standings: BTreeMap<String, Standing>,
     subject: Instance,
     /// The state and the raw body of a singleton before the test changed it.
     original: Option<(Json, Json)>,
-    focus: Option<Focus<'a>>,
-    /// A further argument of the subject's next create.
-    extra: Option<(String, Json)>,
+    /// The attributes that the first plan changes. That is reported once, and not by every later step.
+    unstable: BTreeSet<String>,
     /// The first made-up value that the server rejected.
     rejection: Option<(String, Box<Failure>)>,
     /// Whether the server has accepted an update in place.
@@ -78,36 +51,26 @@ pub async fn run(
     context: &Context<'_>,
     analysis: &Analysis,
     recipes: &[Recipe],
-    focus: Option<Focus<'_>>,
+    standings: BTreeMap<String, Standing>,
 ) -> Result<Outcome, String> {
-    let recipe = recipes.last().ok_or("there is nothing to test")?;
-    let types: Vec<_> = recipes.iter().map(|one| one.type_name.as_str()).collect();
-    let model = context.provider_for(&analysis.model, &types);
-    let terraform = Terraform::start(context, &model).await?;
-    let first_object = context.server.object_count();
+    let bench = Bench::start(context, analysis, recipes).await?;
     let mut lifecycle = Lifecycle {
         context,
-        analysis,
-        model,
-        recipes,
-        recipe,
-        terraform,
-        parents: BTreeMap::new(),
-        created: Vec::new(),
+        recipe: bench.recipe,
+        bench,
+        standings,
         subject: Instance::default(),
         original: None,
-        focus,
-        extra: None,
+        unstable: BTreeSet::new(),
         rejection: None,
         has_updated: false,
         outcome: Outcome::default(),
     };
     lifecycle.steps().await;
-    lifecycle.tear_down(first_object).await;
-    let steps = lifecycle.outcome.steps.values_mut();
-    for (_, failure) in steps.flat_map(|one| &mut one.failures) {
-        failure.has_other_update = lifecycle.has_updated;
-    }
+    lifecycle.account_for_arguments();
+    context.server.set_cleaning(true);
+    lifecycle.restore_original().await;
+    lifecycle.bench.tear_down(vec![lifecycle.subject]).await;
     Ok(lifecycle.outcome)
 }
 
@@ -115,52 +78,53 @@ impl Lifecycle<'_> {
     async fn steps(&mut self) {
         self.begin(Step::Create);
         let created = self.create_subject().await;
-        if !self.record(Step::Create, "", created).await {
+        let exists = created.is_ok();
+        self.record(Step::Create, "", created.flatten());
+        if !exists {
             return;
         }
-        if self.applies(Step::Plan) {
-            let stable = self.expect_stable("after the create").await;
-            if !self.record(Step::Plan, "", stable).await {
-                return;
-            }
-        }
+        self.first_plan().await;
         self.import().await;
         self.data_source().await;
         self.list().await;
-        if self.change_arguments().await && self.change_reference().await && self.rename().await {
+        if self.change_arguments().await && self.change_reference().await {
+            self.rename().await;
+        }
+        if self.look().await.found().is_some() || self.outcome.failures().next().is_none() {
             self.destroy().await;
+        }
+    }
+
+    async fn first_plan(&mut self) {
+        if !self.applies(Step::Plan) {
+            return;
+        }
+        let stable = self.expect_stable("after the create").await;
+        if !self.record(Step::Plan, "", stable) {
+            let plan = self
+                .bench
+                .terraform
+                .plan_and_warning(&self.subject.address, &self.subject.config)
+                .await;
+            let changes = plan
+                .into_iter()
+                .filter(|(plan, _)| plan.action == Action::Update)
+                .flat_map(|(plan, _)| plan.changes);
+            self.unstable = changes.map(|(path, ..)| path).collect();
         }
     }
 
     fn is_over(&self) -> bool {
         self.context.server.stopped().is_some()
-            || self.focus.is_some_and(|focus| {
-                let mut failures = self.outcome.failures();
-                failures.any(|(step, subject, failure)| {
-                    (step, subject) == (focus.step, focus.subject)
-                        && failure.cause != Cause::SharedCollection
-                })
-            })
-    }
-
-    fn is_left_out(&self, subject: &str) -> bool {
-        self.focus
-            .is_some_and(|focus| focus.is_alone && focus.subject != subject)
     }
 
     fn begin(&self, step: Step) {
         self.context.server.take_traffic();
-        (self.context.progress)(&format!("{}: {step}", self.recipe.type_name));
+        self.bench.report(step);
     }
 
     /// Begins the step, unless the resource or the overrides rule it out.
     fn applies(&mut self, step: Step) -> bool {
-        if self
-            .focus
-            .is_some_and(|focus| focus.is_alone && !focus.step.needs(step))
-        {
-            return false;
-        }
         let resource = &self.recipe.resource;
         let needs_read = matches!(
             step,
@@ -180,12 +144,8 @@ impl Lifecycle<'_> {
         false
     }
 
-    async fn with_evidence(&self, mut failure: Box<Failure>) -> Box<Failure> {
+    fn with_evidence(&self, mut failure: Box<Failure>) -> Box<Failure> {
         let server = &self.context.server;
-        failure.stored = self.look().await.found().or(failure.stored.take());
-        failure.object = server
-            .latest(&self.subject.marker)
-            .map(|index| server.object(index).into());
         failure.config = self.subject.config.clone();
         failure.traffic.extend(server.take_traffic());
         if failure.cause == Cause::ProviderError && failure.rejection().is_some() {
@@ -195,11 +155,11 @@ impl Lifecycle<'_> {
     }
 
     /// Returns whether the check passed.
-    async fn record(&mut self, step: Step, subject: &str, result: Checked) -> bool {
+    fn record(&mut self, step: Step, subject: &str, result: Checked) -> bool {
         let server = &self.context.server;
         let result = match result {
             Ok(()) => Ok(()),
-            Err(failure) => Err(self.with_evidence(failure).await),
+            Err(failure) => Err(self.with_evidence(failure)),
         };
         let has_passed = result.is_ok();
         // What fails after the run has stopped says nothing about the provider.
@@ -207,27 +167,6 @@ impl Lifecycle<'_> {
             self.outcome.record(step, subject, result);
         }
         has_passed
-    }
-
-    fn with_sampler<T>(
-        &self,
-        recipe: &Recipe,
-        marker: &str,
-        work: impl FnOnce(&Sampler) -> T,
-    ) -> T {
-        let mut adjustments = self.context.adjustments(&recipe.type_name);
-        // A child may inherit a parent's texts.
-        adjustments.is_bare |= recipe.type_name != self.recipe.type_name && recipe.name.is_some();
-        let state = |(name, one): (&String, &Instance)| {
-            (name.clone(), self.terraform.attributes(&one.address))
-        };
-        work(&Sampler {
-            parents: &self.parents.iter().map(state).collect(),
-            recipe,
-            adjustments: &adjustments,
-            marker,
-            sink: &self.context.sink,
-        })
     }
 
     async fn look(&self) -> Lookup {
@@ -239,7 +178,12 @@ impl Lifecycle<'_> {
 
     /// What `object`, a raw response, shows of the argument at `path`.
     fn stored(&self, object: &Json, path: &str, value: &Json) -> Stored {
-        super::diagnose::stored(self.recipe, object, path, value, &self.context.server.token)
+        let keys = self.recipe.wire_keys(path);
+        match keys.iter().all(String::is_empty) {
+            true if object.is_null() => Stored::Absent,
+            true => Stored::Named(object.clone()),
+            false => Stored::find(object, &keys, value, &self.context.server.token),
+        }
     }
 
     async fn read_argument(&self, path: &str, value: &Json) -> Stored {
@@ -248,19 +192,23 @@ impl Lifecycle<'_> {
     }
 
     fn state(&self) -> Json {
-        self.terraform.attributes(&self.subject.address)
+        self.bench.terraform.attributes(&self.subject.address)
     }
 
     async fn plan(&mut self) -> Checked<Summary> {
-        self.terraform
+        self.bench
+            .terraform
             .plan(&self.subject.address, &self.subject.config)
             .await
     }
 
     async fn expect_stable(&mut self, when: &str) -> Checked {
-        let plan = self.plan().await?;
+        let mut plan = self.plan().await?;
+        plan.changes
+            .retain(|(path, ..)| !self.unstable.contains(path));
         match plan.action {
             Action::NoOp => Ok(()),
+            Action::Update if plan.changes.is_empty() && !self.unstable.is_empty() => Ok(()),
             _ => Err(self.unexpected(&plan, when)),
         }
     }

@@ -35,9 +35,9 @@ impl Lifecycle<'_> {
             Ok(failures) => failures,
             Err(failure) => vec![*failure],
         };
-        self.terraform.forget(&address);
+        self.bench.terraform.forget(&address);
         if failures.is_empty() {
-            self.record(Step::Import, "", Ok(())).await;
+            self.record(Step::Import, "", Ok(()));
         }
         let traffic = self.context.server.take_traffic();
         for mut failure in failures {
@@ -50,16 +50,16 @@ impl Lifecycle<'_> {
                 Step::Import,
                 &failure.attribute.clone(),
                 Err(failure.into()),
-            )
-            .await;
+            );
         }
     }
 
     /// A failure for each difference, except for values that the server never returns.
     async fn import_as(&mut self, address: &str) -> Checked<Vec<Failure>> {
         let id = import_id(&self.recipe.resource, &self.state());
-        self.terraform.import(address, &id).await?;
+        self.bench.terraform.import(address, &id).await?;
         let (mut plan, warned) = self
+            .bench
             .terraform
             .plan_and_warning(address, &self.subject.config)
             .await?;
@@ -145,7 +145,7 @@ impl Lifecycle<'_> {
         operation: Option<&Operation>,
         is_plural: bool,
     ) -> Vec<(String, DataSource)> {
-        let own = self.model.data_sources.iter().filter(|(_, one)| {
+        let own = self.bench.model.data_sources.iter().filter(|(_, one)| {
             let is_same = operation
                 .is_some_and(|own| (own.method, &own.path) == (one.read.method, &one.read.path));
             is_same && is_plural == (one.lookup != Lookup::One) && one.hooks_of.is_empty()
@@ -200,7 +200,7 @@ impl Lifecycle<'_> {
             else {
                 continue;
             };
-            let found = self.terraform.read_data_source(&name, config).await;
+            let found = self.bench.terraform.read_data_source(&name, config).await;
             let object = self.look().await.found().unwrap_or_default();
             let result = found.and_then(|found| {
                 let mut configured = self.subject.config.as_object().into_iter().flatten();
@@ -212,7 +212,7 @@ impl Lifecycle<'_> {
                     Err(Failure::new(Cause::NotRead, format!("`data.{name}` does not have the server's `{lost}`")).of(lost))
                 })
             });
-            self.record(Step::DataSource, "", result).await;
+            self.record(Step::DataSource, "", result);
         }
         self.outcome
             .not_applicable(Step::DataSource, "it has no data source");
@@ -234,10 +234,11 @@ impl Lifecycle<'_> {
                 .filter(|_| self.applies(Step::List))
             {
                 let result = self.expect_listed(Some(&name), &config).await;
-                self.record(Step::List, &name, result).await;
+                self.record(Step::List, &name, result);
             }
         }
         if self
+            .bench
             .terraform
             .core
             .schemas()
@@ -246,7 +247,7 @@ impl Lifecycle<'_> {
             && self.applies(Step::List)
         {
             let state = self.state();
-            let names = self.terraform.core.schemas().lists[&self.recipe.type_name]
+            let names = self.bench.terraform.core.schemas().lists[&self.recipe.type_name]
                 .block
                 .attributes
                 .iter();
@@ -257,7 +258,7 @@ impl Lifecycle<'_> {
                 .map(|(name, _)| (name.clone(), state[name].clone()))
                 .collect();
             let result = self.expect_listed(None, &config).await;
-            self.record(Step::List, "", result).await;
+            self.record(Step::List, "", result);
         }
         self.outcome.not_applicable(Step::List, "it has no list");
     }
@@ -277,12 +278,14 @@ impl Lifecycle<'_> {
             self.context.server.take_traffic();
             let listed = match data_source {
                 Some(name) => {
-                    self.terraform
+                    self.bench
+                        .terraform
                         .read_data_source(name, config.clone())
                         .await?
                 }
                 None => {
-                    self.terraform
+                    self.bench
+                        .terraform
                         .list(&self.recipe.type_name, config.clone())
                         .await?
                 }

@@ -3,7 +3,7 @@
 use super::Lifecycle;
 use crate::live::body::{self, Stored, covers};
 use crate::live::outcome::{Cause, Checked, Failure, Step};
-use crate::live::plan::{Class, Probe};
+use crate::live::plan::Probe;
 use crate::model::{Fact, Kind, Presence, Validator};
 use serde_json::Value as Json;
 use tfsdk_testing::Action;
@@ -37,6 +37,7 @@ impl Lifecycle<'_> {
         let config = self.subject.config.clone();
         body::set(&mut self.subject.config, path, Json::Null);
         if self
+            .bench
             .terraform
             .validate(&self.subject.address, &self.subject.config)
             .await
@@ -63,18 +64,12 @@ impl Lifecycle<'_> {
                 self.expect_settled("").await.is_ok()
             }
             Ok(Some(note)) => {
-                if matches!(probe.class, Class::Text | Class::Labels) {
-                    self.outcome.kept.insert(path.to_owned());
-                }
                 self.outcome.notes.push(note);
                 true
             }
             result => {
-                let result = result.map(drop).map_err(|mut failure| {
-                    failure.before = before;
-                    failure.of(path)
-                });
-                let is_removed = self.record(Step::Remove, path, result).await;
+                let result = result.map(drop).map_err(|failure| failure.of(path));
+                let is_removed = self.record(Step::Remove, path, result);
                 if !is_removed || !is_given_at_create || probe.is_text() {
                     return is_removed;
                 }

@@ -35,12 +35,13 @@ impl Lifecycle<'_> {
             .filter(|one| one.is_success() && !body::is_empty(&one.body));
         if let Some(found) = found {
             let imported = self
+                .bench
                 .terraform
                 .import(&address, &import_id(resource, &instance.config))
                 .await;
             self.original = Some((
                 imported
-                    .map(|()| self.terraform.attributes(&address))
+                    .map(|()| self.bench.terraform.attributes(&address))
                     .unwrap_or_default(),
                 found.body,
             ));
@@ -71,10 +72,11 @@ impl Lifecycle<'_> {
             body::set(&mut self.subject.config, name, state[name.as_str()].clone());
         }
         let _ = self
+            .bench
             .terraform
             .apply(&self.subject.address, &self.subject.config)
             .await;
-        self.settle(&self.subject).await;
+        self.bench.settle(&self.subject).await;
         let after = self.look().await.found().unwrap_or_default();
         let is_restored = arguments.iter().all(|name| {
             let value = |object| {

@@ -6,11 +6,11 @@ mod references;
 mod values;
 
 pub use names::{STYLES, random_letters, renamed};
-pub use probes::{Class, Probe, Quotas, candidates};
+pub use probes::{Probe, Quotas, candidates};
 pub use references::Reference;
-pub use values::{Adjustments, Sampler};
+pub use values::{Adjustments, Sampler, choices};
 
-use crate::model::{Attribute, AttributeMap, Kind, OnDestroy, Presence, Provider, Resource};
+use crate::model::{Attribute, AttributeMap, Kind, OnDestroy, Presence, Provider, Resource, Sent};
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -134,6 +134,16 @@ impl Recipe {
         keys.take_while(|key| key != "*").collect()
     }
 
+    /// Whether the update operation carries the argument at `path`.
+    pub fn is_updated(&self, path: &str) -> bool {
+        let root = path.split('.').next().unwrap_or(path);
+        let is_sent = |path| {
+            self.attribute(path)
+                .is_some_and(|one| !one.replaces && one.sent != Sent::OnCreate)
+        };
+        self.resource.operations.update.is_some() && is_sent(root) && is_sent(path)
+    }
+
     pub fn is_overridden(&self, path: &str) -> bool {
         let root = path.split('.').next().unwrap_or(path);
         ["create", "update"]
@@ -228,12 +238,12 @@ fn own_parameter(resource: &Resource) -> Option<&str> {
     operation.path_parameters.get(name).map(String::as_str)
 }
 
-fn is_argument(attribute: &Attribute) -> bool {
+pub fn is_argument(attribute: &Attribute) -> bool {
     !matches!(attribute.presence, Presence::Computed | Presence::Constant)
 }
 
 /// The arguments by path, also those inside single objects.
-fn arguments(attributes: &AttributeMap, depth: usize) -> Vec<(String, &Attribute)> {
+pub fn arguments(attributes: &AttributeMap, depth: usize) -> Vec<(String, &Attribute)> {
     let mut all = Vec::new();
     for (name, attribute) in attributes.iter().filter(|(_, one)| is_argument(one)) {
         all.push((name.clone(), attribute));

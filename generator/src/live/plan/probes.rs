@@ -93,6 +93,25 @@ impl Probe {
     pub fn is_text(&self) -> bool {
         self.class == Class::Text && !self.path.contains('.')
     }
+
+    /// The first value that an object does not have. `stored` is its property of the argument's name.
+    pub fn new_value(
+        &self,
+        configured: &Json,
+        stored: Option<&Json>,
+        marker: &str,
+    ) -> Option<&Json> {
+        // A string that the server or the document has chosen is one of few, or generated.
+        let is_chosen = self.class == Class::Word
+            && stored.is_some_and(|one| !body::is_empty(one) && !body::mentions(one, marker))
+            && !body::mentions(configured, marker);
+        let is_new = |value: &Json| !body::covers(stored.unwrap_or(&Json::Null), value);
+        let mut others = self.values.iter().filter(|value| *value != configured);
+        let new = others
+            .clone()
+            .find(|value| is_new(value) && (self.is_given || !is_chosen));
+        new.or(others.next().filter(|_| self.is_given))
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -1,7 +1,8 @@
 //! Which arguments refer to other resources.
 
+use super::values::has_form;
 use super::{arguments, own_parameter};
-use crate::model::{Fact, Kind, Operation, Presence, Provider, Resource};
+use crate::model::{Attribute, Fact, Form, Kind, Operation, Presence, Provider, Resource};
 use serde_json::Value as Json;
 use std::collections::BTreeMap;
 
@@ -41,9 +42,16 @@ pub fn of(model: &Provider, type_name: &str, resource: &Resource) -> BTreeMap<St
         // In a body, `username` is as often the object's own name as a user's.
         let last = path.rsplit('.').next().unwrap_or(&path);
         let is_own_name = !is_parent && last.ends_with("name") && !last.ends_with("_name");
-        let named = by_name(model, type_name, last, is_needed).filter(|(other, _)| {
+        let is_whole = |other: &str| {
+            let stem = last.trim_end_matches("_name");
+            [stem, stem.trim_end_matches('s')]
+                .iter()
+                .any(|stem| other == format!("{}_{stem}", model.name))
+        };
+        let is_bare = is_opaque(attribute) && model.resources.keys().any(|other| is_whole(other));
+        let named = by_name(model, type_name, last, is_needed || is_bare).filter(|(other, _)| {
             // Outside the path, a bare `type` or `token_name` must match a whole type name.
-            let is_whole = *other == format!("{}_{}", model.name, last.trim_end_matches("_name"));
+            let is_whole = is_whole(other);
             !is_own_name && (is_parent || is_whole || last.trim_end_matches('s').ends_with("id"))
         });
         let reference = named.map(|(type_name, attribute)| Reference {
@@ -59,6 +67,13 @@ pub fn of(model: &Provider, type_name: &str, resource: &Resource) -> BTreeMap<St
         found.extend(reference.or(alias).map(|one| (path, one)));
     }
     found
+}
+
+/// Whether its values can only be ids, so that an optional `project` is as clear as `project_id`.
+fn is_opaque(attribute: &Attribute) -> bool {
+    let is_uuid =
+        attribute.formats().any(|format| format == "uuid") || has_form(attribute, Form::Uuid);
+    *attribute.kind.innermost() == Kind::Integer || is_uuid
 }
 
 /// Whether the last path parameter is the id of an object from another collection.

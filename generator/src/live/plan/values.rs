@@ -21,6 +21,8 @@ pub struct Adjustments {
     pub style: usize,
     /// Optional arguments that the server asked for.
     pub added: Vec<String>,
+    /// Values that the server listed as allowed, by argument.
+    pub values: BTreeMap<String, Json>,
     /// Whether optional texts are left out of the create.
     pub is_bare: bool,
 }

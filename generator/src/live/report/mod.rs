@@ -6,6 +6,8 @@ mod text;
 use super::body;
 use super::fix::{Addition, Fixer};
 use super::outcome::{Cause, Failure, Outcome, Step, StepOutcome};
+use super::schedule::Tested;
+use super::server::Exchange;
 use super::{Context, Selection};
 use crate::report::one_line;
 use serde::Serialize;
@@ -13,6 +15,8 @@ use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
 
 const LONGEST_BODY: usize = 600;
+/// An error is shown whole, unless it is a page of its own.
+const LONGEST_ERROR: usize = 8000;
 
 #[derive(Debug, Default, Serialize)]
 pub struct Report {
@@ -30,9 +34,6 @@ pub struct Report {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub journaled: Option<usize>,
     pub leftovers: Vec<Leftover>,
-    /// The whole mapping with the additions, and the overlay if that has any.
-    #[serde(skip)]
-    pub files: Option<(String, Option<String>)>,
 }
 
 #[derive(Debug, Default, Serialize)]
@@ -43,6 +44,9 @@ pub struct ResourceReport {
     pub notes: Vec<String>,
     /// Arguments that no response showed, so that their drift goes unnoticed.
     pub unreturned: BTreeSet<String>,
+    /// The arguments of which the test has not shown that they work, with the reason.
+    pub unverified: BTreeMap<String, String>,
+    pub requests: u32,
 }
 
 #[derive(Debug, Serialize)]
@@ -77,7 +81,7 @@ pub struct Problem {
     pub detail: String,
     pub request: Option<String>,
     pub response: Option<String>,
-    /// Mapping entries that have not been tried.
+    /// Mapping entries that the experiment calls for, and that were not written.
     pub suggestion: Vec<Entry>,
     /// The entry of the overrides file to fill in.
     pub r#override: Option<String>,
@@ -149,6 +153,7 @@ impl Report {
         context: &Context,
         selection: &Selection,
         fixer: &Fixer,
+        results: &BTreeMap<String, Result<Tested, String>>,
         leftovers: Vec<Leftover>,
     ) -> Self {
         let mut report = Self::empty(context, leftovers);
@@ -163,13 +168,14 @@ impl Report {
                 .map(|(name, reason)| (name.clone(), skipped(reason))),
         );
         for (name, _) in &selection.tests {
-            let mut resource = match fixer.outcomes.get(name) {
-                Some(Ok(outcome)) => Writer {
+            let mut resource = match results.get(name) {
+                Some(Ok(tested)) => Writer {
                     context,
                     fixer,
+                    tested,
                     type_name: name,
                 }
-                .resource(outcome),
+                .resource(),
                 Some(Err(reason)) => skipped(reason),
                 None => ResourceReport::default(),
             };
@@ -196,7 +202,6 @@ impl Report {
             .count();
         report.passed = report.resources.len() - report.failed - report.skipped;
         report.fixes = fixer.additions.iter().map(Entry::from).collect();
-        report.files = fixer.files();
         report
     }
 
@@ -210,35 +215,70 @@ impl Report {
 struct Writer<'a> {
     context: &'a Context<'a>,
     fixer: &'a Fixer<'a>,
+    tested: &'a Tested,
     type_name: &'a str,
 }
 
 impl Writer<'_> {
-    fn resource(&self, outcome: &Outcome) -> ResourceReport {
+    fn resource(&self) -> ResourceReport {
+        let outcome = &self.tested.outcome;
         let steps = outcome
             .steps
             .iter()
             .map(|(step, one)| (*step, self.verdict(*step, one)));
-        let doubtful = outcome
-            .failures()
-            .filter(|(.., failure)| failure.is_doubtful);
-        let doubtful = doubtful.map(|(_, path, failure)| failure.as_note(self.type_name, path));
+        let unverified = outcome
+            .unverified
+            .iter()
+            .map(|(path, why)| (path.clone(), self.clean(why)));
         ResourceReport {
-            skipped: None,
+            skipped: self
+                .shortfall(outcome)
+                .filter(|_| outcome.failures().next().is_none()),
             steps: steps.collect(),
-            notes: outcome
-                .notes
-                .iter()
-                .cloned()
-                .chain(doubtful)
-                .map(|note| self.clean(&note))
-                .collect(),
+            notes: outcome.notes.iter().map(|note| self.clean(note)).collect(),
             unreturned: outcome.unreturned.clone(),
+            unverified: unverified.collect(),
+            requests: self.tested.requests,
         }
     }
 
+    /// Why a test in which nothing failed has proved too little to pass.
+    fn shortfall(&self, outcome: &Outcome) -> Option<String> {
+        let has_run = |step: Step| {
+            let is_waived =
+                self.context.options.overrides["resources"][self.type_name]["not_applicable"]
+                    [step.to_string()]
+                .is_string();
+            is_waived
+                || outcome
+                    .steps
+                    .get(&step)
+                    .is_none_or(|one| !one.passed.is_empty())
+        };
+        let resource = self.fixer.analysis.model.resources.get(self.type_name)?;
+        let is_updatable = |path: &String| {
+            resource
+                .attributes
+                .find(path)
+                .is_some_and(|one| !one.replaces)
+        };
+        let has_changed = [Step::Update, Step::Rename, Step::Reference]
+            .into_iter()
+            .any(has_run);
+        let reason = match () {
+            () if !has_run(Step::Plan) => {
+                "no operation reads the object, so nothing shows that the server stored it; set `read` in the mapping"
+            }
+            () if !has_changed && outcome.unverified.keys().any(is_updatable) => {
+                "no update was verified; give a value under `update` in the `--overrides` file"
+            }
+            () => return None,
+        };
+        Some(reason.to_owned())
+    }
+
     fn verdict(&self, step: Step, outcome: &StepOutcome) -> Verdict {
-        let failures = outcome.failures.iter().filter(|(_, one)| !one.is_doubtful);
+        let failures = outcome.failures.iter();
         let problems: Vec<_> = failures.map(|(_, one)| self.problem(step, one)).collect();
         match (problems.is_empty(), outcome.passed.is_empty()) {
             (true, false) => Verdict::Passed,
@@ -248,10 +288,13 @@ impl Writer<'_> {
     }
 
     fn problem(&self, step: Step, failure: &Failure) -> Problem {
-        let suggestion = self
-            .fixer
-            .suggestion(self.type_name, step, failure)
-            .unwrap_or_default();
+        let all = self.tested.suggestions.iter();
+        let own = all.filter(|one| {
+            one.attribute
+                .as_ref()
+                .is_none_or(|path| failure.attribute.is_empty() || *path == failure.attribute)
+        });
+        let suggestion: Vec<_> = own.flat_map(|one| &one.additions).collect();
         let status = failure.rejection().map_or(0, |one| one.status);
         let fault = match (failure.cause, status) {
             (Cause::Parent, _) => Fault::Parent,
@@ -273,9 +316,9 @@ impl Writer<'_> {
             fault,
             attribute: Some(failure.attribute.clone()).filter(|name| !name.is_empty()),
             detail: self.clean(&failure.message),
-            request: exchange.map(|one| self.with_body(&one.line(), &one.sent)),
-            response: exchange.map(|one| self.with_body(&one.status.to_string(), &one.body)),
-            suggestion: suggestion.iter().map(Entry::from).collect(),
+            request: exchange.map(|one| self.request(one)),
+            response: exchange.map(|one| self.response(one)),
+            suggestion: suggestion.into_iter().map(Entry::from).collect(),
             r#override: match failure.cause {
                 _ if wants_value => Some(self.override_for(step, failure, "VALUE")),
                 Cause::NotStored | Cause::NotRemoved | Cause::SharedCollection
@@ -288,12 +331,7 @@ impl Writer<'_> {
             traffic: failure
                 .traffic
                 .iter()
-                .flat_map(|one| {
-                    [
-                        self.with_body(&one.line(), &one.sent),
-                        format!("  {}", self.with_body(&one.status.to_string(), &one.body)),
-                    ]
-                })
+                .flat_map(|one| [self.request(one), format!("  {}", self.response(one))])
                 .collect(),
         }
     }
@@ -351,14 +389,27 @@ impl Writer<'_> {
         one_line(&self.context.server.mask(text))
     }
 
-    fn with_body(&self, start: &str, body: &Json) -> String {
+    fn request(&self, exchange: &Exchange) -> String {
+        self.with_body(&exchange.line(), &exchange.sent, LONGEST_BODY)
+    }
+
+    fn response(&self, exchange: &Exchange) -> String {
+        let limit = if exchange.is_success() {
+            LONGEST_BODY
+        } else {
+            LONGEST_ERROR
+        };
+        self.with_body(&exchange.status.to_string(), &exchange.body, limit)
+    }
+
+    fn with_body(&self, start: &str, body: &Json, limit: usize) -> String {
         let body = if body.is_null() {
             String::new()
         } else {
             self.context.server.show(body)
         };
         let text = self.clean(&format!("{start} {body}"));
-        match text.char_indices().nth(LONGEST_BODY) {
+        match text.char_indices().nth(limit) {
             Some((end, _)) => format!("{}…", &text[..end]),
             None => text,
         }

@@ -3,6 +3,7 @@
 use super::{Fault, Problem, Report, ResourceReport, Verdict};
 use crate::diagnostic::harmless;
 use crate::live::outcome::Step;
+use std::collections::BTreeMap;
 
 impl Report {
     /// `verbose` adds why steps do not apply, and all requests of a failed one.
@@ -12,7 +13,7 @@ impl Report {
             text += &self.table();
         }
         for (name, resource) in &self.resources {
-            let lines = details(resource, verbose);
+            let lines = details(name, resource, verbose);
             if !lines.is_empty() {
                 text += &format!(
                     "\n{name}\n{}",
@@ -80,7 +81,7 @@ impl Report {
     }
 }
 
-fn details(resource: &ResourceReport, verbose: bool) -> Vec<String> {
+fn details(type_name: &str, resource: &ResourceReport, verbose: bool) -> Vec<String> {
     let mut lines: Vec<_> = resource
         .skipped
         .iter()
@@ -110,12 +111,38 @@ fn details(resource: &ResourceReport, verbose: bool) -> Vec<String> {
             names.join(", ")
         ));
     }
+    lines.extend(unverified(type_name, resource));
+    if verbose {
+        lines.push(format!("{} requests", resource.requests));
+    }
     for (step, verdict) in resource.steps.iter().filter(|_| verbose) {
         if let Verdict::NotApplicable(why) = verdict {
             lines.push(format!("{step} does not apply: {why}"));
         }
     }
     lines
+}
+
+/// One line for each reason.
+fn unverified(type_name: &str, resource: &ResourceReport) -> Vec<String> {
+    let mut by_reason = BTreeMap::<&str, Vec<String>>::new();
+    for (path, reason) in &resource.unverified {
+        if !resource.unreturned.contains(path) {
+            by_reason
+                .entry(reason)
+                .or_default()
+                .push(format!("`{path}`"));
+        }
+    }
+    let lines = by_reason
+        .iter()
+        .map(|(reason, paths)| format!("not verified: {}: {reason}", paths.join(", ")));
+    let help = format!(
+        "to test one of these, give it a value under `resources.{type_name}.update` in the `--overrides` file"
+    );
+    lines
+        .chain((!by_reason.is_empty()).then_some(help))
+        .collect()
 }
 
 fn commented(line: &str, evidence: &str) -> String {

@@ -39,20 +39,6 @@ impl Exchange {
         self.request.method != Method::Get
     }
 
-    /// Whether the response says that a value cannot be changed.
-    pub fn says_immutable(&self) -> bool {
-        let message = crate::live::body::normalised(&self.body.to_string());
-        let phrases = [
-            "immutable",
-            "readonly",
-            "notbechanged",
-            "notbemodified",
-            "notbeupdated",
-            "notchange",
-        ];
-        !self.is_success() && phrases.iter().any(|phrase| message.contains(phrase))
-    }
-
     pub fn header(&self, name: &str) -> Option<&str> {
         self.headers.get(name)?.to_str().ok()
     }

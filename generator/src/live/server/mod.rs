@@ -73,6 +73,7 @@ struct Lane {
     searches: Vec<Route>,
     traffic: Vec<Exchange>,
     is_cleaning: bool,
+    requests: u32,
 }
 
 /// Permission for one create.
@@ -206,6 +207,10 @@ impl Server {
         self.state().requests
     }
 
+    pub fn requests_in_lane(&self) -> u32 {
+        self.lane().requests
+    }
+
     pub fn stop(&self, reason: &str) {
         self.state()
             .stopped
@@ -309,7 +314,9 @@ impl Server {
         {
             object.task = exchange.body.clone();
         }
-        self.lane().traffic.push(exchange);
+        let mut lane = self.lane();
+        lane.requests += 1;
+        lane.traffic.push(exchange);
     }
 }
 

@@ -3,6 +3,7 @@
 mod attempt;
 pub(crate) mod authentication;
 mod base_url;
+mod codec;
 pub(crate) mod connection;
 pub(crate) mod crypto;
 pub(crate) mod endpoint;

@@ -1,5 +1,7 @@
 //! Watching and guarding a provider's requests, for tools that run it against a real API.
 
+pub use super::codec::{Codec, Reading};
+
 use super::Client;
 use crate::declaration::{Method, Signing};
 use crate::failure::Failure;
@@ -40,7 +42,7 @@ pub struct HttpRequest {
     pub query: Vec<(String, String)>,
     /// The headers of this operation.
     pub headers: Vec<(String, String)>,
-    /// Empty if there is none. [`Client::send_raw`] sends it as JSON.
+    /// Empty if there is none. [`Client::send_raw`] sends it as JSON, unless `headers` has a `content-type`.
     pub body: Vec<u8>,
     /// The provider attribute with the server's URL; empty for `endpoint`.
     pub server: String,
@@ -72,6 +74,32 @@ fn observed(response: &Response) -> HttpResponse {
     }
 }
 
+/// `relative` is the path below the endpoint, if it lies there.
+pub(super) fn described(request: &Request, relative: Option<&str>) -> HttpRequest {
+    let fixed = request
+        .fixed_query
+        .into_iter()
+        .flat_map(|all| all.split('&'));
+    let fixed = fixed.map(|pair| pair.split_once('=').unwrap_or((pair, "")));
+    let headers = request
+        .headers
+        .iter()
+        .filter_map(|(name, value)| Some((name.to_string(), value.to_str().ok()?.to_owned())));
+    HttpRequest {
+        method: request.method,
+        path: relative.unwrap_or(&request.path).to_owned(),
+        is_from_host: relative.is_none(),
+        query: fixed
+            .map(|(name, value)| (name.to_owned(), value.to_owned()))
+            .chain(request.query.iter().cloned())
+            .collect(),
+        headers: headers.collect(),
+        body: request.body.as_deref().unwrap_or_default().to_vec(),
+        server: request.server.to_owned(),
+        signing: request.signing,
+    }
+}
+
 impl Client {
     /// Sends `request` with the provider's authentication, retries and limits, unseen by the observer.
     ///
@@ -83,14 +111,19 @@ impl Client {
                 .ok()
                 .zip(HeaderValue::try_from(value).ok())
         });
+        let (mut media_type, headers): (Vec<_>, _) =
+            headers.partition(|(name, _)| name == http::header::CONTENT_TYPE);
         let request = Request {
             method: request.method,
             path: request.path.clone(),
             fixed_query: None,
             query: request.query.clone(),
-            headers: headers.collect(),
+            headers,
             body: (!request.body.is_empty()).then(|| request.body.clone().into()),
-            media_type: HeaderValue::from_static("application/json"),
+            media_type: media_type.pop().map_or(
+                HeaderValue::from_static("application/json"),
+                |(_, stated)| stated,
+            ),
             server: self.server_named(&request.server),
             anonymous: false,
             from: match request.is_from_host {
@@ -143,28 +176,7 @@ impl Client {
             From::Endpoint => Some(request.path.as_str()),
             From::Host => self.below_endpoint(&request.path),
         };
-        let fixed = request
-            .fixed_query
-            .into_iter()
-            .flat_map(|all| all.split('&'));
-        let fixed = fixed.map(|pair| pair.split_once('=').unwrap_or((pair, "")));
-        let headers = request
-            .headers
-            .iter()
-            .filter_map(|(name, value)| Some((name.to_string(), value.to_str().ok()?.to_owned())));
-        HttpRequest {
-            method: request.method,
-            path: relative.unwrap_or(&request.path).to_owned(),
-            is_from_host: relative.is_none(),
-            query: fixed
-                .map(|(name, value)| (name.to_owned(), value.to_owned()))
-                .chain(request.query.iter().cloned())
-                .collect(),
-            headers: headers.collect(),
-            body: request.body.as_deref().unwrap_or_default().to_vec(),
-            server: request.server.to_owned(),
-            signing: request.signing,
-        }
+        described(request, relative)
     }
 
     pub(crate) fn observed_by(mut self, observer: Option<Arc<dyn Observer>>) -> Arc<Self> {

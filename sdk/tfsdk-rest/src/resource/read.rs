@@ -24,13 +24,15 @@ pub(super) enum Lookup {
     Absent,
     /// The response was "not found", which need not come from the API.
     NotFound,
+    /// The response was a 403 that the mapping lists under `gone`.
+    Denied(Failure),
 }
 
 impl Lookup {
     pub(super) fn found(self) -> Option<Decoded> {
         match self {
             Self::Found(decoded) => Some(decoded),
-            Self::Absent | Self::NotFound => None,
+            Self::Absent | Self::NotFound | Self::Denied(_) => None,
         }
     }
 }
@@ -185,6 +187,7 @@ impl RestResource {
             return self.search(exchange, read, known, None).await;
         }
         let accepted = match exchange.call(read, known, None).await? {
+            Reply::Gone(failure) if failure.is_forbidden() => return Ok(Lookup::Denied(failure)),
             Reply::Gone(_) => return Ok(Lookup::NotFound),
             reply => reply.accepted()?,
         };

@@ -33,8 +33,8 @@ impl Reader<'_> {
     }
 
     pub(crate) fn clear(&mut self, tree: &Tree, at: &Position) -> Option<Clear> {
-        let all = [Clear::Null, Clear::Empty, Clear::Omit];
-        self.keyword(tree, at, ["send_null", "send_empty", "omit"], all)
+        let all = [Clear::Null, Clear::Empty, Clear::Omit, Clear::ByBody];
+        self.keyword(tree, at, ["send_null", "send_empty", "omit", "reset"], all)
     }
 
     /// Says that only what is constant can be hidden.

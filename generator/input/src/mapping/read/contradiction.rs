@@ -96,7 +96,7 @@ const ATTRIBUTE: &[Rule] = &[
     (
         &[
             ("default", Anything),
-            ("clear", One(&["send_null", "send_empty"])),
+            ("clear", One(&["send_null", "send_empty", "reset"])),
         ],
         "an attribute that is removed from the configuration takes its default",
     ),

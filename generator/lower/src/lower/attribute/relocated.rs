@@ -46,8 +46,10 @@ pub fn take(api: &Api, shapes: &Shapes, scope: &Scope) -> (Vec<(String, Attribut
             readings(from.as_deref(), scope),
             readings(to.as_deref(), scope),
         );
-        let read =
-            find(responses, &from).or_else(|| find(requests, &from).filter(|_| to.is_empty()));
+        let is_observed = scope.wishes.observed.contains(address);
+        let read = find(responses, &from)
+            .or_else(|| find(requests, &from).filter(|_| to.is_empty()))
+            .or_else(|| from.get(1).filter(|_| is_observed).cloned());
         let sent = find(requests, &to);
         // The name of a property alone only chooses it.
         if to.is_empty()

@@ -217,6 +217,8 @@ pub struct TreeOverrides {
     pub given: BTreeMap<String, String>,
     /// `from` and `to`, where either is said.
     pub places: BTreeMap<String, (Option<String>, Option<String>)>,
+    /// Attributes with `read: always`, whose `from` need not be documented.
+    pub observed: BTreeSet<String>,
     /// How forms are spelled; of the object itself under an empty name.
     pub variants: BTreeMap<String, Variants>,
     /// How often schemas that contain themselves are spelled out.
@@ -252,6 +254,8 @@ impl TreeOverrides {
             self.places
                 .insert(address(), (entry.from.clone(), entry.to.clone()));
         }
+        self.observed
+            .extend((entry.returned == Some(true)).then(address));
         self.variants
             .extend(entry.variants.clone().map(|one| (address(), one)));
         self.depths

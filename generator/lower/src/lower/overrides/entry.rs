@@ -12,8 +12,8 @@ use crate::lower::reference::lookup::unmatched;
 use crate::lower::schema::relations;
 use crate::mapping::{AttributeMapping, Order, ResourceMapping, Typed};
 use crate::model::{
-    Attribute, AttributeMap, Change, Clear, Equality, Kind, Literal, PlanRule, Presence, Returned,
-    Sent, Validator,
+    Attribute, AttributeMap, Change, Clear, Equality, Kind, Literal, PlanRule, Presence, Reset,
+    Returned, Sent, Validator,
 };
 use crate::source::Position;
 use std::rc::Rc;
@@ -402,12 +402,23 @@ fn set(attribute: &mut Attribute, entry: &AttributeMapping) {
     attribute.clear = entry.clear.unwrap_or(attribute.clear);
     attribute.replaces_when.clone_from(&entry.replace_when);
     // What is to happen when it is removed says that removing it means something.
-    let removable = entry.clear.is_some_and(|clear| clear != Clear::Omit)
+    let resets = entry.clear == Some(Clear::ByBody);
+    let removable = entry.clear.is_some_and(|clear| clear != Clear::Omit) && !resets
         || entry.replace_when.contains(&Change::Unset);
     let kept = attribute.presence == Presence::OptionalComputed && attribute.default.is_none();
     if kept && removable && entry.presence.is_none() {
         attribute.presence = Presence::Optional;
         attribute.plan = PlanRule::AsConfigured;
+    }
+    if resets
+        && matches!(
+            attribute.presence,
+            Presence::Optional | Presence::OptionalComputed
+        )
+    {
+        attribute.presence = Presence::OptionalComputed;
+        attribute.plan = PlanRule::KeepsPriorValue;
+        (attribute.default, attribute.reset) = (None, Some(Reset::Server));
     }
     match entry.stable {
         Some(true) => presence::keep_as_mapped(attribute),

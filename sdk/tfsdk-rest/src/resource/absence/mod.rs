@@ -1,5 +1,6 @@
 //! Evidence that an object is gone. A 404 is not enough: proxies, wrong base paths and lagging replicas return it too.
 
+mod denial;
 mod proxy;
 
 use super::RestResource;
@@ -55,6 +56,9 @@ impl RestResource {
     ) -> Result<Existence, Failure> {
         match self.look_up(exchange, known).await {
             Ok(Lookup::Found(found)) => Ok(Existence::Read(found)),
+            Ok(Lookup::Denied(denial)) => {
+                Box::pin(self.weigh_denial(exchange, denial, known)).await
+            }
             Ok(lookup) => Box::pin(self.weigh_absence(exchange, &lookup, known, diagnostics)).await,
             Err(failure)
                 if self.import_advice().is_none()

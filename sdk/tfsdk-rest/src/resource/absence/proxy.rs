@@ -78,7 +78,7 @@ impl RestResource {
     }
 
     /// The list, then each path above `item` up to the first without parameters: parents may be gone too.
-    fn probes(
+    pub(super) fn probes(
         &self,
         exchange: &Exchange<'_>,
         operation: &Operation,

@@ -87,8 +87,10 @@ impl Terraform {
             }
         };
         Ok(without(&warnings).map_err(|mut failure| {
-            failure.findings = self.findings(address);
-            let attribute = failure.findings.first().map(|one| one.attribute.clone());
+            let attribute = self
+                .findings(address)
+                .first()
+                .map(|one| one.attribute.clone());
             failure.attribute = attribute.unwrap_or(failure.attribute.clone());
             failure
         }))

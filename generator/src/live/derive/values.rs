@@ -1,0 +1,353 @@
+//! What the server does with an argument that is not configured, or no longer.
+
+use super::location::sighting;
+use super::{Facts, Fix, Need, is_stated};
+use crate::live::body::{self, is_blank};
+use crate::live::table::{Removal, Style};
+use crate::live::trace::select;
+use crate::model::{Attribute, AttributeMap, Kind, Literal, PlanRule, Presence, Reset, Sent};
+use serde_json::Value as Json;
+use std::collections::BTreeSet;
+
+/// Who has written one of these has decided what removal means.
+const DECISIVE: [&str; 8] = [
+    "default",
+    "computed",
+    "optional",
+    "required",
+    "clear",
+    "const",
+    "own",
+    "write_only",
+];
+
+/// An optional argument, with what the experiment showed of it.
+struct Optional<'a> {
+    path: String,
+    attribute: &'a Attribute,
+    /// Its value in a new object without it; `None` if every new object had it configured.
+    initial: Option<Json>,
+    /// Whether a second new object had the same.
+    is_constant: bool,
+    /// Whether an update of another argument has changed it.
+    is_derived: bool,
+    /// `None` if no removal was tried.
+    working: Option<BTreeSet<Removal>>,
+    usual: Option<Removal>,
+}
+
+pub fn arguments(facts: &Facts) -> Vec<Need> {
+    let Some(first) = facts.table.first_read().map(|read| facts.decoded(read)) else {
+        return Vec::new();
+    };
+    let twin = facts.table.twin.as_ref().map(|read| facts.decoded(read));
+    let (derived, mut all) = (side_effects(facts), Vec::new());
+    collect(
+        &facts.resource.attributes,
+        "",
+        [facts.config(), &first, twin.as_ref().unwrap_or(&Json::Null)],
+        &mut all,
+    );
+    let optional = |(path, attribute, [configured, initial, other]): Unconfigured<'_>| {
+        Optional {
+            initial: configured.is_null().then(|| initial.clone()),
+            is_constant: twin.is_some()
+                && initial == other
+                && !body::mentions(initial, &facts.table.token),
+            is_derived: derived.contains(&path),
+            working: working_removals(facts, &path),
+            usual: usual_removal(facts, &path),
+            attribute,
+            path,
+        }
+        .fix()
+    };
+    all.into_iter()
+        .filter_map(optional)
+        .map(Need::from)
+        .collect()
+}
+
+/// An optional argument with its values in the configuration and in two new objects.
+type Unconfigured<'a> = (String, &'a Attribute, [&'a Json; 3]);
+
+fn collect<'a>(
+    attributes: &'a AttributeMap,
+    prefix: &str,
+    objects: [&'a Json; 3],
+    all: &mut Vec<Unconfigured<'a>>,
+) {
+    for (name, attribute) in attributes
+        .iter()
+        .filter(|(_, one)| crate::live::plan::is_argument(one) && one.is_readable())
+    {
+        let (path, values) = (format!("{prefix}{name}"), objects.map(|one| &one[name]));
+        match &attribute.kind {
+            Kind::Object(members) if prefix.is_empty() || !values[1].is_null() => {
+                collect(members, &format!("{path}."), values, all)
+            }
+            Kind::List(element)
+                if let (Kind::Object(members), false) = (&**element, values[0][0].is_null()) =>
+            {
+                collect(members, &format!("{path}."), values.map(|one| &one[0]), all);
+            }
+            _ => {}
+        }
+        let is_plain = !attribute.inline
+            && !attribute.whole
+            && !attribute.sensitive
+            && attribute.sent != Sent::Never;
+        if attribute.presence != Presence::Required
+            && is_plain
+            && attribute.default.is_none()
+            && !is_stated(attribute, &DECISIVE)
+        {
+            all.push((path, attribute, values));
+        }
+    }
+}
+
+pub fn usual_removal(facts: &Facts, path: &str) -> Option<Removal> {
+    Removal::usual(
+        facts.recipe,
+        path,
+        facts
+            .resource
+            .operations
+            .update
+            .as_ref()
+            .and_then(Style::of),
+    )
+}
+
+/// The removals after which the argument was as in a new object; `None` if none was tried.
+pub fn working_removals(facts: &Facts, path: &str) -> Option<BTreeSet<Removal>> {
+    let argument = facts
+        .table
+        .arguments
+        .get(path)
+        .filter(|one| !one.removals.is_empty())?;
+    let trace = sighting(facts, path)?.trace;
+    let (keys, (before, _)) = (trace.keys()?, argument.update.as_ref()?.reads()?);
+    let initial = body::get(facts.config(), path)
+        .is_null()
+        .then(|| select(before, keys));
+    let working = argument
+        .removals
+        .iter()
+        .filter(|(_, write)| write.restores(keys, initial.as_ref()));
+    Some(working.map(|(removal, _)| *removal).collect())
+}
+
+impl Optional<'_> {
+    fn fix(&self) -> Option<Fix> {
+        let fix = match self.initial.as_ref().filter(|one| !one.is_null()) {
+            Some(initial)
+                if self
+                    .assumed_default()
+                    .is_some_and(|assumed| !body::covers(initial, &assumed)) =>
+            {
+                self.corrected_default(initial)
+            }
+            Some(initial) if !is_blank(initial) => self.filled_in(initial),
+            _ if self.is_derived && self.attribute.kind != Kind::Boolean => {
+                self.filled_in(&Json::Null)
+            }
+            _ => self.cleared(),
+        };
+        let may_vary = self.attribute.kind != Kind::Boolean
+            && !self.attribute.is_enforced()
+            && !self.attribute.replaces;
+        let is_known = self.attribute.plan != PlanRule::ChangesOnUpdate
+            && !is_stated(self.attribute, &["volatile", "stable"]);
+        if !self.is_derived || !may_vary || !is_known {
+            return fix;
+        }
+        let evidence = "the server derives it from other arguments";
+        Some(
+            self.entry("clear", "reset", evidence)
+                .and(&["attributes", &self.path, "volatile"], true),
+        )
+    }
+
+    fn entry(&self, key: &str, value: impl Into<Json>, evidence: &str) -> Fix {
+        Fix::attribute(&self.path, key, value, evidence)
+    }
+
+    /// The value that the provider plans while the argument is not configured.
+    fn assumed_default(&self) -> Option<Json> {
+        match self
+            .attribute
+            .effective_reset()
+            .filter(|_| self.attribute.presence == Presence::OptionalComputed)?
+        {
+            Reset::To(literal) => match &**literal {
+                Literal::String(text) => Some(text.as_str().into()),
+                Literal::Boolean(flag) => Some((*flag).into()),
+                Literal::Number(text) | Literal::Json(text) => serde_json::from_str(text).ok(),
+            },
+            _ => (self.attribute.kind == Kind::Boolean).then_some(false.into()),
+        }
+    }
+
+    fn corrected_default(&self, initial: &Json) -> Option<Fix> {
+        let evidence = "a new object has another value than the documented default";
+        self.default(initial).or_else(|| {
+            Some(
+                match self.attribute.kind == Kind::Boolean || self.attribute.replaces {
+                    true => self.entry("default", "server", evidence),
+                    false => self.entry("clear", "reset", evidence),
+                },
+            )
+        })
+    }
+
+    /// The value of a new object as the default, if it is the same each time and cannot be a reference or a derived name.
+    fn default(&self, initial: &Json) -> Option<Fix> {
+        let is_choice = crate::live::plan::choices(self.attribute).is_some()
+            || self.assumed_default().is_some();
+        let is_setting = match initial {
+            Json::Bool(_) => true,
+            Json::Number(_) => !self.path.ends_with("id"),
+            Json::String(text) => is_choice && text != "server",
+            _ => false,
+        };
+        let applies = is_setting && (self.is_constant || is_blank(initial)) && !self.is_derived;
+        applies.then(|| {
+            self.entry(
+                "default",
+                initial.clone(),
+                &format!("a new object has {initial}"),
+            )
+        })
+    }
+
+    fn works(&self, removal: Removal) -> bool {
+        self.working
+            .as_ref()
+            .is_some_and(|all| all.contains(&removal))
+    }
+
+    /// For an argument that has a value although it is not configured.
+    fn filled_in(&self, initial: &Json) -> Option<Fix> {
+        let attribute = self.attribute;
+        let (is_computed, evidence) = (
+            attribute.presence == Presence::OptionalComputed,
+            "the server fills in a value",
+        );
+        if attribute.replaces {
+            return (!is_computed).then(|| self.entry("default", "server", evidence));
+        }
+        let is_chosen_again = [Removal::Plain, Removal::Null, Removal::Empty]
+            .into_iter()
+            .any(|one| self.works(one));
+        let needs_value =
+            attribute.kind == Kind::Boolean || self.works(Removal::Initial) && !is_chosen_again;
+        match self.default(initial).filter(|_| needs_value) {
+            _ if attribute.is_enforced() && is_computed => None,
+            Some(fix) => Some(fix),
+            None if is_computed && (self.usual.is_some() || !is_chosen_again) => None,
+            None if attribute.kind == Kind::Boolean => {
+                Some(self.entry("default", "server", evidence))
+            }
+            None => Some(self.entry("clear", "reset", evidence)),
+        }
+    }
+
+    /// For an argument that is empty unless it is configured, where the provider's first way does not clear it.
+    fn cleared(&self) -> Option<Fix> {
+        self.working
+            .as_ref()
+            .filter(|_| !self.usual.is_some_and(|usual| self.works(usual)))?;
+        let is_computed = self.attribute.presence == Presence::OptionalComputed;
+        let clear = |how: &str, what: &str| {
+            self.entry("clear", how, &format!("{what} clears it on the server"))
+        };
+        let by_default = || {
+            self.default(self.initial.as_ref()?)
+                .filter(|_| self.works(Removal::Initial))
+        };
+        match () {
+            // The server may fill in a value that every new object had configured.
+            () if is_computed && self.initial.is_none() => None,
+            () if self.attribute.kind == Kind::Boolean && self.works(Removal::Initial) => {
+                by_default()
+            }
+            () if self.works(Removal::Null) => Some(clear("send_null", "null")),
+            () if self.works(Removal::Empty) => Some(clear("send_empty", "an empty value")),
+            () if self.works(Removal::Plain) && is_computed => {
+                Some(self.entry("optional", true, "it is empty unless it is configured"))
+            }
+            () => by_default(),
+        }
+    }
+}
+
+/// The paths of the attributes that have changed in an update of another one, and of the objects around them.
+fn side_effects(facts: &Facts) -> BTreeSet<String> {
+    let mut changed = BTreeSet::new();
+    for (path, argument) in &facts.table.arguments {
+        for (before, after) in argument.updates().filter_map(|write| write.reads()) {
+            let mut own = BTreeSet::new();
+            differences(
+                &facts.resource.attributes,
+                "",
+                [&facts.decoded(before), &facts.decoded(after)],
+                &mut own,
+            );
+            let is_related = |other: &String| {
+                format!("{path}.").starts_with(&format!("{other}."))
+                    || other.starts_with(&format!("{path}."))
+            };
+            changed.extend(own.into_iter().filter(|other| !is_related(other)));
+        }
+    }
+    changed
+}
+
+fn differences(
+    attributes: &AttributeMap,
+    prefix: &str,
+    [before, after]: [&Json; 2],
+    all: &mut BTreeSet<String>,
+) {
+    for (name, attribute) in attributes.iter().filter(|(_, one)| one.is_readable()) {
+        let (path, old, new) = (format!("{prefix}{name}"), &before[name], &after[name]);
+        let is_computed = attribute.presence == Presence::Computed;
+        // An argument that an update empties was erased, and not derived.
+        if old == new
+            || is_blank(new) && !is_computed
+            || body::covers(old, new) && body::covers(new, old) && !is_computed
+        {
+            continue;
+        }
+        match &attribute.kind {
+            Kind::Object(members)
+                if !is_computed || attribute.plan == PlanRule::ChangesOnUpdate =>
+            {
+                differences(members, &format!("{path}."), [old, new], all);
+            }
+            _ => drop(all.insert(path)),
+        }
+    }
+}
+
+/// Computed values that plans keep, although an update changes them.
+pub fn computed(facts: &Facts) -> Vec<Need> {
+    let id = facts.resource.import.last();
+    let mut changed = side_effects(facts);
+    changed.retain(|path| Some(path) != id);
+    changed.extend(id.filter(|_| facts.table.moves_id).cloned());
+    changed.retain(|path| {
+        let is_kept = |one: &Attribute| {
+            one.plan == PlanRule::KeepsPriorValue && !is_stated(one, &["volatile", "stable"])
+        };
+        facts.recipe.attribute(path).is_some_and(|one| {
+            is_kept(one) && (one.presence == Presence::Computed || Some(path) == id)
+        })
+    });
+    changed
+        .iter()
+        .map(|path| Fix::attribute(path, "volatile", true, "an update changes it").into())
+        .collect()
+}

@@ -1,0 +1,311 @@
+//! Changes each argument in turn, and then omits, nulls and empties it.
+
+use super::Experiment;
+use super::requests::Variant;
+use crate::live::body;
+use crate::live::plan::{candidates, renamed};
+use crate::live::table::{Argument, Removal, Style, Write};
+use crate::live::trace::{holds, select};
+use crate::model::{Attribute, Fact, Kind, Operation, Presence};
+use serde_json::Value as Json;
+
+/// Without `--attributes`.
+const MOST_ARGUMENTS: usize = 80;
+/// Each needs an object of its own.
+const MOST_REFERENCES: usize = 4;
+
+impl Experiment<'_> {
+    pub(super) async fn update_arguments(&mut self) {
+        let most = match self.context.options.every_attribute {
+            true => usize::MAX,
+            false => MOST_ARGUMENTS,
+        };
+        for path in candidates(self.recipe) {
+            if self.table.arguments.len() < most
+                && let Some(value) = self.sample(&path)
+                && self.measure_argument(&path, value).await.is_none()
+            {
+                return;
+            }
+        }
+        let references = self.recipe.references.iter();
+        let references = references
+            .filter(|(path, one)| !one.is_parent && self.recipe.attribute(path).is_some());
+        for (path, reference) in references.take(MOST_REFERENCES) {
+            if let Ok(target) = self.bench.create_referenced(reference).await {
+                let value = self.bench.referenced(self.recipe, path, reference, &target);
+                if self.measure_argument(path, value).await.is_none() {
+                    return;
+                }
+            }
+        }
+        self.check_merging().await;
+    }
+
+    /// A value that the subject does not have.
+    fn sample(&self, path: &str) -> Option<Json> {
+        let instance = &self.subject.instance;
+        let probe = self
+            .bench
+            .with_sampler(self.recipe, &instance.marker, false, |sampler| {
+                sampler.probe(path)
+            })?;
+        let own = self.tracer(path, &Json::Null).own_keys(&self.subject.read);
+        let stored = own.map(|keys| select(&self.subject.read, &keys));
+        probe
+            .new_value(
+                body::get(&instance.config, path),
+                stored.as_ref(),
+                &instance.marker,
+            )
+            .cloned()
+    }
+
+    /// `None` if no object is left to go on with.
+    async fn measure_argument(&mut self, path: &str, value: Json) -> Option<()> {
+        if self.is_stopped() {
+            return None;
+        }
+        let is_elsewhere = |then: &crate::model::Then| {
+            let root = path.split('.').next().unwrap_or(path);
+            then.edited() == Some(root) || then.supplied().iter().any(|name| name == root)
+        };
+        if self
+            .recipe
+            .resource
+            .operations
+            .then
+            .iter()
+            .any(is_elsewhere)
+        {
+            return Some(());
+        }
+        let configured = body::get(&self.subject.instance.config, path).clone();
+        self.context
+            .server
+            .learn_secrets(&serde_json::json!({path: value}));
+        let mut argument = Argument {
+            value,
+            ..Argument::default()
+        };
+        if let Some((write, operation)) = self.set(path, &argument.value).await {
+            let is_stored = self.is_stored(path, &argument.value, &write);
+            let is_new = |other: &&Operation| {
+                self.recipe
+                    .resource
+                    .operations
+                    .then
+                    .iter()
+                    .all(|one| one.call != **other)
+            };
+            argument.call = operation
+                .as_ref()
+                .filter(is_new)
+                .map(|one| format!("{} {}", one.method.as_str(), one.path));
+            argument.update = Some(write);
+            if is_stored {
+                let variant = Variant {
+                    operation,
+                    ..self.variant()
+                };
+                self.measure_removals(path, &configured, &mut argument, &variant)
+                    .await;
+                if !configured.is_null() {
+                    self.update(&variant, path, &configured).await;
+                }
+            }
+        }
+        // A value such as `active: false` may hide the object.
+        if self.subject.read.is_null() {
+            self.subject = self.create_another(&[]).await.ok()?;
+            return Some(());
+        }
+        self.table.arguments.insert(path.to_owned(), argument);
+        Some(())
+    }
+
+    /// Tries the provider's own way first, and the others only if that leaves something.
+    async fn measure_removals(
+        &mut self,
+        path: &str,
+        configured: &Json,
+        argument: &mut Argument,
+        variant: &Variant,
+    ) {
+        let trace = argument
+            .update
+            .as_ref()
+            .and_then(|write| self.tracer(path, &argument.value).in_update(write));
+        let (Some(keys), Some(attribute)) = (
+            trace.as_ref().and_then(|one| one.keys()),
+            self.recipe.attribute(path),
+        ) else {
+            return;
+        };
+        let reads = argument.update.as_ref().and_then(Write::reads);
+        let Some((before, after)) =
+            reads.filter(|_| self.is_removable(path, attribute, configured))
+        else {
+            return;
+        };
+        let (initial, stored) = (
+            configured.is_null().then(|| select(before, keys)),
+            select(after, keys),
+        );
+        let usual = Removal::usual(self.recipe, path, self.style());
+        let mut tried: Vec<(Vec<u8>, Write)> = Vec::new();
+        for removal in removals(attribute, usual, initial.as_ref()) {
+            let variant = Variant {
+                removal: Some(removal),
+                ..variant.clone()
+            };
+            let value = initial
+                .clone()
+                .filter(|_| removal == Removal::Initial)
+                .unwrap_or_default();
+            if select(&self.subject.read, keys) != stored {
+                body::set(&mut self.subject.instance.config, path, Json::Null);
+                self.update(
+                    &Variant {
+                        removal: None,
+                        ..variant.clone()
+                    },
+                    path,
+                    &argument.value,
+                )
+                .await;
+            }
+            body::set(
+                &mut self.subject.instance.config,
+                path,
+                argument.value.clone(),
+            );
+            let Ok(request) = self.request(&variant, path, &value) else {
+                continue;
+            };
+            let write = match tried.iter().find(|(sent, _)| *sent == request.body) {
+                Some((_, same)) => same.clone(),
+                None => self.update(&variant, path, &value).await,
+            };
+            tried.push((request.body, write.clone()));
+            let is_restored = write.restores(keys, initial.as_ref());
+            argument.removals.insert(removal, write);
+            if is_restored || self.subject.read.is_null() {
+                break;
+            }
+        }
+        let remains = holds(&select(&self.subject.read, keys), &argument.value);
+        let value = if remains {
+            argument.value.clone()
+        } else {
+            Json::Null
+        };
+        body::set(&mut self.subject.instance.config, path, value);
+    }
+
+    fn is_removable(&self, path: &str, attribute: &Attribute, configured: &Json) -> bool {
+        let added = self.context.adjustments(&self.recipe.type_name).added;
+        let is_given =
+            self.recipe.overrides["create"].get(path).is_some() && configured.is_string();
+        attribute.presence != Presence::Required
+            && !attribute.sensitive
+            && !attribute.is(Fact::Needed)
+            && !is_given
+            && !added.iter().any(|name| name == path)
+    }
+
+    /// A partial update may erase what it lacks, which only shows while two optional arguments are set.
+    async fn check_merging(&mut self) {
+        let stored = self.table.arguments.iter().filter(|(path, one)| {
+            let is_unset = body::get(&self.subject.instance.config, path).is_null();
+            let is_plain = is_unset
+                && one.call.is_none()
+                && !one.removals.is_empty()
+                && !body::is_empty(&one.value);
+            is_plain && !path.contains('.')
+        });
+        let mut stored: Vec<_> = stored
+            .map(|(path, one)| (path.clone(), one.value.clone()))
+            .collect();
+        stored.sort_by_key(|(_, value)| !body::mentions(value, &self.table.token));
+        if self.style() == Some(Style::Changed) && stored.len() > 1 {
+            for (path, value) in &stored[..2] {
+                self.set(path, value).await;
+            }
+        }
+    }
+
+    /// Last, because the object may move.
+    pub(super) async fn rename(&mut self) {
+        let marker = &self.subject.instance.marker;
+        let Some(path) = self
+            .recipe
+            .name
+            .as_ref()
+            .filter(|_| !self.is_stopped() && !self.subject.read.is_null())
+        else {
+            return;
+        };
+        let old = body::get(&self.subject.instance.config, path)
+            .as_str()
+            .unwrap_or_default();
+        let new = old.replace(marker, &renamed(marker));
+        let is_address =
+            self.recipe.resource.import.contains(path) && !self.recipe.is_updated(path);
+        if new == old || is_address {
+            return;
+        }
+        let value = Json::from(new);
+        let Some((write, operation)) = self
+            .set(path, &value)
+            .await
+            .filter(|_| !self.subject.read.is_null())
+        else {
+            return;
+        };
+        let is_new = |other: &Operation| {
+            self.recipe
+                .resource
+                .operations
+                .then
+                .iter()
+                .all(|one| one.call != *other)
+        };
+        let argument = Argument {
+            value,
+            update: Some(write),
+            call: operation
+                .filter(is_new)
+                .map(|one| format!("{} {}", one.method.as_str(), one.path)),
+            ..Argument::default()
+        };
+        self.table.arguments.insert(path.clone(), argument);
+    }
+}
+
+/// The ways that apply, `usual` first.
+fn removals(attribute: &Attribute, usual: Option<Removal>, initial: Option<&Json>) -> Vec<Removal> {
+    let has_empty = matches!(
+        attribute.kind,
+        Kind::String | Kind::List(_) | Kind::Set(_) | Kind::Map(_)
+    );
+    let is_plain = |value: &Json| match attribute.kind {
+        Kind::Boolean | Kind::Integer | Kind::Number => value.is_boolean() || value.is_number(),
+        Kind::String => value.as_str().is_some_and(|text| !text.is_empty()),
+        _ => false,
+    };
+    let mut all = vec![
+        Removal::Plain,
+        Removal::Null,
+        Removal::Empty,
+        Removal::Initial,
+    ];
+    all.retain(|removal| match removal {
+        Removal::Initial => initial.is_some_and(is_plain),
+        _ if attribute.default.is_some() => false,
+        Removal::Empty => has_empty,
+        Removal::Plain | Removal::Null => true,
+    });
+    all.sort_by_key(|removal| Some(*removal) != usual);
+    all
+}

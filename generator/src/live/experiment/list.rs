@@ -1,0 +1,170 @@
+//! Reads the list, and finds the parameter that leads to its next page.
+
+use super::Experiment;
+use crate::live::body::{self, members, normalised};
+use crate::live::server::Exchange;
+use crate::live::table::Listing;
+use crate::live::trace::property_path;
+use crate::model::{Method, Operation};
+use crate::openapi::Location;
+use serde_json::{Value as Json, json};
+use tfsdk_rest::observe::HttpRequest;
+
+const CURSORS: [&str; 6] = [
+    "cursor",
+    "pagetoken",
+    "nexttoken",
+    "continue",
+    "marker",
+    "after",
+];
+const OFFSETS: [&str; 4] = ["offset", "skip", "start", "from"];
+
+/// The mapping's `pagination`, and the query of the second page according to it.
+type Way = (Json, Vec<(String, String)>);
+
+impl Experiment<'_> {
+    pub(super) async fn list(&mut self) -> Option<()> {
+        let server = &self.context.server;
+        let list = self
+            .recipe
+            .resource
+            .operations
+            .list
+            .as_ref()
+            .filter(|one| one.method == Method::Get)?;
+        let object = server.object(self.subject.index);
+        let request = crate::live::server::Route::to_list(list, &self.recipe.resource)
+            .request(object.id())?;
+        let page = server
+            .send(&request)
+            .await
+            .ok()
+            .filter(Exchange::is_success)?;
+        let has_subject = body::mentions(&page.body, &self.subject.instance.marker);
+        let mut ways = linked(self.parameters(list), &page);
+        if !has_subject {
+            ways.extend(counted(self.parameters(list), &page));
+        }
+        let mut pagination = None;
+        for (way, query) in ways.into_iter().filter(|_| list.paging.is_none()) {
+            if self.leads_on(&request, &page, query).await {
+                pagination = Some(way);
+                break;
+            }
+        }
+        self.table.listing = Some(Listing {
+            first_page: page.body,
+            pagination,
+        });
+        Some(())
+    }
+
+    fn parameters(&self, list: &Operation) -> Vec<&str> {
+        let documented = self
+            .bench
+            .analysis
+            .documented(list)
+            .into_iter()
+            .flat_map(|one| &one.parameters);
+        documented
+            .filter(|one| one.location == Location::Query)
+            .map(|one| one.name.as_str())
+            .collect()
+    }
+
+    async fn leads_on(
+        &self,
+        request: &HttpRequest,
+        page: &Exchange,
+        query: Vec<(String, String)>,
+    ) -> bool {
+        let mut request = request.clone();
+        request
+            .query
+            .retain(|(name, _)| query.iter().all(|(other, _)| other != name));
+        request.query.extend(query);
+        let next = self
+            .context
+            .server
+            .send(&request)
+            .await
+            .ok()
+            .filter(Exchange::is_success);
+        let known = body::elements(&page.body);
+        next.is_some_and(|next| {
+            body::elements(&next.body)
+                .iter()
+                .any(|one| one.is_object() && !known.contains(one))
+        })
+    }
+}
+
+fn named<'a>(parameters: &[&'a str], words: &[&str]) -> Option<&'a str> {
+    let fits = |name: &&&str| words.iter().any(|word| normalised(name).ends_with(word));
+    parameters.iter().find(fits).copied()
+}
+
+fn query_of(link: &str) -> Option<Vec<(String, String)>> {
+    let pairs = link
+        .split_once('?')?
+        .1
+        .split('&')
+        .filter_map(|pair| pair.split_once('='));
+    Some(
+        pairs
+            .map(|(name, value)| (name.to_owned(), value.to_owned()))
+            .collect(),
+    )
+}
+
+/// The ways that the page itself suggests.
+fn linked(parameters: Vec<&str>, page: &Exchange) -> Vec<Way> {
+    let is_next =
+        |key: &str| key.contains("next") || CURSORS.iter().any(|word| key.ends_with(word));
+    let in_body = members(&page.body)
+        .into_iter()
+        .filter(|one| is_next(&normalised(&one.pointer())));
+    let in_body = in_body.filter_map(|next| {
+        let (place, text) = (property_path(&next.keys), body::text(next.value)?);
+        let cursor = named(&parameters, &CURSORS).unwrap_or("cursor");
+        let encoded =
+            percent_encoding::utf8_percent_encode(&text, percent_encoding::NON_ALPHANUMERIC);
+        Some(match query_of(&text) {
+            Some(query) => (json!({"next_url": place}), query),
+            None => (
+                json!({"cursor": cursor, "next": place}),
+                vec![(cursor.to_owned(), encoded.to_string())],
+            ),
+        })
+    });
+    let links = page
+        .header("link")
+        .into_iter()
+        .flat_map(|all| all.split(','));
+    let links = links
+        .filter(|link| link.contains("next"))
+        .filter_map(|link| query_of(link.split(['<', '>']).nth(1)?));
+    in_body
+        .chain(links.map(|query| (json!("link_header"), query)))
+        .collect()
+}
+
+/// Offsets and page numbers. If page 1 is not the first, they count from 0.
+fn counted(parameters: Vec<&str>, page: &Exchange) -> Vec<Way> {
+    let query = |name: &str, value: usize| vec![(name.to_owned(), value.to_string())];
+    let count = body::elements(&page.body)
+        .iter()
+        .filter(|one| one.is_object())
+        .count();
+    let offset =
+        named(&parameters, &OFFSETS).map(|name| (json!({"offset": name}), query(name, count)));
+    let number = named(&parameters, &["page", "pagenumber"])
+        .filter(|name| !normalised(name).contains("per"));
+    let number = number.unwrap_or("page");
+    let numbers = [
+        (json!({"page": number, "first": 0}), query(number, 1)),
+        (json!({"page": number}), query(number, 2)),
+    ];
+    offset.into_iter().chain(numbers).collect()
+}

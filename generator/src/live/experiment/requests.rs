@@ -1,0 +1,201 @@
+//! Spells the experiment's requests, by the model with one thing changed at a time.
+
+use crate::declared;
+use crate::live::body;
+use crate::live::plan::Recipe;
+use crate::live::server::Parameters;
+use crate::live::table::{Dialect, Removal, Style};
+use crate::live::trace;
+use crate::model::{
+    AttributeMap, Body, Clear, Kind, Mask, Operation, PlanRule, Presence, Provider, Resource,
+};
+use serde_json::Value as Json;
+use std::cell::RefCell;
+use tfsdk_rest::observe::{Codec, HttpRequest};
+
+/// How a request differs from the model's.
+#[derive(Clone, Default, PartialEq)]
+pub struct Variant {
+    pub create_wrap: Option<String>,
+    pub dialect: Dialect,
+    pub removal: Option<Removal>,
+    /// In place of the update.
+    pub operation: Option<Operation>,
+}
+
+/// An object before an update, and the argument that changes.
+pub struct Change<'a> {
+    pub config: &'a Json,
+    pub read: &'a Json,
+    pub id: &'a Parameters,
+    pub token: &'a str,
+    pub path: &'a str,
+    /// Null removes it.
+    pub value: &'a Json,
+}
+
+pub struct Requests<'a> {
+    recipe: &'a Recipe,
+    /// The arguments that the provider's environment variables supply.
+    provided: Vec<(String, Json)>,
+    /// A declaration is never freed, so each is made once.
+    codecs: RefCell<Vec<(Variant, Codec)>>,
+}
+
+impl<'a> Requests<'a> {
+    pub fn new(recipe: &'a Recipe, model: &Provider) -> Self {
+        let provided = recipe.provided.iter().filter_map(|name| {
+            let setting = model
+                .parameters
+                .get(recipe.resource.from_provider.get(name)?)?;
+            Some((
+                name.clone(),
+                std::env::var(&setting.environment).ok()?.into(),
+            ))
+        });
+        Self {
+            recipe,
+            provided: provided.collect(),
+            codecs: RefCell::default(),
+        }
+    }
+
+    pub fn create(&self, variant: &Variant, config: &Json) -> Result<HttpRequest, String> {
+        let mut config = config.clone();
+        self.provide(&mut config);
+        self.codec(variant).create(&config.to_string())
+    }
+
+    pub fn update(&self, variant: &Variant, change: &Change) -> Result<HttpRequest, String> {
+        let object = self.unwrapped(change.config, change.read, change.token);
+        let mut prior = planned(
+            &self.recipe.resource.attributes,
+            change.config,
+            &self.values(&object),
+        );
+        self.provide(&mut prior);
+        for (name, value) in change.id {
+            if body::get(change.config, name).is_null() {
+                body::set(&mut prior, name, value.as_str().into());
+            }
+        }
+        let mut plan = prior.clone();
+        body::put(&mut plan, change.path, change.value.clone());
+        if let Some((other, name)) = variant
+            .dialect
+            .name_in
+            .as_ref()
+            .zip(self.recipe.name.as_ref())
+        {
+            plan[other] = body::get(&plan, name).clone();
+        }
+        self.codec(variant)
+            .update(&prior.to_string(), &plan.to_string(), &object.to_string())
+    }
+
+    /// The object in a response, by attribute name.
+    pub fn decoded(&self, config: &Json, read: &Json, token: &str) -> Json {
+        self.values(&self.unwrapped(config, read, token))
+    }
+
+    fn unwrapped(&self, config: &Json, read: &Json, token: &str) -> Json {
+        let keys = trace::envelope(self.recipe, config, read, token).unwrap_or_default();
+        read.pointer(&trace::pointer(&keys)).unwrap_or(read).clone()
+    }
+
+    fn values(&self, object: &Json) -> Json {
+        let reading = self.codec(&Variant::default()).read(&object.to_string());
+        serde_json::from_str(&reading.values).unwrap_or_default()
+    }
+
+    fn provide(&self, config: &mut Json) {
+        for (name, value) in &self.provided {
+            body::set(config, name, value.clone());
+        }
+    }
+
+    fn codec(&self, variant: &Variant) -> Codec {
+        let mut codecs = self.codecs.borrow_mut();
+        if let Some((_, codec)) = codecs.iter().find(|(known, _)| known == variant) {
+            return *codec;
+        }
+        let resource = variant.applied_to(&self.recipe.resource);
+        let codec = Codec::new(declared::resource(&self.recipe.type_name, &resource));
+        codecs.push((variant.clone(), codec));
+        codec
+    }
+}
+
+impl Variant {
+    fn applied_to(&self, resource: &Resource) -> Resource {
+        let mut resource = resource.clone();
+        let operations = &mut resource.operations;
+        if let Some(wrap) = &self.create_wrap {
+            operations.create.wraps.clone_from(wrap);
+        }
+        match (&self.operation, &mut operations.update) {
+            (Some(other), update) => *update = Some(other.clone()),
+            (None, Some(update)) => self.dialect.apply_to(update),
+            (None, None) => {}
+        }
+        match self.removal {
+            Some(Removal::Plain) => clear_all(&mut resource.attributes, Clear::ByBody),
+            Some(Removal::Null) => clear_all(&mut resource.attributes, Clear::Null),
+            Some(Removal::Empty) => clear_all(&mut resource.attributes, Clear::Empty),
+            Some(Removal::Initial) | None => {}
+        }
+        resource
+    }
+}
+
+impl Dialect {
+    fn apply_to(&self, update: &mut Operation) {
+        match self.style {
+            Some(Style::Full) => update.body = Body::Full,
+            Some(Style::Changed) => update.body = Body::Changed,
+            Some(Style::Echo) => update.body = Body::Echo,
+            None => {}
+        }
+        if let Some(name) = &self.mask {
+            update.mask = Some(Mask::Joined(name.clone()));
+        }
+        if let Some(wrap) = &self.wrap {
+            update.wraps.clone_from(wrap);
+        }
+    }
+}
+
+/// Gives the arguments that an experiment reaches one way of being cleared.
+fn clear_all(attributes: &mut AttributeMap, clear: Clear) {
+    let set = |attribute: &mut crate::model::Attribute| {
+        attribute.reset = None;
+        if attribute.clear != Clear::AlwaysNull {
+            attribute.clear = clear;
+        }
+    };
+    for attribute in attributes.values_mut() {
+        set(attribute);
+        if let Kind::Object(members) = &mut attribute.kind {
+            members.values_mut().for_each(set);
+        }
+    }
+}
+
+/// The state that Terraform would have: the configuration, and the computed values of `stored`.
+fn planned(attributes: &AttributeMap, config: &Json, stored: &Json) -> Json {
+    let member = |(name, attribute): (&String, &crate::model::Attribute)| {
+        let (own, stored) = (&config[name], &stored[name]);
+        let is_kept = attribute.presence == Presence::OptionalComputed
+            && attribute.plan == PlanRule::KeepsPriorValue
+            && (!body::is_blank(stored) || attribute.is_enforced());
+        let value = match &attribute.kind {
+            Kind::Object(members) if !own.is_null() => planned(members, own, stored),
+            _ if own.is_null() && (is_kept || attribute.presence == Presence::Computed) => {
+                stored.clone()
+            }
+            _ => own.clone(),
+        };
+        (name.clone(), value)
+    };
+    attributes.iter().map(member).collect()
+}

@@ -1,0 +1,121 @@
+//! The order of the tests, and the test of one resource: measure, derive, verify.
+
+use super::fix::{Fixer, Suggestion};
+use super::outcome::Outcome;
+use super::{Context, Selection, derive, experiment, lifecycle};
+use futures_util::stream::{FuturesUnordered, StreamExt};
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+
+/// A small run is quick anyway, and is spared the errors that some servers return for concurrent writes.
+const MOST_SERIAL_TESTS: usize = 10;
+const USUAL_JOBS: usize = 4;
+
+/// A test of the selection: its resource, and the types that it creates.
+type Test = (String, Vec<String>);
+
+pub struct Tested {
+    pub outcome: Outcome,
+    pub suggestions: Vec<Suggestion>,
+    pub requests: u32,
+}
+
+/// The result of each resource that was begun, or why it has none.
+pub async fn run(
+    context: &Context<'_>,
+    fixer: &RefCell<Fixer<'_>>,
+    selection: &Selection,
+) -> BTreeMap<String, Result<Tested, String>> {
+    let usual = if selection.tests.len() > MOST_SERIAL_TESTS {
+        USUAL_JOBS
+    } else {
+        1
+    };
+    let jobs = context.options.jobs.unwrap_or(usual);
+    let (mut waiting, mut running) = (Vec::from_iter(&selection.tests), Vec::new());
+    let (mut tasks, mut results) = (FuturesUnordered::new(), BTreeMap::new());
+    loop {
+        while let Some(next) = next_ready(&waiting, &running)
+            .filter(|_| running.len() < jobs && context.server.stopped().is_none())
+        {
+            let test = waiting.remove(next);
+            running.push(test);
+            tasks.push(async move {
+                (
+                    &test.0,
+                    Box::pin(self::test(&context.lane(), fixer, &test.0)).await,
+                )
+            });
+        }
+        let Some((type_name, result)) = tasks.next().await else {
+            return results;
+        };
+        running.retain(|(other, _)| other != type_name);
+        results.insert(type_name.clone(), result);
+    }
+}
+
+/// A test waits for those of its parents, whose fixes it needs. Nor does it share its own type with a running one.
+fn next_ready(waiting: &[&Test], running: &[&Test]) -> Option<usize> {
+    let meet = |(own, created): &Test, (other, theirs): &Test| {
+        created.contains(other) || theirs.contains(own)
+    };
+    (0..waiting.len()).find(|&index| {
+        !waiting[..index]
+            .iter()
+            .chain(running)
+            .any(|other| meet(waiting[index], other))
+    })
+}
+
+async fn test(
+    context: &Context<'_>,
+    fixer: &RefCell<Fixer<'_>>,
+    type_name: &str,
+) -> Result<Tested, String> {
+    let analysis = fixer.borrow().analysis.clone();
+    let table =
+        experiment::run(context, &analysis, &context.recipes(&analysis, type_name)?).await?;
+    // What fails after the run has stopped says nothing about the server.
+    let suggestions = match context.server.stopped() {
+        None => fixer.borrow_mut().fix(type_name, &table),
+        Some(_) => Vec::new(),
+    };
+    let analysis = fixer.borrow().analysis.clone();
+    let recipes = context.recipes(&analysis, type_name)?;
+    let standings = recipes
+        .last()
+        .map(|own| derive::standings(&table, &analysis, own));
+    let outcome =
+        lifecycle::run(context, &analysis, &recipes, standings.unwrap_or_default()).await?;
+    Ok(Tested {
+        outcome,
+        suggestions,
+        requests: context.server.requests_in_lane(),
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn children_wait_for_their_parent_but_not_for_each_other() {
+        let test = |all: &[&str]| {
+            (
+                all[all.len() - 1].to_owned(),
+                Vec::from_iter(all.iter().map(|&one| one.to_owned())),
+            )
+        };
+        let [shelf, crate_, tray, van] = [
+            &["shelf"][..],
+            &["shelf", "crate"],
+            &["shelf", "tray"],
+            &["van"],
+        ]
+        .map(test);
+        assert_eq!(next_ready(&[&crate_, &tray, &van], &[&shelf]), Some(2));
+        assert_eq!(next_ready(&[&tray], &[&crate_, &van]), Some(0));
+        assert_eq!(next_ready(&[&shelf], &[&crate_]), None);
+    }
+}

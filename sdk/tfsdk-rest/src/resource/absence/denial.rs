@@ -1,0 +1,46 @@
+//! Whether a 403 that the mapping lists under `gone` is about the object, or about the credentials.
+
+use super::Existence;
+use crate::exchange::Exchange;
+use crate::failure::Failure;
+use crate::resource::RestResource;
+use crate::resource::in_list::Listed;
+use tfsdk::Value;
+
+impl RestResource {
+    pub(super) async fn weigh_denial(
+        &self,
+        exchange: &Exchange<'_>,
+        denial: Failure,
+        known: &Value,
+    ) -> Result<Existence, Failure> {
+        let doubt = match self.listed(exchange, known).await {
+            Listed::Yes => "The API's list still has the object",
+            Listed::Unknown if self.is_all_denied(exchange, known).await => {
+                "The list and the paths above the object are denied too"
+            }
+            Listed::No | Listed::Unknown => return Ok(Existence::Gone),
+        };
+        Err(denial.and(&format!("{doubt}, so it does not count as deleted.")))
+    }
+
+    /// A deleted parent hides its lists too, but some path above it responds.
+    async fn is_all_denied(&self, exchange: &Exchange<'_>, known: &Value) -> bool {
+        let read = self.declaration.binding.read.as_ref();
+        let Some(read) = read.filter(|_| self.collection().is_some()) else {
+            return false;
+        };
+        let Ok(item) = exchange.request(read, known, None) else {
+            return false;
+        };
+        let mut is_denied = false;
+        for probe in self.probes(exchange, read, &item, known) {
+            match exchange.response(&probe).await {
+                Ok(response) if response.is_success() => return false,
+                Ok(response) => is_denied |= matches!(response.status, 401 | 403),
+                Err(_) => {}
+            }
+        }
+        is_denied
+    }
+}
