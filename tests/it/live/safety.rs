@@ -2,12 +2,34 @@
 
 mod journal;
 mod keys;
+mod ownership;
+mod secrets;
+mod singleton;
+mod values;
 
 use super::printed;
-use super::shop::{Call, ISSUED_KEY, Shop, TOKEN};
+use super::shop::{Call, ISSUED_KEY, Response, Shop, TOKEN};
 use serde_json::{Value as Json, json};
 use std::process::{Child, Command, Stdio};
 use std::sync::mpsc::{self, Sender};
+
+/// A shop whose objects have no `name`, but these further properties; null removes one.
+fn shop_of(
+    properties: &Json,
+    required: &[&str],
+    behaviour: impl FnMut(&mut Call) -> Response + Send + 'static,
+) -> Shop {
+    let mut document: Json = serde_yaml::from_str(include_str!("shop.yaml")).expect("a document");
+    let shelf = &mut document["components"]["schemas"]["Shelf"];
+    shelf["required"] = required.into();
+    let all = shelf["properties"].as_object_mut().expect("properties");
+    all.remove("name");
+    all.extend(properties.as_object().cloned().unwrap_or_default());
+    all.retain(|_, schema| !schema.is_null());
+    let shop = Shop::start(behaviour);
+    shop.project.write("openapi.yaml", &document.to_string());
+    shop
+}
 
 #[test]
 fn a_faithful_server_passes_and_is_left_as_it_was() {

@@ -3,9 +3,8 @@
 use super::read::import_id;
 use super::{Instance, Lifecycle};
 use crate::live::body;
-use crate::live::server::{Object, Stage};
+use crate::live::server::Object;
 use crate::model::Presence;
-use serde_json::Value as Json;
 
 impl Lifecycle<'_> {
     /// Keeps the values of a singleton that does not lie below a test object.
@@ -47,12 +46,10 @@ impl Lifecycle<'_> {
         }
     }
 
-    /// Writes back every argument that differs from the singleton's original state.
+    /// Writes back every argument through the provider, which knows the API's steps. `Server::remove` then restores
+    /// and verifies all that the server returned.
     pub(super) async fn restore_original(&mut self) {
-        let server = &self.context.server;
-        let (Some((state, before)), Some(index)) =
-            (self.original.clone(), server.latest(&self.subject.marker))
-        else {
+        let Some((state, _)) = self.original.clone() else {
             return;
         };
         let arguments: Vec<_> = self
@@ -75,18 +72,5 @@ impl Lifecycle<'_> {
             .apply(&self.subject.address, &self.subject.config)
             .await;
         self.settle(&self.subject).await;
-        let after = self.look().await.found().unwrap_or_default();
-        let is_restored = arguments.iter().all(|name| {
-            let value = |object| {
-                self.stored(object, name, &Json::Null)
-                    .value()
-                    .cloned()
-                    .filter(|one| !body::is_empty(one))
-            };
-            value(&before) == value(&after)
-        });
-        if is_restored {
-            server.update(index, |object| object.stage = Stage::Gone);
-        }
     }
 }

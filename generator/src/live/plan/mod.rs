@@ -5,7 +5,7 @@ mod probes;
 mod references;
 mod values;
 
-pub use names::{STYLES, random_letters, renamed};
+pub use names::{STYLES, name_attribute, random_letters, renamed};
 pub use probes::{Class, Probe, Quotas, candidates};
 pub use references::Reference;
 pub use values::{Adjustments, Sampler};

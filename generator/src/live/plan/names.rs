@@ -31,6 +31,11 @@ pub fn renamed(marker: &str) -> String {
     format!("{marker}r")
 }
 
+/// The attribute that names an object, whatever it refers to.
+pub fn name_attribute(resource: &Resource) -> Option<String> {
+    attribute(resource, &BTreeMap::new())
+}
+
 /// The attribute that names an object: its own path parameter, or else one with a usual name.
 pub fn attribute(resource: &Resource, references: &BTreeMap<String, Reference>) -> Option<String> {
     let own = own_parameter(resource);
@@ -88,27 +93,30 @@ pub fn unique(attribute: &Attribute, marker: &str, style: usize, sample: &str) -
                 name
             }
         });
-    let words = sample
-        .split(|c: char| !c.is_alphanumeric())
-        .filter(|word| !word.is_empty());
-    let woven = [marker.to_owned(), marker.to_uppercase()]
+    let plain = [marker.to_owned(), marker.to_uppercase()];
+    let mut names = styled.chain(plain).chain(woven(marker, sample));
+    names.find(|name| fits(attribute, name))
+}
+
+/// `sample` with `marker` in the place of one of its words, or after it; the last word first.
+pub fn woven(marker: &str, sample: &str) -> Vec<String> {
+    let words = sample.split(|c: char| !c.is_alphanumeric());
+    let words = words.filter(|word| !word.is_empty()).rev();
+    let with = |marker: String| {
+        let places = words
+            .clone()
+            .filter_map(|word| Some((word, sample.rsplit_once(word)?)));
+        places.flat_map(move |(word, (before, after))| {
+            [
+                format!("{before}{marker}{after}"),
+                format!("{before}{word}{marker}{after}"),
+            ]
+        })
+    };
+    [marker.to_owned(), marker.to_uppercase()]
         .into_iter()
-        .flat_map(|marker| {
-            let replaced: Vec<_> = words
-                .clone()
-                .rev()
-                .filter_map(|word| {
-                    let (before, after) = sample.rsplit_once(word)?;
-                    Some([
-                        format!("{before}{marker}{after}"),
-                        format!("{before}{word}{marker}{after}"),
-                    ])
-                })
-                .flatten()
-                .collect();
-            [marker].into_iter().chain(replaced)
-        });
-    styled.chain(woven).find(|name| fits(attribute, name))
+        .flat_map(with)
+        .collect()
 }
 
 /// `sample` with random letters and digits wherever the checks allow, for names too strict for a marker.

@@ -1,6 +1,10 @@
 //! The first configuration of a test object: the smallest valid one, made unique and harmless.
 
-use super::names::{self, random_letters};
+mod meaning;
+mod overrides;
+mod samples;
+
+use super::names;
 use super::references::placeholders;
 use super::{Recipe, candidates, is_argument};
 use crate::live::body;
@@ -8,7 +12,6 @@ use crate::model::{Attribute, AttributeMap, Form, Kind, Literal, Presence, Valid
 use crate::view;
 use serde_json::Value as Json;
 use std::collections::BTreeMap;
-use std::hash::{BuildHasher, RandomState};
 use std::time::SystemTime;
 
 /// In an override, stands for the object's unique name.
@@ -60,43 +63,22 @@ impl Sampler<'_> {
     /// No valid value was found.
     pub fn configuration(&self) -> Result<Json, String> {
         let (recipe, resource) = (self.recipe, &self.recipe.resource);
-        let given = &recipe.overrides["create"];
-        let mut attributes = AttributeMap::clone(&resource.attributes);
-        attributes.retain(|name, _| {
-            given.get(name).is_none()
-                && !recipe.references.contains_key(name)
-                && !recipe.provided.contains(name)
-        });
-        let in_path = resource.operations.create.path_parameters.values();
-        for path in in_path.chain(&recipe.name).chain(&self.adjustments.added) {
-            require(&mut attributes, path);
-        }
-        let mut config = view::configuration(&attributes)
-            .ok_or("no valid value was found for a required argument")?;
-        self.personalise(&attributes, &mut config);
-        if !self.adjustments.is_bare {
-            let probes = candidates(recipe)
-                .into_iter()
-                .filter_map(|path| self.probe(&path));
-            for probe in probes.take_while(super::Probe::is_text).take(2) {
-                if body::get(&config, &probe.path).is_null()
-                    && probe.in_create
-                    && given.get(&probe.path).is_none()
-                {
-                    body::set(
-                        &mut config,
-                        &probe.path,
-                        self.text(&probe.path, "first").unwrap_or_default(),
-                    );
-                }
-            }
-        }
-        for (name, value) in given.as_object().into_iter().flatten() {
-            body::set(&mut config, name, self.expand(value));
-        }
-        if let Some(path) = &recipe.name {
-            let name = self.name(body::get(&config, path).as_str().unwrap_or_default());
+        let given = overrides::nested(&self.expand(&recipe.overrides["create"]));
+        let mut config = self.required_values(&given)?;
+        let name = recipe
+            .name
+            .as_ref()
+            .filter(|path| !overrides::decides(&given, path));
+        if let Some(path) = name {
+            let name = self.name(path, body::get(&config, path).as_str().unwrap_or_default());
             body::set(&mut config, path, name.into());
+        }
+        if given.is_object() {
+            overrides::merge(&mut config, &given);
+        }
+        let has_literal_name = recipe.name.is_some() && !body::mentions(&config, self.marker);
+        if !self.adjustments.is_bare || has_literal_name {
+            self.add_texts(&mut config, &given);
         }
         if !resource.protected_by.is_empty() {
             config[&resource.protected_by] = false.into();
@@ -104,40 +86,50 @@ impl Sampler<'_> {
         Ok(config)
     }
 
-    /// The object's name. One from the overrides gets the prefix, unless it says where the marker goes.
-    fn name(&self, sample: &str) -> String {
-        let path = self.recipe.name.as_deref().unwrap_or_default();
-        let Some(attribute) = self.recipe.attribute(path) else {
-            return sample.to_owned();
-        };
-        let is_given = !body::get(&self.recipe.overrides["create"], path).is_null();
-        let is_shaped = sample.contains('@') || sample.contains("://");
-        if (is_given || is_shaped) && sample.to_lowercase().contains(self.marker) {
-            return sample.to_owned();
+    /// Samples of what the create needs, and neither `given` nor a reference supplies.
+    fn required_values(&self, given: &Json) -> Result<Json, String> {
+        let (recipe, resource) = (self.recipe, &self.recipe.resource);
+        let mut attributes = AttributeMap::clone(&resource.attributes);
+        attributes.retain(|name, _| {
+            !recipe.references.contains_key(name) && !recipe.provided.contains(name)
+        });
+        overrides::leave_open(&mut attributes, given);
+        let in_path = resource.operations.create.path_parameters.values();
+        for path in in_path.chain(&recipe.name).chain(&self.adjustments.added) {
+            require(&mut attributes, path);
         }
-        let (marker, style) = (self.marker, self.adjustments.style);
-        if !is_given {
-            return names::unique(attribute, marker, style, sample)
-                .unwrap_or_else(|| names::scrambled(attribute, sample));
-        }
-        let marked = [
-            format!("tf-acc-{marker}-{sample}"),
-            format!("tfacc{marker}{sample}"),
-            format!("{sample}{marker}"),
-            format!("{sample}{}", marker.to_uppercase()),
-        ];
-        // Below a test object, any name is the run's own. Elsewhere the guard checks that it is free.
-        let has_parent = self.recipe.references.values().any(|one| one.is_parent);
-        let start = if has_parent {
-            style
-        } else {
-            style % marked.len()
-        };
-        marked
+        let mut config = view::configuration(&attributes)
+            .ok_or("no valid value was found for a required argument")?;
+        self.personalise(&attributes, &mut config, given);
+        Ok(config)
+    }
+
+    /// Puts the marker into the first optional texts.
+    fn add_texts(&self, config: &mut Json, given: &Json) {
+        let probes = candidates(self.recipe)
             .into_iter()
-            .skip(start)
-            .find(|name| fits(attribute, name))
-            .unwrap_or_else(|| sample.to_owned())
+            .filter_map(|path| self.probe(&path));
+        for probe in probes.take_while(super::Probe::is_text).take(2) {
+            let path = &probe.path;
+            if body::get(config, path).is_null()
+                && probe.in_create
+                && !overrides::decides(given, path)
+            {
+                body::set(config, path, self.text(path, "first").unwrap_or_default());
+            }
+        }
+    }
+
+    fn name(&self, path: &str, sample: &str) -> String {
+        let is_shaped = sample.contains('@') || sample.contains("://");
+        let attribute = self.recipe.attribute(path);
+        match attribute.filter(|_| !is_shaped || !sample.to_lowercase().contains(self.marker)) {
+            Some(attribute) => {
+                names::unique(attribute, self.marker, self.adjustments.style, sample)
+                    .unwrap_or_else(|| names::scrambled(attribute, sample))
+            }
+            None => sample.to_owned(),
+        }
     }
 
     /// A value of the overrides with its placeholders filled in.
@@ -193,123 +185,8 @@ impl Sampler<'_> {
         required.validators.retain(|check| !check.is_relation());
         let alone = AttributeMap::from_iter([(name.to_owned(), required)]);
         let mut config = view::configuration(&alone)?;
-        self.personalise(&alone, &mut config);
+        self.personalise(&alone, &mut config, &Json::Null);
         config.get(name).cloned()
-    }
-
-    fn personalise(&self, attributes: &AttributeMap, config: &mut Json) {
-        for (name, value) in config.as_object_mut().into_iter().flatten() {
-            if let Some(attribute) = attributes.get(name) {
-                self.personalise_value(name, attribute, &attribute.kind, value);
-            }
-        }
-    }
-
-    fn personalise_value(&self, name: &str, attribute: &Attribute, kind: &Kind, value: &mut Json) {
-        match (kind, value) {
-            (Kind::Object(members), value) => self.personalise(members, value),
-            (Kind::List(element) | Kind::Set(element), Json::Array(all)) => {
-                let count = all.len();
-                for (index, one) in all.iter_mut().enumerate() {
-                    let name = if count == 1 {
-                        name.to_owned()
-                    } else {
-                        format!("{index}{name}")
-                    };
-                    self.personalise_value(&name, attribute, element, one);
-                }
-            }
-            (Kind::Map(element), Json::Object(all)) => {
-                all.iter_mut()
-                    .for_each(|(key, one)| self.personalise_value(key, attribute, element, one));
-            }
-            // A sample id may be that of somebody else's object.
-            (Kind::Integer | Kind::Number, value)
-                if is_id(name) && attribute.default.is_none() && choices(attribute).is_none() =>
-            {
-                let accepts = |id: &i64| {
-                    attribute
-                        .validators
-                        .iter()
-                        .all(|check| check.refuses(&Literal::Number(id.to_string())).is_none())
-                };
-                *value = [0, i32::MAX.into()]
-                    .into_iter()
-                    .find(accepts)
-                    .map_or(value.clone(), Json::from);
-            }
-            (Kind::Json, Json::String(text)) if text.contains("://") => *text = "{}".to_owned(),
-            (Kind::String, Json::String(text)) if choices(attribute).is_none() => {
-                if let Some(own) = self.replacement(name, attribute, text) {
-                    *text = own;
-                }
-            }
-            _ => {}
-        }
-    }
-
-    /// The server may contact the hosts in a document's examples, and may want values to be unique.
-    fn replacement(&self, name: &str, attribute: &Attribute, sample: &str) -> Option<String> {
-        let (marker, own) = (self.marker, body::normalised(name));
-        let ends = |words: &[&str]| {
-            words
-                .iter()
-                .any(|word| own.trim_end_matches('s').ends_with(word))
-        };
-        let has = |form| has_form(attribute, form);
-        if has(Form::Uuid) {
-            let digits = format!(
-                "{:016x}{:016x}",
-                RandomState::new().hash_one(0),
-                RandomState::new().hash_one(1)
-            );
-            return Some(format!(
-                "{}-{}-4{}-a{}-{}",
-                &digits[..8],
-                &digits[8..12],
-                &digits[13..16],
-                &digits[17..20],
-                &digits[20..]
-            ));
-        }
-        let is_default =
-            matches!(&attribute.default, Some(Literal::String(default)) if default == sample);
-        let options = match () {
-            () if sample.contains("://") || ends(&["url", "uri", "endpoint", "website"]) => {
-                vec![
-                    format!("{}/{marker}", self.sink),
-                    format!("https://{marker}.invalid/"),
-                ]
-            }
-            () if sample.contains('@') || ends(&["email", "mail"]) => {
-                vec![format!("{marker}@example.com")]
-            }
-            () if own.contains("password") || attribute.sensitive && sample == "example" => {
-                vec![format!("Aa1!{}", random_letters(20)), random_letters(24)]
-            }
-            () if sample.parse::<std::net::IpAddr>().is_ok() || own == "ip" => {
-                return Some("192.0.2.1".to_owned()).filter(|_| !sample.contains(':'));
-            }
-            () if ends(&["host", "hostname", "server", "addre", "domain"]) => {
-                vec![format!("{marker}.invalid")]
-            }
-            // Servers reject periods that are over or empty, and cut long ones short.
-            () if has(Form::Timestamp) && is_deadline(name) => return Some(in_days(7)),
-            () if has(Form::Timestamp) => {
-                return Some(in_days(1)).filter(|_| own.contains("start") || own.contains("begin"));
-            }
-            () if sample.starts_with("example") && !is_default
-                || ends(&["name", "slug"])
-                || is_id(name) =>
-            {
-                vec![format!(
-                    "{marker}{}",
-                    own.chars().take(6).collect::<String>()
-                )]
-            }
-            () => return None,
-        };
-        options.into_iter().find(|text| fits(attribute, text))
     }
 }
 
@@ -344,10 +221,6 @@ fn timestamp(mut days_since_1970: u64) -> String {
         };
         (days_since_1970, year, month) = (rest, year + month / 12, month % 12 + 1);
     }
-}
-
-fn is_id(name: &str) -> bool {
-    matches!(name.rsplit('_').next(), Some("id" | "ids"))
 }
 
 fn require(attributes: &mut AttributeMap, path: &str) {

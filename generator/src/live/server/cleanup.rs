@@ -46,6 +46,19 @@ fn is_deleting(object: &Json) -> bool {
 }
 
 impl Object {
+    /// Why it is not deleted although it may exist.
+    fn doubt(&self) -> &'static str {
+        match &self.creation {
+            Some(creation) if self.existed(&creation.body) => {
+                "its create returned an object that existed before, and may have changed that object"
+            }
+            _ if self.ids.is_empty() => "no read or list identifies it",
+            _ => {
+                "no read proves that the object with its id is still this run's; check it, then delete it or the journal"
+            }
+        }
+    }
+
     /// Whether `found`, its current representation, shows that it was deleted.
     pub fn is_soft_deleted(&self, found: &Json) -> bool {
         let declared = self.soft_delete.as_ref().is_some_and(|mark| {
@@ -74,8 +87,7 @@ impl Server {
     /// The indexes of the objects that may still exist, children first.
     pub fn remaining(&self) -> Vec<usize> {
         let state = self.state();
-        let alive =
-            |index: &usize| !matches!(state.objects[*index].stage, Stage::Gone | Stage::Rejected);
+        let alive = |index: &usize| state.objects[*index].is_alive();
         (0..state.objects.len()).rev().filter(alive).collect()
     }
 
@@ -101,7 +113,7 @@ impl Server {
         self.update(index, |object| object.stage = Stage::Gone);
     }
 
-    /// Deletes the object and waits until it is gone.
+    /// Deletes the object and waits until it is gone, or restores a singleton.
     ///
     /// # Errors
     /// Why it may remain.
@@ -110,9 +122,9 @@ impl Server {
         let found = match object.stage {
             Stage::Gone | Stage::Rejected => return Ok(()),
             Stage::Borrowed => {
-                return Err(
-                    "it existed before, and its values may not have been restored".to_owned(),
-                );
+                self.restore(index).await?;
+                self.update(index, |object| object.stage = Stage::Gone);
+                return Ok(());
             }
             _ => self.look_everywhere(index).await,
         };
@@ -126,13 +138,13 @@ impl Server {
             // A mark such as `archived` may be an ordinary state, so the delete is still tried.
             Lookup::Found(found) => drop(self.delete(index, &found, patience).await),
             Lookup::Missing if !was_never_found => {}
-            Lookup::Unknown if object.was_deleted => {}
+            Lookup::Unknown if object.history.deletion.is_some() => {}
             Lookup::Unknown if object.read.is_none() && object.list.is_none() => {
                 let created = object.creation.as_ref().map(|one| one.body.clone());
                 self.delete(index, &created.unwrap_or_default(), patience)
                     .await?;
             }
-            _ => return Err("no read or list identifies it".to_owned()),
+            _ => return Err(object.doubt().to_owned()),
         }
         self.mark_gone(index).await;
         Ok(())
@@ -169,9 +181,8 @@ impl Server {
             .collect();
         others.retain(|id| id != object.id());
         for id in others {
-            if let Lookup::Found(body) = self.read(&object, &id).await {
-                self.update(index, |object| object.ids.push(id));
-                return Lookup::Found(body);
+            if let found @ Lookup::Found(_) = self.read(index, &id).await {
+                return found;
             }
         }
         found
@@ -200,11 +211,16 @@ impl Server {
             .delete_request(object.id())
             .or_else(|| object.delete_request(&guessed?));
         let mut request = request.ok_or("its delete request needs more than its URL")?;
-        let mut deleted = self.send(&request).await?;
+        // The first delete stands if the guard no longer allows a second.
+        let mut deleted = match self.send(&request).await {
+            Err(why) => object.history.deletion.clone().ok_or(why)?,
+            Ok(deleted) => deleted,
+        };
         if matches!(deleted.status, 412 | 428) {
-            request
-                .headers
-                .push(("if-match".to_owned(), self.current_version(&object).await));
+            let read = self.read_raw(&object, object.id()).await;
+            let version = read.as_ref().and_then(|read| read.header("etag"));
+            let header = ("if-match".to_owned(), version.unwrap_or("*").to_owned());
+            request.headers.push(header);
             deleted = self.send(&request).await?;
         }
         let is_accepted = deleted.is_success() || matches!(deleted.status, 404 | 410);
@@ -243,20 +259,5 @@ impl Server {
             }
             pause = (pause * 3 / 2).min(LONGEST_POLL);
         }
-    }
-
-    async fn current_version(&self, object: &Object) -> String {
-        let read = match object
-            .read
-            .as_ref()
-            .and_then(|read| read.request(object.id()))
-        {
-            Some(request) => self.fetch(&request).await,
-            None => None,
-        };
-        read.as_ref()
-            .and_then(|read| read.header("etag"))
-            .unwrap_or("*")
-            .to_owned()
     }
 }

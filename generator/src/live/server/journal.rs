@@ -1,6 +1,6 @@
 //! The record from which a later run cleans up after this one was killed.
 
-use super::{Object, Server, Stage};
+use super::{Object, Server};
 use serde::{Deserialize, Serialize};
 
 /// Replaces the journal's file durably; `None` removes it.
@@ -32,16 +32,10 @@ impl Journal {
 
 impl Server {
     pub(super) fn save(&self) -> Result<(), String> {
-        let mut objects = self.state().objects.clone();
-        objects.retain(|one| !matches!(one.stage, Stage::Gone | Stage::Rejected));
+        let remaining = self.remaining().into_iter().rev();
+        let objects: Vec<_> = remaining.map(|index| self.record_of(index)).collect();
         if objects.is_empty() {
             return (self.run.store)(None);
-        }
-        for object in &mut objects {
-            // An object whose id is a secret is found again by its marker.
-            object
-                .ids
-                .retain(|id| id.values().all(|value| self.mask(value) == *value));
         }
         let journal = Journal {
             url: self.run.url.clone(),
@@ -50,6 +44,18 @@ impl Server {
         };
         let text = serde_json::to_string_pretty(&journal).map_err(|error| error.to_string())?;
         (self.run.store)(Some(&text))
+    }
+
+    /// The object without secrets. One whose id is a secret is found again by its marker.
+    fn record_of(&self, index: usize) -> Object {
+        let mut object = self.object(index);
+        // A proven id needs no protection from the objects that existed before.
+        object.census.take_if(|_| !object.ids.is_empty());
+        (object.ids).retain(|id| id.values().all(|value| self.mask(value) == *value));
+        for text in object.parents.values_mut().chain([&mut object.created_at]) {
+            *text = self.mask(text);
+        }
+        object
     }
 
     /// Changes an object and the journal. A journal that cannot be written stops the run.

@@ -137,7 +137,7 @@ pub fn in_body(
         .collect()
 }
 
-fn pointer(keys: &[&str]) -> String {
+pub fn pointer(keys: &[&str]) -> String {
     let member = Member {
         keys: keys.to_vec(),
         value: &Json::Null,

@@ -1,7 +1,7 @@
 //! Finding and reading the run's objects by raw requests.
 
 use super::route::{decoded, split_link};
-use super::{Exchange, Object, Parameters, Route, Server, Stage};
+use super::{Exchange, Object, Parameters, Route, Server, Stage, marks};
 use crate::live::body::{self, elements, members};
 use serde_json::Value as Json;
 
@@ -53,84 +53,16 @@ pub(super) fn is_absence(read: &Exchange) -> bool {
 }
 
 impl Server {
-    /// Notes the id under which a request has read one of the run's objects, or that it has deleted one.
-    pub(super) fn recognise(&self, exchange: &Exchange) {
-        for object in self
-            .state()
-            .objects
-            .iter_mut()
-            .filter(|_| exchange.is_write() && exchange.is_success())
-        {
-            let id = object
-                .delete
-                .as_ref()
-                .and_then(|route| route.matches(&exchange.request));
-            object.was_deleted |= id.is_some_and(|id| object.ids.contains(&id));
-        }
-        if !has_content(exchange) {
-            return;
-        }
-        let found = self
-            .state()
-            .objects
-            .iter()
-            .enumerate()
-            .rev()
-            .find_map(|(index, object)| {
-                let mut id = object.parents.clone();
-                id.extend(object.read.as_ref()?.matches(&exchange.request)?);
-                let is_alive = !matches!(object.stage, Stage::Gone | Stage::Rejected);
-                (is_alive && object.is_read_by(&id, &exchange.body)).then_some((index, id))
-            });
-        if let Some((index, id)) = found {
-            self.remember(index, id);
-        }
-    }
-
-    fn remember(&self, index: usize, id: Parameters) {
-        let object = self.object(index);
-        if object.ids.last() == Some(&id) && object.stage != Stage::Uncertain {
-            return;
-        }
-        self.update(index, |object| {
-            object.ids.retain(|known| *known != id);
-            object.ids.push(id);
-            if matches!(object.stage, Stage::Uncertain | Stage::Rejected) {
-                object.stage = Stage::Created;
-            }
-        });
-    }
-
     /// Whether `id` addresses the object, which is then remembered.
     pub async fn prove(&self, index: usize, id: Parameters) -> bool {
         let object = self.object(index);
-        let own = || {
-            id.iter()
-                .filter(|(name, _)| !object.parents.contains_key(*name))
-        };
-        let has_id = |found: &Json| {
-            let values: Vec<_> = members(found)
-                .iter()
-                .map(|one| one.value)
-                .chain([found])
-                .filter_map(body::text)
-                .collect();
-            own().all(|(_, value)| values.contains(value))
-        };
-        let is_proved = match (&object.read, &object.list) {
-            (Some(_), _) => self.read(&object, &id).await.found().is_some(),
-            (None, Some(_)) => self
-                .find_listed(&object)
-                .await
-                .found()
-                .is_some_and(|one| has_id(&one)),
-            (None, None) => object.creation.as_ref().is_some_and(|one| {
-                own().any(|(_, value)| value.contains(&object.marker))
-                    || object.is(&one.body) && has_id(&one.body)
-            }),
-        };
+        if object.read.is_some() {
+            return self.read(index, &id).await.found().is_some();
+        }
+        let is_proved = object.list.is_none() && object.is_named_by(&id)
+            || self.prove_without_read(index, &id).await;
         if is_proved {
-            self.remember(index, id);
+            self.remember(index, &id, None);
         }
         is_proved
     }
@@ -139,31 +71,36 @@ impl Server {
     pub async fn look(&self, index: usize) -> Lookup {
         let object = self.object(index);
         if object.read.is_none() {
-            return self.find_listed(&object).await;
+            return self.look_in_list(index).await;
         }
         if object.is_created_in_place() || !object.ids.is_empty() {
-            return self.read(&object, object.id()).await;
+            return self.read(index, object.id()).await;
         }
         self.search(index).await
     }
 
-    pub(super) async fn read(&self, object: &Object, id: &Parameters) -> Lookup {
-        let Some(request) = object.read.as_ref().and_then(|read| read.request(id)) else {
-            return Lookup::Unknown;
-        };
-        let Some(read) = self.fetch(&request).await else {
-            return Lookup::Unknown;
-        };
-        // An update may change what identified an object without a marker, but not its id.
-        let is_known = object.ids.contains(id) && object.creation.is_some();
-        // Some servers hide what does not exist behind 403.
-        let is_hidden = read.status == 403 && object.ids.contains(id);
-        match has_content(&read) {
-            true if is_known || object.is_read_by(id, &read.body) => Lookup::Found(read.body),
-            true => Lookup::Unknown,
-            false if is_absence(&read) || is_hidden => Lookup::Missing,
-            false => Lookup::Unknown,
+    /// For an object without a read, the list keeps its history.
+    pub(super) async fn look_in_list(&self, index: usize) -> Lookup {
+        let found = self.find_listed(&self.object(index)).await;
+        let object = &mut self.state().objects[index];
+        match &found {
+            _ if object.read.is_some() || object.history.deletion.is_some() => {}
+            Lookup::Found(element) => object.see(element),
+            Lookup::Missing => object.history.interrupt(),
+            Lookup::Unknown => {}
         }
+        found
+    }
+
+    pub(super) async fn read(&self, index: usize, id: &Parameters) -> Lookup {
+        match self.read_raw(&self.object(index), id).await {
+            Some(read) => self.judge(index, id, &read),
+            None => Lookup::Unknown,
+        }
+    }
+
+    pub(super) async fn read_raw(&self, object: &Object, id: &Parameters) -> Option<Exchange> {
+        self.fetch(&object.read.as_ref()?.request(id)?).await
     }
 
     /// Tries the ids that the create and the list suggest.
@@ -180,9 +117,8 @@ impl Server {
         });
         let mut by_name = Lookup::Unknown;
         if let Some(id) = object.id_by_name() {
-            by_name = self.read(&object, &id).await;
+            by_name = self.read(index, &id).await;
             if let Lookup::Found(_) = by_name {
-                self.remember(index, id);
                 return by_name;
             }
         }
@@ -220,8 +156,7 @@ impl Server {
             if tried.contains(&id) || tried.len() == MOST_GUESSES {
                 continue;
             }
-            if let found @ Lookup::Found(_) = self.read(&object, &id).await {
-                self.remember(index, id);
+            if let found @ Lookup::Found(_) = self.read(index, &id).await {
                 return Some(found);
             }
             tried.push(id);
@@ -296,15 +231,14 @@ impl Server {
     }
 
     pub(super) async fn find_listed(&self, object: &Object) -> Lookup {
-        let Some((elements, is_complete)) = self.list(object).await else {
+        let Some((mut elements, is_complete)) = self.list(object).await else {
             return Lookup::Unknown;
         };
+        elements.retain(|one| !object.existed(one));
         let has_parameters = |one: &&Json| {
-            let last = object
-                .create
-                .attributes()
-                .pop()
-                .filter(|_| object.create.path.ends_with('}') && object.name.is_none());
+            let last = object.create.attributes().pop().filter(|_| {
+                object.create.path.ends_with('}') && object.name.is_none() && object.was_checked
+            });
             let key = last.and_then(|name| object.parents.get(name));
             key.is_some_and(|key| {
                 members(one)
@@ -314,10 +248,12 @@ impl Server {
         };
         let marked = elements
             .iter()
-            .find(|one| body::is_marked(one, &object.marker));
-        let mut alike = elements
-            .iter()
-            .filter(|one| object.is(one) || has_parameters(one));
+            .find(|one| marks::is_marked(one, &object.marker));
+        let mut alike = elements.iter().filter(|one| {
+            object
+                .is_listed_as(one)
+                .unwrap_or_else(|| object.is(one) || has_parameters(one))
+        });
         match (marked, alike.next(), alike.next()) {
             (Some(one), ..) | (None, Some(one), None) => Lookup::Found(one.clone()),
             (None, None, _) if is_complete => Lookup::Missing,

@@ -1,15 +1,24 @@
 //! The only way to the real server: bounds, guards, journals and records every request.
 //!
-//! `guard` decides on writes, by the evidence in `object`. `locate` finds objects by raw requests, `journal`
-//! persists them, and `cleanup` deletes them.
+//! `guard` sends a create to `creation`, and any other write to `ownership`, which decides by the evidence in `object`:
+//! its `marks`, the `census` before it and its `history`. `locate` finds objects by raw requests, `journal` persists
+//! them, and `cleanup` deletes them.
 
+mod census;
 mod cleanup;
+mod collision;
+mod creation;
 mod exchange;
+mod form;
 mod guard;
+mod history;
 mod journal;
 mod keys;
 mod locate;
+pub mod marks;
 mod object;
+mod ownership;
+mod restore;
 mod route;
 mod secrets;
 
@@ -69,6 +78,10 @@ struct Lane {
     intent: Option<Intent>,
     /// The object whose create request is in flight.
     creating: Option<usize>,
+    /// The object whose update or delete is in flight.
+    target: Option<ownership::Target>,
+    /// The object and id that the latest exchange has proven.
+    proof: Option<(usize, Parameters)>,
     /// Operations that read although their method is not `GET`.
     searches: Vec<Route>,
     traffic: Vec<Exchange>,
@@ -245,15 +258,20 @@ impl Server {
     }
 
     async fn admit(&self, request: &HttpRequest) -> Result<(), String> {
-        // A create that timed out has no response to wait for.
+        // A request that timed out has no response to wait for.
         self.lane().creating = None;
+        self.lane().target = None;
         self.count()?;
-        self.authorise(request).await
+        Box::pin(self.authorise(request)).await
     }
 
     /// Notes what an admitted request has done to the run's objects.
     fn conclude(&self, exchange: &Exchange) {
         self.finish_create(exchange);
+        let target = self.lane().target.take();
+        if let Some(target) = target {
+            self.note_write(&target, exchange);
+        }
         self.recognise(exchange);
     }
 
@@ -300,6 +318,7 @@ impl Server {
         if exchange.is_success() && !exchange.body.is_array() {
             state.secrets.learn(&exchange.body, &self.token);
         }
+        state.secrets.learn_pairs(&exchange.body, &self.token);
         if let Some(reason) = state.access_failure(&exchange) {
             state.stopped.get_or_insert(reason);
         }
@@ -309,7 +328,9 @@ impl Server {
         {
             object.task = exchange.body.clone();
         }
-        self.lane().traffic.push(exchange);
+        let mut lane = self.lane();
+        lane.proof = None;
+        lane.traffic.push(exchange);
     }
 }
 

@@ -1,8 +1,13 @@
 //! An object that the run created, and the evidence by which it is recognised.
 
+use super::census::{self, Census};
+use super::collision::PossibleKey;
 use super::exchange::Exchange;
+use super::history::History;
+use super::marks::{has_mark, is_mark, is_marked};
+use super::restore::Original;
 use super::route::{Parameters, Route};
-use crate::live::body::{self, covers, is_marked, members};
+use crate::live::body::{self, covers, members};
 use crate::model::{Method, OnDestroy, Resource, SoftDelete};
 use serde::{Deserialize, Serialize};
 use serde_json::Value as Json;
@@ -53,12 +58,30 @@ pub struct Object {
     /// The latest response for the task that its create has started.
     #[serde(skip)]
     pub task: Json,
-    /// Whether the server has accepted a delete of it.
+    /// The marker of the object below whose URL it was created.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub owner: Option<String>,
+    /// The collection before the create.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub census: Option<Census>,
+    #[serde(default)]
+    pub history: History,
+    /// The indexes of its owner, and of the run's objects whose ids its create sent.
     #[serde(skip)]
-    pub was_deleted: bool,
-    /// The collection before the create, where the object's name is not unique to the run.
+    pub references: Vec<usize>,
+    /// Whether this process has checked its create, which a journal cannot replace.
     #[serde(skip)]
-    pub others: Option<Vec<Json>>,
+    pub was_checked: bool,
+    /// A name without the marker, by which a read found nothing just before the create.
+    #[serde(skip)]
+    pub free_name: Option<String>,
+    #[serde(skip)]
+    pub name_attribute: Option<String>,
+    #[serde(skip)]
+    pub possible_keys: Vec<PossibleKey>,
+    /// Not journaled, because it may have secrets.
+    #[serde(skip)]
+    pub original: Option<Original>,
 }
 
 impl Object {
@@ -99,8 +122,15 @@ impl Object {
             lane: 0,
             creation: None,
             task: Json::Null,
-            was_deleted: false,
-            others: None,
+            owner: None,
+            census: None,
+            history: History::default(),
+            references: Vec::new(),
+            was_checked: false,
+            free_name: None,
+            original: None,
+            name_attribute: crate::live::plan::name_attribute(resource),
+            possible_keys: PossibleKey::all_of(resource),
         }
     }
 
@@ -141,22 +171,99 @@ impl Object {
         requests.map(|request| request.path)
     }
 
+    /// Whether it may still exist.
+    pub fn is_alive(&self) -> bool {
+        !matches!(self.stage, Stage::Gone | Stage::Rejected)
+    }
+
+    /// The attribute that distinguishes it from its siblings, if a single one does.
+    pub fn own_key(&self) -> Option<&str> {
+        match self.own_attributes(self.read.as_ref().or(self.delete.as_ref())?)[..] {
+            [only] => Some(only),
+            _ => None,
+        }
+    }
+
+    pub fn is_named_by(&self, id: &Parameters) -> bool {
+        id.values()
+            .any(|value| value.to_lowercase().contains(&self.marker))
+    }
+
+    /// Notes a response that is proven to show it.
+    pub fn see(&mut self, found: &Json) {
+        let created = self.creation.as_ref().map_or(&Json::Null, |one| &one.sent);
+        self.history.see(found, &self.marker, created);
+    }
+
+    /// Whether the list showed `found` before the create.
+    pub fn existed(&self, found: &Json) -> bool {
+        self.census.as_ref().is_some_and(|one| one.shows(found))
+    }
+
     /// Whether a response to a read by `id` is this object.
     pub fn is_read_by(&self, id: &Parameters, body: &Json) -> bool {
-        let is_named = id
-            .values()
-            .any(|value| value.to_lowercase().contains(&self.marker));
-        is_named
-            || if self.is_created_in_place() {
-                *id == self.parents
-            } else {
-                self.is(body) || self.is_announced(id, body) || self.is_result_of_task(id)
+        let key = self.own_key().and_then(|key| Some((key, id.get(key)?)));
+        let is_listed = (self.census.as_ref().zip(key))
+            .is_some_and(|(all, (key, value))| all.shows_id(key, value));
+        let is_placed = self.is_created_in_place() && *id == self.parents;
+        match () {
+            () if self.is_named_by(id) => true,
+            () if is_listed || self.existed(body) => false,
+            () if self.is_created_in_place() && !is_placed => {
+                is_marked(body, &self.marker) && !self.is_singleton()
             }
+            () if is_marked(body, &self.marker) => true,
+            () if is_placed && (self.owner.is_some() || self.stage == Stage::Borrowed) => true,
+            () if self.ids.contains(id) && self.history.proves(body) => true,
+            // What follows holds only for the first sight after the create.
+            () if self.history.has_seen() && self.ids.contains(id) => false,
+            () if !self.was_checked || self.history.deletion.is_some() => false,
+            () if is_placed
+                || key.is_some_and(|(_, value)| Some(value) == self.free_name.as_ref()) =>
+            {
+                true
+            }
+            () => self.is(body) || self.is_announced(id, body) || self.is_result_of_task(id),
+        }
     }
 
     /// Whether `found` is this object: it has the marker, or it is new and agrees with the create.
     pub fn is(&self, found: &Json) -> bool {
-        is_marked(found, &self.marker) || self.is_new(found) && self.agrees_with(found)
+        let is_candidate = self.is_new(found) || has_mark(found, &self.marker);
+        !self.existed(found)
+            && (is_marked(found, &self.marker)
+                || is_candidate && self.history.deletion.is_none() && self.agrees_with(found))
+    }
+
+    /// Whether the element of a list is this object; `None` unless only a list has shown it, with its id.
+    pub fn is_listed_as(&self, element: &Json) -> Option<bool> {
+        let key = self
+            .own_key()
+            .filter(|_| self.read.is_none() && self.history.has_seen())?;
+        let is_same = self.history.proves(element) || self.history.is_remnant(element);
+        Some(census::has_id(element, key, self.ids.last()?.get(key)?) && is_same)
+    }
+
+    /// Whether a request body has its id or its name.
+    pub fn is_referenced_by(&self, sent: &Json) -> bool {
+        let noun = self.type_name.rsplit('_').next().unwrap_or_default();
+        let own = self.own_key().and_then(|key| self.ids.last()?.get(key));
+        let refers = |key: &str, text: &String| {
+            // A small number may be anything, or the id of an object of another type.
+            let is_distinctive = text.len() > 8 || key.contains(noun);
+            is_mark(text, &self.marker) || Some(text) == own && is_distinctive
+        };
+        members(sent).iter().any(|one| {
+            let values = one
+                .value
+                .as_array()
+                .map_or(std::slice::from_ref(one.value), Vec::as_slice);
+            let key = body::normalised(&one.keys.concat());
+            values
+                .iter()
+                .filter_map(body::text)
+                .any(|text| refers(&key, &text))
+        })
     }
 
     /// Whether a create without the marker, such as the first of two steps, returned `id` as its `Location`.
@@ -216,7 +323,8 @@ impl Object {
 
     /// Its id, if the read finds it by its unique name.
     pub fn id_by_name(&self) -> Option<Parameters> {
-        let (attribute, name) = self.name.clone()?;
+        let plain = || self.name_attribute.clone().zip(self.free_name.clone());
+        let (attribute, name) = self.name.clone().or_else(plain)?;
         let mut id = self.parents.clone();
         (self.own_attributes(self.read.as_ref()?) == [attribute.as_str()]).then(|| {
             id.insert(attribute, name);
@@ -224,20 +332,9 @@ impl Object {
         })
     }
 
+    /// A 201 proves nothing: a get-or-create returns it for somebody else's object too.
     fn is_new(&self, found: &Json) -> bool {
-        let ids = |object: &Json| -> Vec<Json> {
-            let own = members(object).into_iter().find(|one| is_id(&one.key()));
-            own.map(|one| one.value.clone()).into_iter().collect()
-        };
-        let is_same =
-            |other: &Json| other == found || !ids(found).is_empty() && ids(other) == ids(found);
-        match &self.others {
-            Some(others) => !others.iter().any(is_same),
-            // A 200 may be an upsert that returns somebody else's object.
-            None => self.creation.as_ref().is_some_and(|one| {
-                one.status == 201 || one.status == 200 && body::is_empty(&one.sent)
-            }),
-        }
+        (self.census.as_ref()).is_some_and(|one| one.is_complete && !one.shows(found))
     }
 
     fn agrees_with(&self, found: &Json) -> bool {
@@ -257,7 +354,7 @@ impl Object {
         let sent = members(&creation.sent);
         let contradicts_marker = sent
             .iter()
-            .any(|one| body::mentions(one.value, &self.marker) && compare(one) == Some(false));
+            .any(|one| has_mark(one.value, &self.marker) && compare(one) == Some(false));
         let verdicts: Vec<_> = sent.iter().filter_map(compare).collect();
         match id.as_ref().and_then(compare) {
             Some(is_same) => is_same && !contradicts_marker,
@@ -280,6 +377,6 @@ impl Object {
     }
 }
 
-fn is_id(key: &str) -> bool {
+pub(super) fn is_id(key: &str) -> bool {
     tfsdk_conventions::id::OPAQUE.contains(&key)
 }

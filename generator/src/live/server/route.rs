@@ -1,6 +1,6 @@
 //! An operation as a template that recognises requests and builds raw ones.
 
-use super::exchange::parse;
+use super::form;
 use super::keys::{self, BodyKey};
 use crate::model::{self, Argument, Operation, Presence, Resource};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
@@ -191,7 +191,7 @@ impl Route {
             }
         }
         if !self.body_keys.is_empty() || !self.template.is_null() {
-            found.extend(self.matches_body(&parse(&request.body))?);
+            found.extend(self.matches_body(&form::fields(&request.body))?);
         }
         let is_complete = self
             .attributes()

@@ -1,5 +1,6 @@
 //! Keeps secrets out of the report, the journal and the mapping.
 
+use super::form;
 use crate::live::body::normalised;
 use crate::lower::is_unmarked_secret;
 use crate::model::AttributeMap;
@@ -12,6 +13,16 @@ pub const MASK: &str = "(sensitive)";
 /// Shorter values of responses are masked by name only: as text, they would match ordinary words.
 const SHORTEST_LEARNED: usize = 8;
 const SHORTEST_TOKEN: usize = 16;
+
+/// Properties that say that the `value` beside them is a secret.
+const SECRET_FLAGS: [&str; 6] = [
+    "secret",
+    "sensitive",
+    "masked",
+    "secure",
+    "secured",
+    "encrypted",
+];
 
 #[derive(Debug, Default)]
 pub struct Secrets {
@@ -51,6 +62,85 @@ impl Secrets {
     /// Remembers the secrets in a body or a configuration. Values with the run's `token` are its own names.
     pub fn learn(&mut self, value: &Json, token: &str) {
         self.learn_below(value, false, token);
+        self.learn_pairs(value, token);
+    }
+
+    /// Remembers the secrets whose name is data, which errors and lists have too.
+    pub fn learn_pairs(&mut self, value: &Json, token: &str) {
+        let mut found: Vec<_> = self
+            .paired(value)
+            .filter_map(Json::as_str)
+            .map(str::to_owned)
+            .collect();
+        match value {
+            Json::Array(all) => all.iter().for_each(|one| self.learn_pairs(one, token)),
+            Json::Object(all) => all.values().for_each(|one| self.learn_pairs(one, token)),
+            Json::String(text) => match embedded(text) {
+                Some(inner) => self.learn(&inner, token),
+                None => found.extend(
+                    self.assigned(text)
+                        .flat_map(|one| [one.to_owned(), form::value(one)]),
+                ),
+            },
+            _ => {}
+        }
+        for text in found
+            .into_iter()
+            .filter(|text| !text.to_lowercase().contains(token))
+        {
+            match text.len() >= SHORTEST_LEARNED {
+                true => self.learn_below(&text.into(), true, token),
+                false => self
+                    .values
+                    .extend((!text.is_empty()).then(|| format!("\"{text}\""))),
+            }
+        }
+    }
+
+    /// The secret values of `{"name": "DB_PASSWORD", "value": …}`, `{"secret": true, "value": …}` and `["token", …]`.
+    fn paired<'a>(&self, pair: &'a Json) -> impl Iterator<Item = &'a Json> + use<'a> {
+        let names_secret = |name: &Json| {
+            name.as_str()
+                .is_some_and(|name| !name.contains(' ') && self.is_secret_name(name))
+        };
+        let is_value = |key: &str| {
+            ["value", "values", "val", "content", "data"]
+                .iter()
+                .any(|end| normalised(key).ends_with(end))
+        };
+        let says_secret = |(key, one): (&String, &Json)| match one {
+            Json::Bool(is_set) => {
+                *is_set
+                    && SECRET_FLAGS
+                        .iter()
+                        .any(|flag| normalised(key).ends_with(flag))
+            }
+            _ => !is_value(key) && names_secret(one),
+        };
+        let values = match pair {
+            Json::Object(all) if all.iter().any(says_secret) => all
+                .iter()
+                .filter(|(key, _)| is_value(key))
+                .map(|(_, one)| one)
+                .collect(),
+            Json::Array(all)
+                if all.len() == 2 && names_secret(&all[0]) && !names_secret(&all[1]) =>
+            {
+                vec![&all[1]]
+            }
+            _ => Vec::new(),
+        };
+        values
+            .into_iter()
+            .filter(|one| !one.is_boolean() && !crate::live::body::is_empty(one))
+    }
+
+    /// The secret values of a form, or of any `name=value` in the text.
+    fn assigned<'a>(&self, text: &'a str) -> impl Iterator<Item = &'a str> {
+        let pairs = form::pairs(text).into_iter();
+        let secret =
+            pairs.filter(|(name, value)| self.is_secret_name(name) && !value.starts_with(MASK));
+        secret.map(|(_, value)| value)
     }
 
     fn learn_below(&mut self, value: &Json, is_secret: bool, token: &str) {
@@ -84,6 +174,10 @@ impl Secrets {
     }
 
     pub fn mask(&self, text: &str) -> String {
+        let text = self.assigned(text).fold(text.to_owned(), |text, secret| {
+            (text.replace(&format!("={secret}"), &format!("={MASK}")))
+                .replace(&format!("\n{secret}\r"), &format!("\n{MASK}\r"))
+        });
         let mut found: Vec<_> = self
             .values
             .iter()
@@ -92,33 +186,43 @@ impl Secrets {
         found.sort_by_key(|one| std::cmp::Reverse(one.len()));
         found
             .into_iter()
-            .fold(text.to_owned(), |text, secret| text.replace(secret, MASK))
+            .fold(text, |text, secret| match secret.starts_with('"') {
+                true => text.replace(secret, &format!("\"{MASK}\"")),
+                false => text.replace(secret, MASK),
+            })
     }
 
     /// A body without the values of secret properties, and without anything that looks like a token.
     pub fn redact(&self, value: &Json, token: &str) -> Json {
+        let paired: Vec<_> = self.paired(value).collect();
+        let redacted = |one: &Json, is_hidden: bool| match is_hidden
+            || paired.iter().any(|own| std::ptr::eq(*own, one))
+        {
+            true => MASK.into(),
+            false => self.redact(one, token),
+        };
         match value {
             Json::String(text) if is_token(text) && !text.to_lowercase().contains(token) => {
                 MASK.into()
             }
-            Json::Array(all) => all.iter().map(|one| self.redact(one, token)).collect(),
-            Json::Object(all) => {
-                let redacted = |(name, one): (&String, &Json)| {
-                    let is_hidden = self.is_hidden(name, one);
-                    (
-                        name.clone(),
-                        if is_hidden {
-                            MASK.into()
-                        } else {
-                            self.redact(one, token)
-                        },
-                    )
-                };
-                all.iter().map(redacted).collect()
-            }
+            Json::String(text) => match embedded(text) {
+                Some(inner) => self.redact(&inner, token).to_string().into(),
+                None => self.mask(text).into(),
+            },
+            Json::Array(all) => all.iter().map(|one| redacted(one, false)).collect(),
+            Json::Object(all) => (all.iter())
+                .map(|(name, one)| (name.clone(), redacted(one, self.is_hidden(name, one))))
+                .collect(),
             other => other.clone(),
         }
     }
+}
+
+/// The object or list that a string holds as JSON.
+fn embedded(text: &str) -> Option<Json> {
+    serde_json::from_str(text)
+        .ok()
+        .filter(|_| text.starts_with(['{', '[']))
 }
 
 fn is_token(text: &str) -> bool {

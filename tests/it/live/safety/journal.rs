@@ -26,3 +26,11 @@ fn a_journal_of_the_released_version_is_cleaned_up() {
     assert_eq!(shop.writes(), ["DELETE /shelves/101"]);
     shop.assert_untouched();
 }
+
+#[test]
+fn another_object_with_a_journaled_id_is_left_and_reported() {
+    let shop = killed_with(json!({"id": 101, "name": "production"}));
+    let report = shop.project.json("--cleanup", 1);
+    assert_eq!(report["leftovers"][0]["path"], "/shelves/101", "{report}");
+    assert_eq!(shop.writes(), [""; 0]);
+}

@@ -1,0 +1,119 @@
+//! Whether a create could overwrite an existing object, as an upsert does.
+
+use super::keys;
+use super::marks::has_mark;
+use crate::live::body::{self, covers, members, normalised};
+use crate::model::{Kind, Presence, Resource, Validator};
+use serde_json::Value as Json;
+use tfsdk_conventions::id;
+
+/// An argument by which a server may decide that an object exists already.
+#[derive(Clone, Debug)]
+pub struct PossibleKey {
+    attribute: String,
+    /// Normalised, in requests and in responses.
+    properties: [String; 2],
+    is_required: bool,
+    /// Whether its name says that no two objects share a value.
+    is_identifier: bool,
+    /// Whether it has so few values that objects often share one.
+    is_common: bool,
+}
+
+impl PossibleKey {
+    pub fn all_of(resource: &Resource) -> Vec<Self> {
+        let identity = keys::identity(resource);
+        let arguments = resource.attributes.iter().filter(|(_, one)| {
+            !matches!(one.presence, Presence::Computed | Presence::Constant)
+                && one.kind != Kind::Boolean
+                && one.default.is_none()
+        });
+        let keys = arguments.map(|(name, one)| {
+            let returned = one.wire.rsplit('/').next().unwrap_or_default();
+            let sent = one.request_path().pop().unwrap_or_default();
+            let is_choice =
+                (one.validators.iter()).any(|check| matches!(check, Validator::OneOf(_)));
+            let mut identifiers = id::OPAQUE
+                .iter()
+                .chain(id::UNIQUE)
+                .copied()
+                .chain(["email", "username"]);
+            Self {
+                attribute: name.clone(),
+                properties: [sent.as_str(), returned].map(normalised),
+                is_required: one.presence == Presence::Required,
+                is_identifier: identifiers.any(|own| own == name) && !is_choice
+                    || identity == [name.clone()],
+                is_common: is_choice || matches!(one.kind, Kind::Integer | Kind::Number),
+            }
+        });
+        keys.collect()
+    }
+
+    fn value<'a>(&self, body: &'a Json) -> Option<&'a Json> {
+        let own = members(body)
+            .into_iter()
+            .find(|one| self.properties.contains(&one.key()));
+        own.map(|one| one.value)
+            .filter(|value| !body::is_empty(value))
+    }
+}
+
+/// One create, and what is known about the collection.
+pub struct Create<'a> {
+    pub keys: &'a [PossibleKey],
+    pub marker: &'a str,
+    pub sent: &'a Json,
+    pub has_unique_name: bool,
+    /// `None` without a list.
+    pub existing: Option<&'a [Json]>,
+}
+
+impl Create<'_> {
+    /// # Errors
+    /// The value that an existing object has, or may have.
+    pub fn check(&self) -> Result<(), String> {
+        let values: Vec<_> = (self.keys.iter())
+            .filter_map(|key| Some((key, key.value(self.sent)?)))
+            .collect();
+        let is_taken = |(key, value): &&(&PossibleKey, &Json)| {
+            let mut others = self
+                .existing
+                .into_iter()
+                .flatten()
+                .filter_map(|one| key.value(one));
+            others.any(|other| covers(other, value))
+        };
+        let is_own = |value: &Json| has_mark(value, self.marker);
+        let has_required = values.iter().any(|(key, _)| key.is_required);
+        let mut deciding = values.clone();
+        deciding.retain(|(key, value)| key.is_required || !has_required && !is_own(value));
+        // A key is rarely made of common values alone where the object also requires a distinctive one.
+        let is_distinct = self.has_unique_name
+            || deciding.iter().any(|one| {
+                is_own(one.1) || self.existing.is_some() && !one.0.is_common && !is_taken(&one)
+            });
+        let suspects = values.iter().filter(|(key, value)| {
+            let decides = deciding
+                .iter()
+                .any(|(other, _)| other.attribute == key.attribute);
+            !is_own(value) && (key.is_identifier || decides && !is_distinct)
+        });
+        let mut suspects = suspects.peekable();
+        let problem = match self.existing {
+            Some(_) => suspects
+                .find(is_taken)
+                .map(|(key, _)| (key, "an existing object has the same")),
+            None if is_distinct => None,
+            None => suspects
+                .next()
+                .map(|(key, _)| (key, "no list shows whether an existing object has the same")),
+        };
+        problem.map_or(Ok(()), |(key, why)| {
+            Err(format!(
+                "{why} `{}`, and the create may overwrite that object; give a value that is unique to the run in the `--overrides` file",
+                key.attribute
+            ))
+        })
+    }
+}
