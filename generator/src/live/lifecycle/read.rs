@@ -162,6 +162,10 @@ impl Lifecycle<'_> {
                 operation.path_parameters.get(parameter).unwrap_or(name),
             )
         });
+                let in_query = source.read.query.iter().filter_map(|(parameter, name)| {
+            Some((name.attribute()?, operation.query.get(parameter)?.attribute()?))
+        });
+        let in_query = in_query.filter(|(_, own)| self.recipe.resource.import.contains(own));
         let required = source
             .arguments
             .iter()
@@ -171,6 +175,7 @@ impl Lifecycle<'_> {
             .chain(source.read.among.values())
             .map(|name| (name, name))
             .chain(in_path)
+            .chain(in_query)
         {
             let value = body::get(&state, own);
             if !value.is_null() {
