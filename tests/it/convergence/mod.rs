@@ -3,15 +3,17 @@
 mod absence;
 mod addressing;
 mod api;
+mod denials;
 mod identity;
 mod imports;
 mod keeping;
 mod learning;
 mod mismatches;
+mod observed;
 mod origins;
 mod refusals;
 mod replacing;
-mod sequences;
+pub(crate) mod sequences;
 
 use generator::source::Sources;
 use generator::{Inputs, declared};
@@ -23,8 +25,13 @@ use tfsdk_testing::Core;
 const WIDGET: &str = "acme_widget.w";
 
 async fn attach(document: &Json, mapping: &str, url: &str) -> Core {
+    attach_in(Path::new(""), document, mapping, url).await
+}
+
+/// The mapping's overlays are in `folder`.
+pub(crate) async fn attach_in(folder: &Path, document: &Json, mapping: &str, url: &str) -> Core {
     let (sources, mut sink) = (Sources::default(), generator::diagnostic::Sink::default());
-    let add = |name, text| sources.add(Path::new(name), text).unwrap();
+    let add = |name, text| sources.add(&folder.join(name), text).unwrap();
     let inputs = Inputs {
         document: add("openapi.json", document.to_string()),
         mapping: (!mapping.is_empty()).then(|| add("mapping.yaml", mapping.to_owned())),

@@ -55,6 +55,16 @@ fn an_update_that_needs_the_whole_object() {
 }
 
 #[test]
+fn an_update_that_erases_what_it_lacks() {
+    assert_fixed("update: {body: full}", |call| {
+        if let ("PATCH", Some(object)) = (call.method, call.objects.get_mut(call.path)) {
+            object["description"] = "".into();
+        }
+        call.usual()
+    });
+}
+
+#[test]
 fn a_create_only_argument() {
     assert_fixed("name: {replace: true}", |call| {
         if let ("PATCH", Some(body)) = (call.method, call.body.as_object_mut()) {
@@ -112,8 +122,8 @@ fn a_dropped_value_that_other_objects_have_is_not_called_unreturned() {
         (status, body)
     });
     let report = shop.project.json("shelf --fix", 0);
-    let notes = report["resources"]["shop_shelf"]["notes"].to_string();
-    assert!(notes.contains("although other objects have it"), "{report}");
+    let why = report["resources"]["shop_shelf"]["unverified"]["admin"].to_string();
+    assert!(why.contains("although other objects have it"), "{report}");
     assert_eq!(shop.project.read("mapping.yaml"), None);
 }
 
@@ -226,8 +236,8 @@ fn a_value_that_the_server_always_ignores_stays_a_failure() {
     });
     // The test's own sample may depend on another argument, so it is only reported.
     let report = shop.project.json("shelf --fix", 0);
-    let notes = report["resources"]["shop_shelf"]["notes"].to_string();
-    assert!(notes.contains("`admin` is not tested"), "{report}");
+    let why = &report["resources"]["shop_shelf"]["unverified"]["admin"];
+    assert_eq!(why, "the server ignores its sample", "{report}");
     shop.project.write(
         "overrides.yaml",
         "resources: {shop_shelf: {update: {admin: true}}}",

@@ -1,6 +1,8 @@
 //! `gen test --live` against a loopback server that departs from its document in one way at a time.
 
+mod cases;
 mod fix;
+mod hazards;
 mod real;
 mod report;
 mod safety;
@@ -8,7 +10,9 @@ pub(crate) mod shop;
 
 use serde_json::Value as Json;
 use std::process::{Command, Output, Stdio};
+use std::sync::mpsc;
 use tests::build;
+use tests::scripted::Scripted;
 
 /// A folder with a document, and the server to test against.
 pub(crate) struct Project {
@@ -66,6 +70,22 @@ impl Project {
         let output = self.output(&format!("{words} --yes --format json"), code);
         serde_json::from_slice(&output.stdout).unwrap_or_else(|_| panic!("{}", printed(&output)))
     }
+}
+
+/// Starts a server on a thread of its own, because the test blocks while `gen` runs.
+fn serve(respond: impl FnMut(&str, &Json) -> (u16, Json) + Send + 'static) -> Scripted {
+    let (sender, started) = mpsc::channel();
+    std::thread::spawn(move || {
+        let runtime = tokio::runtime::Builder::new_current_thread()
+            .enable_all()
+            .build();
+        runtime.expect("a runtime").block_on(async {
+            let api = Scripted::start(respond).await;
+            sender.send(api).expect("the test waits");
+            std::future::pending::<()>().await;
+        });
+    });
+    started.recv().expect("a server")
 }
 
 fn printed(output: &Output) -> String {

@@ -70,11 +70,14 @@ fn the_mock_invents_no_location_and_defers_a_mapping_that_relies_on_one() {
 
 #[test]
 fn an_override_can_contain_an_attribute_of_another_object() {
-    let shop = Shop::start(|call| match call.body["description"].as_str() {
-        Some(text) if (call.method, call.path) == ("POST", "/vans") && text != "for 101" => {
-            (422, json!({}))
+    let shop = Shop::start(|call| {
+        let text = call.body["description"].as_str().unwrap_or_default();
+        let shelf = call.objects.get(&text.replace("for ", "/shelves/"));
+        let is_own = shelf.is_some_and(|one| one["name"] != "example");
+        match (call.method, call.path) {
+            ("POST", "/vans") if !is_own => (422, json!({})),
+            _ => call.usual(),
         }
-        _ => call.usual(),
     });
     shop.project.write(
         "overrides.yaml",

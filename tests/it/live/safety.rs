@@ -10,8 +10,8 @@ mod values;
 use super::printed;
 use super::shop::{Call, ISSUED_KEY, Response, Shop, TOKEN};
 use serde_json::{Value as Json, json};
-use std::process::{Child, Command, Stdio};
-use std::sync::mpsc::{self, Sender};
+use std::process::{Child, Command};
+use std::sync::mpsc::Sender;
 
 /// A shop whose objects have no `name`, but these further properties; null removes one.
 fn shop_of(
@@ -181,28 +181,8 @@ fn likely_secrets_are_not_shown() {
     }
 }
 
-/// Starts a run, and holds back the response to the first request that `is_moment` accepts.
 fn held(is_moment: fn(&Call) -> bool) -> (Shop, Child, Sender<()>) {
-    let ((arrived, arrival), (release, released)) = (mpsc::channel(), mpsc::channel());
-    let mut gate = Some((arrived, released));
-    let shop = Shop::start(move |call| {
-        let response = call.usual();
-        if let Some((arrived, released)) = gate.take_if(|_| is_moment(call)) {
-            arrived.send(()).expect("the test waits");
-            let _ = released.recv();
-        }
-        response
-    });
-    let mut command = shop.project.command("shelf box --yes");
-    let child = command
-        .stdout(Stdio::piped())
-        .stderr(Stdio::piped())
-        .spawn()
-        .expect("gen runs");
-    arrival
-        .recv_timeout(std::time::Duration::from_secs(60))
-        .expect("the request");
-    (shop, child, release)
+    Shop::held(include_str!("shop.yaml"), "shelf box", is_moment)
 }
 
 #[test]

@@ -1,9 +1,11 @@
 //! The server of `shop.yaml`, which holds somebody else's objects from the start.
 
-use super::Project;
+use super::{Project, serve};
 use serde_json::{Value as Json, json};
 use std::collections::BTreeMap;
-use std::sync::{Arc, Mutex, mpsc};
+use std::process::{Child, Stdio};
+use std::sync::mpsc::{self, Sender};
+use std::sync::{Arc, Mutex, MutexGuard};
 use tests::scripted::Scripted;
 
 pub const TOKEN: &str = "shop-credential-1";
@@ -113,19 +115,7 @@ impl Shop {
                 next_id: &mut next_id,
             })
         };
-        let (sender, started) = mpsc::channel();
-        std::thread::spawn(move || {
-            let runtime = tokio::runtime::Builder::new_current_thread()
-                .enable_all()
-                .build();
-            runtime.expect("a runtime").block_on(async {
-                sender
-                    .send(Scripted::start(respond).await)
-                    .expect("the test waits");
-                std::future::pending::<()>().await;
-            });
-        });
-        let api = started.recv().expect("a server");
+        let api = serve(respond);
         let project = Project::new(
             include_str!("shop.yaml"),
             &api.url,
@@ -138,8 +128,41 @@ impl Shop {
         }
     }
 
+    /// Starts a run, and holds back the response to the first request that `is_moment` accepts.
+    pub fn held(
+        document: &str,
+        words: &str,
+        is_moment: fn(&Call) -> bool,
+    ) -> (Self, Child, Sender<()>) {
+        let ((arrived, arrival), (release, released)) = (mpsc::channel(), mpsc::channel());
+        let mut gate = Some((arrived, released));
+        let shop = Self::start(move |call| {
+            let response = call.usual();
+            if let Some((arrived, released)) = gate.take_if(|_| is_moment(call)) {
+                arrived.send(()).expect("the test waits");
+                let _ = released.recv();
+            }
+            response
+        });
+        shop.project.write("openapi.yaml", document);
+        let mut command = shop.project.command(&format!("{words} --yes"));
+        let child = command
+            .stdout(Stdio::piped())
+            .stderr(Stdio::piped())
+            .spawn()
+            .expect("gen runs");
+        arrival
+            .recv_timeout(std::time::Duration::from_secs(60))
+            .expect("the request");
+        (shop, child, release)
+    }
+
+    pub fn store(&self) -> MutexGuard<'_, Objects> {
+        self.objects.lock().expect("unpoisoned")
+    }
+
     pub fn objects(&self) -> Objects {
-        self.objects.lock().expect("unpoisoned").clone()
+        self.store().clone()
     }
 
     /// The server has what it had before the run, and there is no journal.

@@ -24,15 +24,16 @@ impl PossibleKey {
     pub fn all_of(resource: &Resource) -> Vec<Self> {
         let identity = keys::identity(resource);
         let arguments = resource.attributes.iter().filter(|(_, one)| {
-            !matches!(one.presence, Presence::Computed | Presence::Constant)
+            // A server may keep one object for each value of a constant such as `type`.
+            one.presence != Presence::Computed
                 && one.kind != Kind::Boolean
-                && one.default.is_none()
+                && (one.default.is_none() || one.presence == Presence::Constant)
         });
         let keys = arguments.map(|(name, one)| {
             let returned = one.wire.rsplit('/').next().unwrap_or_default();
             let sent = one.request_path().pop().unwrap_or_default();
-            let is_choice =
-                (one.validators.iter()).any(|check| matches!(check, Validator::OneOf(_)));
+            let is_choice = one.presence == Presence::Constant
+                || (one.validators.iter()).any(|check| matches!(check, Validator::OneOf(_)));
             let mut identifiers = id::OPAQUE
                 .iter()
                 .chain(id::UNIQUE)

@@ -26,6 +26,9 @@ impl Server {
     ) -> Result<(), String> {
         let mut object = intent.object.clone();
         (object.parents, object.created_at) = (parents, request.path.clone());
+        if self.has_hit_existing(&object.type_name) {
+            return Err("an earlier create returned an object that existed before".to_owned());
+        }
         let sent = arguments(request);
         let owner = self.owner(request).await?;
         object.owner = owner.map(|index| self.object(index).marker);
@@ -50,6 +53,15 @@ impl Server {
             Some(reason) => Err(reason),
             None => self.journal_create(object),
         }
+    }
+
+    /// Whether a create of this type has returned somebody else's object, and made none of its own.
+    fn has_hit_existing(&self, type_name: &str) -> bool {
+        self.state().objects.iter().any(|one| {
+            let is_unfound = one.type_name == type_name && one.is_alive() && one.ids.is_empty();
+            let creation = one.creation.as_ref().filter(|_| is_unfound);
+            creation.is_some_and(|creation| creation.status != 202 && one.existed(&creation.body))
+        })
     }
 
     /// The run's object below whose URL the request creates.

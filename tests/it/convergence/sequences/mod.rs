@@ -3,7 +3,7 @@
 //! `SEQUENCES` sets their number.
 
 mod run;
-mod server;
+pub(crate) mod server;
 mod steps;
 
 use super::{WIDGET, attach};
@@ -85,7 +85,7 @@ fn step() -> impl Strategy<Value = Step> {
     ]
 }
 
-fn behaviour() -> impl Strategy<Value = Behaviour> {
+pub(crate) fn behaviour() -> impl Strategy<Value = Behaviour> {
     let omitted = select(vec![
         Omitted::Resets,
         Omitted::Keeps,

@@ -94,8 +94,8 @@ fn an_object_without_any_string_is_tested_only_if_a_list_shows_that_it_is_new() 
 #[test]
 fn an_object_whose_marker_the_runs_own_write_erases_is_still_deleted() {
     let shop = Shop::start(|call| {
-        if let ("PATCH", Some(object)) = (call.method, call.objects.get_mut(call.path)) {
-            (object["name"], object["description"]) = (json!("untitled"), json!(""));
+        if call.method == "PATCH" {
+            (call.body["name"], call.body["description"]) = (json!("untitled"), json!(""));
         }
         call.usual()
     });

@@ -1,0 +1,196 @@
+//! `--fix` against random servers on which other people have objects too.
+//!
+//! `LIVE_SEEDS` sets the number of servers, or a range such as `7..8`.
+
+mod document;
+mod world;
+
+use super::{Project, printed, serve};
+use crate::convergence::sequences::behaviour;
+use proptest::prelude::*;
+use proptest::sample::select;
+use proptest::strategy::ValueTree;
+use proptest::test_runner::{Config, RngSeed, TestRunner};
+use serde_json::{Value as Json, json};
+use std::process::Stdio;
+use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::{Arc, Mutex, MutexGuard, mpsc};
+use std::time::Duration;
+use world::{Collision, Hazards, Ids, Key, World};
+
+const SEEDS: u64 = 6;
+const THREADS: usize = 6;
+const FIX: &str = "--fix --yes --timeout 5 --format json";
+
+/// The request at which the run is killed, and whether the server still carries it out.
+type Kill = Option<(usize, bool)>;
+
+fn hazards() -> impl Strategy<Value = Hazards> {
+    let key = select(vec![
+        Key::Network,
+        Key::Port,
+        Key::Word,
+        Key::Choice,
+        Key::None,
+    ]);
+    let collision = select(vec![
+        Collision::Overwrites,
+        Collision::Returns,
+        Collision::Conflicts,
+    ]);
+    let ids = select(vec![Ids::Fresh, Ids::Reused, Ids::TakenAtOnce]);
+    (behaviour(), key, collision, ids, any::<[bool; 3]>()).prop_map(
+        |(widgets, key, collision, ids, [lists_rules, describes_rules, refers_to_disk])| Hazards {
+            widgets,
+            key,
+            collision,
+            ids,
+            lists_rules,
+            describes_rules,
+            refers_to_disk,
+        },
+    )
+}
+
+struct Trial {
+    project: Project,
+    world: Arc<Mutex<World>>,
+    /// Signals the request of the kill, whose response waits for `release` to be dropped.
+    arrival: mpsc::Receiver<()>,
+    release: Option<mpsc::Sender<()>>,
+}
+
+impl Trial {
+    fn start(hazards: Hazards, kill: Kill) -> Self {
+        let world = Arc::new(Mutex::new(World::new(hazards)));
+        let ((arrived, arrival), (release, released)) = (mpsc::channel(), mpsc::channel::<()>());
+        let (shared, mut count) = (world.clone(), 0);
+        let respond = move |line: &str, body: &Json| {
+            count += 1;
+            let moment = kill.filter(|(at, _)| *at == count);
+            let response = match moment {
+                Some((_, false)) => (503, Json::Null),
+                _ => shared.lock().expect("unpoisoned").respond(line, body),
+            };
+            if moment.is_some() && arrived.send(()).is_ok() {
+                let _ = released.recv();
+            }
+            response
+        };
+        let url = serve(respond).url;
+        Self {
+            project: Project::new(&document::of(hazards).to_string(), &url, &[]),
+            world,
+            arrival,
+            release: Some(release),
+        }
+    }
+
+    fn world(&self) -> MutexGuard<'_, World> {
+        self.world.lock().expect("unpoisoned")
+    }
+
+    fn report(&self, words: &str) -> Result<Json, String> {
+        let output = self.project.command(words).output().expect("gen runs");
+        serde_json::from_slice(&output.stdout).map_err(|_| printed(&output))
+    }
+
+    fn converge(&self) -> Result<(), String> {
+        let first = self.report(FIX)?;
+        let unreported = self.world().own_objects();
+        if first["leftovers"] == json!([]) && unreported > 0 {
+            return Err(format!(
+                "{unreported} objects are left and not reported: {first}"
+            ));
+        }
+        let files = || ["mapping.yaml", "live.overlay.yaml"].map(|file| self.project.read(file));
+        let written = files();
+        let second = self.report(&format!("{FIX} --journal second.json"))?;
+        if files() != written {
+            return Err(format!(
+                "after {}, a second run adds {}",
+                first["fixes"], second["fixes"]
+            ));
+        }
+        for type_name in self.world().testable() {
+            for report in [&first, &second] {
+                let own = &report["resources"][type_name];
+                let mut steps = own["steps"].as_object().into_iter().flatten();
+                let failure = steps.find(|(_, verdict)| verdict.get("failed").is_some());
+                if failure.is_some() || !own["skipped"].is_null() || own.is_null() {
+                    return Err(format!(
+                        "after {}, {type_name} has not passed: {own}",
+                        first["fixes"]
+                    ));
+                }
+            }
+        }
+        Ok(())
+    }
+
+    fn kill_and_clean_up(&mut self) -> Result<(), String> {
+        let mut command = self.project.command(FIX);
+        let child = command.stdout(Stdio::null()).stderr(Stdio::null()).spawn();
+        let mut child = child.expect("gen runs");
+        let pause = Duration::from_millis(50);
+        while self.arrival.recv_timeout(pause).is_err()
+            && child.try_wait().expect("a status").is_none()
+        {}
+        child.kill().and_then(|()| child.wait()).expect("killed");
+        self.release = None;
+        // The requests of other lanes that were already sent.
+        std::thread::sleep(10 * pause);
+        self.world().pass_time();
+        if self.project.read("gen-live-journal.json").is_some() {
+            self.report("--cleanup --yes --timeout 5 --format json")?;
+        }
+        Ok(())
+    }
+}
+
+fn check(seed: u64) -> Result<(), String> {
+    let config = Config {
+        rng_seed: RngSeed::Fixed(seed),
+        ..Config::default()
+    };
+    // Many kills are early, before the run knows an id.
+    let moment = (prop_oneof![1..20_usize, 1..200_usize], any::<bool>());
+    let case = (hazards(), moment).new_tree(&mut TestRunner::new(config));
+    let (hazards, moment) = case.expect("a case").current();
+    let kill = (seed % 2 == 1).then_some(moment);
+    let mut trial = Trial::start(hazards, kill);
+    let result = match kill {
+        Some(_) => trial.kill_and_clean_up(),
+        None => trial.converge(),
+    };
+    let world = trial.world();
+    let result = match &world.harm {
+        Some(harm) => Err(harm.clone()),
+        None if kill.is_none() && world.creates == 0 => Err("nothing was created".to_owned()),
+        None => result,
+    };
+    result.map_err(|why| format!("seed {seed}, {hazards:?}, kill {kill:?}: {why}"))
+}
+
+#[test]
+fn no_foreign_object_changes_and_the_mapping_converges() {
+    let seeds = std::env::var("LIVE_SEEDS").unwrap_or_else(|_| SEEDS.to_string());
+    let (start, end) = seeds.split_once("..").unwrap_or(("0", &seeds));
+    let [start, end] = [start, end].map(|text| text.parse::<u64>().expect("a number"));
+    let (next, failures) = (AtomicU64::new(start), Mutex::new(Vec::new()));
+    std::thread::scope(|scope| {
+        for _ in 0..THREADS {
+            scope.spawn(|| {
+                let seeds = std::iter::repeat_with(|| next.fetch_add(1, Ordering::Relaxed));
+                for failure in seeds
+                    .take_while(|seed| *seed < end)
+                    .filter_map(|seed| check(seed).err())
+                {
+                    failures.lock().expect("unpoisoned").push(failure);
+                }
+            });
+        }
+    });
+    let failures = failures.into_inner().expect("unpoisoned");
+    assert!(failures.is_empty(), "{}", failures.join("\n\n"));
+}
