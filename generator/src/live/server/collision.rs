@@ -5,6 +5,7 @@ use super::marks::has_mark;
 use crate::live::body::{self, covers, members, normalised};
 use crate::model::{Kind, Presence, Resource, Validator};
 use serde_json::Value as Json;
+use std::collections::BTreeSet;
 use tfsdk_conventions::id;
 
 /// An argument by which a server may decide that an object exists already.
@@ -64,6 +65,7 @@ impl PossibleKey {
 pub struct Create<'a> {
     pub keys: &'a [PossibleKey],
     pub marker: &'a str,
+    pub token: &'a str,
     pub sent: &'a Json,
     pub has_unique_name: bool,
     /// `None` without a list.
@@ -71,6 +73,18 @@ pub struct Create<'a> {
 }
 
 impl Create<'_> {
+    /// Whether a nameless object shares `value` with somebody else's, and no two listed objects share one.
+    fn may_be_unique(&self, key: &PossibleKey, value: &Json) -> bool {
+        let listed = self.existing.unwrap_or_default().iter();
+        let listed: Vec<_> = listed
+            .filter_map(|one| Some((one, key.value(one)?)))
+            .collect();
+        let values = BTreeSet::from_iter(listed.iter().map(|(_, own)| own.to_string()));
+        let is_theirs =
+            |(one, own): &(&Json, &Json)| covers(own, value) && !body::mentions(one, self.token);
+        !self.has_unique_name && values.len() == listed.len() && listed.iter().any(is_theirs)
+    }
+
     /// # Errors
     /// The value that an existing object has, or may have.
     pub fn check(&self) -> Result<(), String> {
@@ -98,7 +112,8 @@ impl Create<'_> {
             let decides = deciding
                 .iter()
                 .any(|(other, _)| other.attribute == key.attribute);
-            !is_own(value) && (key.is_identifier || decides && !is_distinct)
+            let may_decide = !is_distinct || self.may_be_unique(key, value);
+            !is_own(value) && (key.is_identifier || decides && may_decide)
         });
         let mut suspects = suspects.peekable();
         let problem = match self.existing {

@@ -159,6 +159,7 @@ impl Server {
         let create = Create {
             keys: &object.possible_keys,
             marker: &object.marker,
+            token: &self.token,
             sent,
             has_unique_name: has_unique_name || intent.plain_name.is_some(),
             existing: existing.as_deref(),

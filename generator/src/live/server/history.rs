@@ -121,7 +121,10 @@ impl History {
                     None => self.is_unread || body::is_empty(now),
                 }
             };
-            now == before || self.written.as_ref().is_some_and(by_write)
+            let response = self.accepted.as_ref().filter(|_| self.is_unread);
+            now == before
+                || response.is_some_and(|one| at(&one.body, pointer) == Some(now))
+                || self.written.as_ref().is_some_and(by_write)
         };
         self.has_seen()
             && agreement(&self.traits.unique_ids, found) != Some(false)

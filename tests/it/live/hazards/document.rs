@@ -6,6 +6,7 @@ use serde_json::{Value as Json, json};
 
 pub fn of(hazards: Hazards) -> Json {
     let mut document = server::document(hazards.widgets);
+    limit_notes(&mut document);
     let paths = &mut document["paths"];
     let (text, key) = (
         json!({"type": "string"}),
@@ -22,6 +23,18 @@ pub fn of(hazards: Hazards) -> Json {
     );
     add_collection(paths, "/rules", &[], rule(hazards), hazards.lists_rules);
     document
+}
+
+/// The server truncates a note, which no mapping can state.
+fn limit_notes(value: &mut Json) {
+    if let Some(note) = value.get_mut("note") {
+        note["maxLength"] = 8.into();
+    }
+    let members = value
+        .as_object_mut()
+        .into_iter()
+        .flat_map(|all| all.values_mut());
+    members.for_each(limit_notes);
 }
 
 fn rule(hazards: Hazards) -> Json {

@@ -20,7 +20,8 @@ use world::{Collision, Hazards, Ids, Key, World};
 
 const SEEDS: u64 = 6;
 const THREADS: usize = 6;
-const FIX: &str = "--fix --yes --timeout 5 --format json";
+const FIX: &str = "--fix --yes --timeout 5 --format json --overrides overrides.yaml";
+const OVERRIDES: &str = "resources: {acme_widget: {update: {note: short}}}";
 
 /// The request at which the run is killed, and whether the server still carries it out.
 type Kill = Option<(usize, bool)>;
@@ -45,7 +46,8 @@ fn hazards() -> impl Strategy<Value = Hazards> {
             key,
             collision,
             ids,
-            lists_rules,
+            // Without a list, the run takes a marked reference for a part of the key.
+            lists_rules: lists_rules || refers_to_disk && matches!(key, Key::Choice),
             describes_rules,
             refers_to_disk,
         },
@@ -78,8 +80,10 @@ impl Trial {
             response
         };
         let url = serve(respond).url;
+        let project = Project::new(&document::of(hazards).to_string(), &url, &[]);
+        project.write("overrides.yaml", OVERRIDES);
         Self {
-            project: Project::new(&document::of(hazards).to_string(), &url, &[]),
+            project,
             world,
             arrival,
             release: Some(release),
@@ -115,12 +119,17 @@ impl Trial {
         for type_name in self.world().testable() {
             for report in [&first, &second] {
                 let own = &report["resources"][type_name];
-                let mut steps = own["steps"].as_object().into_iter().flatten();
-                let failure = steps.find(|(_, verdict)| verdict.get("failed").is_some());
-                if failure.is_some() || !own["skipped"].is_null() || own.is_null() {
+                let steps = own["steps"].as_object().into_iter().flatten();
+                let failed: Json = steps
+                    .filter_map(|(step, verdict)| {
+                        Some((step.clone(), verdict.get("failed")?.clone()))
+                    })
+                    .collect();
+                if failed != json!({}) || !own["skipped"].is_null() || own.is_null() {
+                    let (mapping, skipped) =
+                        (written[0].as_deref().unwrap_or_default(), &own["skipped"]);
                     return Err(format!(
-                        "after {}, {type_name} has not passed: {own}",
-                        first["fixes"]
+                        "{type_name} has not passed: {failed}, skipped: {skipped}\n{mapping}"
                     ));
                 }
             }
@@ -154,10 +163,13 @@ fn check(seed: u64) -> Result<(), String> {
         ..Config::default()
     };
     // Many kills are early, before the run knows an id.
-    let moment = (prop_oneof![1..20_usize, 1..200_usize], any::<bool>());
+    let moment = (
+        prop_oneof![1..20_usize, 1..200_usize, 1..800_usize],
+        any::<bool>(),
+    );
     let case = (hazards(), moment).new_tree(&mut TestRunner::new(config));
     let (hazards, moment) = case.expect("a case").current();
-    let kill = (seed % 2 == 1).then_some(moment);
+    let kill = (!seed.is_multiple_of(3)).then_some(moment);
     let mut trial = Trial::start(hazards, kill);
     let result = match kill {
         Some(_) => trial.kill_and_clean_up(),

@@ -61,6 +61,23 @@ fn a_create_whose_possible_key_is_taken_is_refused() {
 }
 
 #[test]
+fn a_marked_reference_does_not_excuse_a_key_that_is_taken() {
+    let channel = json!({"type": "string", "enum": ["mail", "chat"]});
+    let schema = json!({"channel": channel, "disk": {"type": "string"}});
+    let shop = shop_of(
+        &schema,
+        &["channel", "disk"],
+        upsert("channel", json!("mail"), 200),
+    );
+    let report = shop.project.json("shelf", 1).to_string();
+    assert!(
+        report.contains("an existing object has the same"),
+        "{report}"
+    );
+    assert_eq!(shop.writes(), [""; 0]);
+}
+
+#[test]
 fn a_listed_object_stays_foreign_although_an_upsert_has_marked_it() {
     let shop = Shop::start(|call| {
         if call.method == "POST" {
