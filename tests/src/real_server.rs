@@ -182,7 +182,10 @@ fn scripts() -> PathBuf {
 /// A port that is free together with the next two, which some servers need as well.
 ///
 /// A server needs seconds to bind it. Meanwhile the kernel could give an ephemeral port to another test's mock.
-fn free_ports() -> u16 {
+///
+/// # Panics
+/// When there are none.
+pub fn free_ports() -> u16 {
     const BELOW_EPHEMERAL: std::ops::Range<u16> = 10_000..32_000;
     static TAKEN: AtomicUsize = AtomicUsize::new(0);
     let all = Vec::from_iter(BELOW_EPHEMERAL.step_by(3));

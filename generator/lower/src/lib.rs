@@ -79,3 +79,30 @@ pub fn analyse(
         model.map(|model| report::Analysis::new(api, mapping, model)),
     )
 }
+
+/// Like [`analyse`], for inputs that differ from those of `before` only in the entry of the resource `type_name`.
+/// It lowers that resource alone, which is much faster in a large document. `None` if the inputs have an error.
+pub fn analyse_again(
+    sources: Sources,
+    inputs: &Inputs,
+    before: &report::Analysis,
+    type_name: &str,
+) -> Option<report::Analysis> {
+    let sink = &mut Sink::default();
+    let (api, mapping) = load(sources, inputs, sink).ok()?;
+    let (previous, fallback) = (inputs.lock.previous(), &inputs.fallback_name);
+    let only = Some(before.short(type_name));
+    let (part, known) = lower::lower_part(only, previous, &api, &mapping, fallback, sink);
+    // A resource that was split off by variant has no entry of its own.
+    let lowered = match part.resources.contains_key(type_name) {
+        true => {
+            let mut model = before.model.clone();
+            model.resources.extend(part.resources);
+            model.data_sources.extend(part.data_sources);
+            (model, known)
+        }
+        false => lower::lower_after(previous, &api, &mapping, fallback, sink),
+    };
+    let model = complete(lowered, &mapping, inputs, sink).ok()?;
+    Some(report::Analysis::new(api, mapping, model))
+}

@@ -20,7 +20,7 @@ mod server;
 mod table;
 mod trace;
 
-pub use fix::{Files, OVERLAY, Rebuild};
+pub use fix::{Draft, Files, OVERLAY, Rebuild};
 pub use report::Report;
 pub use server::{Journal, Store};
 

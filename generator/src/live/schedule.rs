@@ -1,7 +1,7 @@
 //! The order of the tests, and the test of one resource: measure, derive, verify.
 
 use super::fix::{Fixer, Suggestion};
-use super::outcome::Outcome;
+use super::outcome::{Cause, Failure, Outcome, Step};
 use super::{Context, Selection, derive, experiment, lifecycle};
 use futures_util::stream::{FuturesUnordered, StreamExt};
 use std::cell::RefCell;
@@ -87,8 +87,14 @@ async fn test(
     let standings = recipes
         .last()
         .map(|own| derive::standings(&table, &analysis, own));
-    let outcome =
+    let mut outcome =
         lifecycle::run(context, &analysis, &recipes, standings.unwrap_or_default()).await?;
+    // The lifecycle changes one argument at a time, so it may miss an update that erases the others.
+    if let Some(evidence) = suggestions.iter().find_map(Suggestion::about_update)
+        && outcome.failures().all(|(step, ..)| step != Step::Update)
+    {
+        outcome.record(Step::Update, "", Err(Failure::new(Cause::Overwritten, evidence)));
+    }
     Ok(Tested {
         outcome,
         suggestions,

@@ -216,3 +216,32 @@ fn the_tour_of_the_readme_passes_on_prefect() {
     assert_eq!(report["passed"], 4, "{report}");
     assert!(!report["fixes"].to_string().contains("replace"), "{report}");
 }
+
+/// One `--fix` from authentication alone, and then the independent judge, which must find these objects clean.
+fn judge(name: &str, clean: &[&str]) {
+    let servers = tests::build::shared("servers");
+    let output = std::process::Command::new(servers.join("check"))
+        .arg("fixed")
+        .arg(servers.join(name))
+        .env("GEN", tests::build::program("gen"))
+        .env("PORT", tests::real_server::free_ports().to_string())
+        .output()
+        .expect("the judge runs");
+    let printed = super::printed(&output);
+    assert!(printed.contains("the server is as before"), "{printed}");
+    for object in clean {
+        assert!(printed.contains(&format!("\n{object}\n    clean\n")), "{object}: {printed}");
+    }
+}
+
+#[test]
+#[ignore = "needs Garage and Terraform"]
+fn garage() {
+    judge("garage", &["bucket", "key", "admin_token"]);
+}
+
+#[test]
+#[ignore = "needs Kinto and Terraform"]
+fn kinto() {
+    judge("kinto", &["account", "bucket", "group", "collection"]);
+}

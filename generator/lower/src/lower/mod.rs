@@ -82,6 +82,18 @@ pub fn lower_after(
     fallback: &str,
     sink: &mut Sink,
 ) -> (Provider, Known) {
+    lower_part(None, previous, api, mapping, fallback, sink)
+}
+
+/// With `only`, a resource's name in the mapping, the provider has just that resource and its data sources.
+pub(crate) fn lower_part(
+    only: Option<&str>,
+    previous: Option<&Provider>,
+    api: &Api,
+    mapping: &Mapping,
+    fallback: &str,
+    sink: &mut Sink,
+) -> (Provider, Known) {
     let name = name(api, mapping, fallback, sink);
     let access = authentication::lower(api, mapping, &name, sink);
     let connection = connection::lower(api, mapping, &name);
@@ -113,7 +125,10 @@ pub fn lower_after(
         parameters,
         ..block::empty(api, mapping, name, &access, &servers)
     };
-    assembly::add_types(context, &mut provider, sink);
+    assembly::add_types(context, &mut provider, only, sink);
+    if only.is_some() {
+        return (provider, objects.known.take());
+    }
     access.add_scopes(api, &mut provider);
     (provider.variables, provider.servers) = servers.found();
     custom::add(&mut provider, mapping, sink);

@@ -5,7 +5,7 @@ use crate::cli::arguments::{Format, InputArguments};
 use crate::cli::{DONE, WRONG, input, report};
 use crate::diagnostic::{Sink, harmless};
 use crate::files::Problem;
-use crate::live::{self, Environment, Files, Journal, Options, Rebuild, Report, Selection, Store};
+use crate::live::{self, Draft, Environment, Files, Journal, Options, Rebuild, Report, Selection, Store};
 use crate::report::Analysis;
 use crate::source;
 use indicatif::{ProgressBar, ProgressStyle};
@@ -104,7 +104,7 @@ pub fn run(
         .build();
     let runtime = runtime.map_err(|error| Problem::bug(&error.to_string()))?;
     let mapping = mapping_path(input);
-    let analyse = |text: &str, overlay: Option<&str>| analyse_with(input, &mapping, text, overlay);
+    let analyse = |draft: &Draft| analyse_with(input, &mapping, draft);
     let save = |files: &Files| save_mapping(&mapping, files);
     let result = if own.cleanup {
         let journal = read_journal(&own.journal, url)?;
@@ -343,21 +343,17 @@ fn read_mapping(input: &InputArguments, path: &Path) -> Result<String, Problem> 
 }
 
 /// The input with `text` as its mapping; `None` if that has errors.
-fn analyse_with(
-    input: &InputArguments,
-    path: &Path,
-    text: &str,
-    overlay: Option<&str>,
-) -> Option<Analysis> {
+fn analyse_with(input: &InputArguments, path: &Path, draft: &Draft) -> Option<Analysis> {
     let (sources, mut inputs) = input::open(input, input::mapping_path(input), &mut Vec::new())?;
-    inputs.mapping = Some(sources.add(path, text.to_owned()).ok()?);
-    if let Some(overlay) = overlay {
+    inputs.mapping = Some(sources.add(path, draft.mapping.to_owned()).ok()?);
+    if let Some(overlay) = draft.overlay {
         let file = sources.add(&path.with_file_name(live::OVERLAY), overlay.to_owned());
         inputs.overlays.insert(0, file.ok()?);
     }
-    crate::analyse(sources, &inputs, &mut Sink::default())
-        .1
-        .ok()
+    match draft.change {
+        Some((before, type_name)) => gen_lower::analyse_again(sources, &inputs, before, type_name),
+        None => crate::analyse(sources, &inputs, &mut Sink::default()).1.ok(),
+    }
 }
 
 /// The current step on a terminal; elsewhere a line for each resource.

@@ -128,7 +128,7 @@ pub fn is_demanded(error: &Json) -> bool {
     says_required(error) && !body::words(&text.into()).iter().any(is_condition)
 }
 
-/// The first of the values that an error lists as allowed.
+/// The first of the values that an error lists as allowed, or a document if it asks for JSON.
 fn allowed_value(error: &Json) -> Option<String> {
     const LISTS: [&str; 5] = [
         "one of",
@@ -138,6 +138,9 @@ fn allowed_value(error: &Json) -> Option<String> {
         "choices",
     ];
     body::texts(error).into_iter().find_map(|text| {
+        if body::words(&text.into()).iter().any(|word| word == "json") {
+            return Some("{}".to_owned());
+        }
         let after = |cue: &&str| Some(&text[text.to_ascii_lowercase().find(cue)? + cue.len()..]);
         let listed = LISTS.iter().find_map(after);
         let rest =
@@ -182,6 +185,7 @@ mod tests {
                 json!({"message": "invalid kind; valid values are [fast slow]"}),
                 Some("fast"),
             ),
+            (json!({"layout": ["Invalid JSON"]}), Some("{}")),
             (json!({"message": "kind must be a string"}), None),
         ] {
             assert_eq!(allowed_value(&error).as_deref(), value, "{error}");

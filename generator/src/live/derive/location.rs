@@ -245,8 +245,11 @@ pub fn is_listed_for_others(facts: &Facts, path: &str) -> bool {
         .listing
         .iter()
         .flat_map(|one| body::elements(&one.first_page));
-    let mut all = elements.chain(facts.table.reads());
-    all.any(|one| facts.tracer(path, &Json::Null).own_keys(one).is_some())
+    let has_it = |one: &&Json| facts.tracer(path, &Json::Null).own_keys(one).is_some();
+    let listed: Vec<_> = elements.filter(has_it).collect();
+    // If the run's own element has it, only the read omits it.
+    let is_own = listed.iter().any(|one| body::mentions(one, &facts.table.token));
+    facts.table.reads().any(|one| has_it(&one)) || !listed.is_empty() && !is_own
 }
 
 /// Properties that have another type than the document says.
@@ -302,6 +305,11 @@ pub fn spellings(facts: &Facts) -> Vec<Need> {
                     "the server returns the elements in another order",
                 ))
             }
+            (Kind::String, ..) if is_salted(facts, &one) => Some(one.fix(
+                "read",
+                "never",
+                "responses have a hash, which changes although the value does not",
+            )),
             _ if is_masked(&stored) && !attribute.sensitive => {
                 Some(one.fix("sensitive", true, "responses mask the value"))
             }
@@ -315,6 +323,13 @@ pub fn spellings(facts: &Facts) -> Vec<Need> {
                     "string",
                     "responses have a string, whatever is sent",
                 ))
+            }
+            (Kind::Json, Json::String(sent), Json::Object(all))
+                if attribute.equality != Equality::Subset
+                    && !is_stated(attribute, &["equal"])
+                    && has_more_members(all, sent) =>
+            {
+                Some(one.fix("equal", "subset", "the server adds members of its own"))
             }
             (Kind::String, Json::String(sent), _) if is_exact && !attribute.sensitive => {
                 match equality(sent, &stored) {
@@ -354,8 +369,34 @@ fn assigned(facts: &Facts, sighting: &Sighting, stored: &Json) -> Option<Fix> {
     })
 }
 
+/// Whether a secret comes back as another text after each write, or in each object.
+fn is_salted(facts: &Facts, sighting: &Sighting) -> bool {
+    let Some(keys) = sighting.trace.keys() else {
+        return false;
+    };
+    let others = facts.table.arguments.iter();
+    let others = others.filter(|(path, _)| **path != sighting.path);
+    let mut reads = others.flat_map(|(_, one)| one.updates().filter_map(Write::reads));
+    let varies = |(before, after): (&Json, &Json)| {
+        let [before, after] = [before, after].map(|read| select(read, keys));
+        before != after && !body::is_empty(&before) && !body::is_empty(&after)
+    };
+    let mut twins = facts.table.first_read().zip(facts.table.twin.as_ref()).into_iter();
+    let is_hashed = sighting.attribute.sensitive && !covers(&sighting.stored(), sighting.value);
+    is_hashed && !is_stated(sighting.attribute, &["read"]) && (reads.any(varies) || twins.any(varies))
+}
+
+fn has_more_members(stored: &serde_json::Map<String, Json>, sent: &str) -> bool {
+    let Ok(Json::Object(sent)) = serde_json::from_str(sent) else {
+        return false;
+    };
+    let is_added = |(key, value): (&String, &Json)| !sent.contains_key(key) && !value.is_null();
+    sent.iter().all(|(key, value)| stored.get(key) == Some(value)) && stored.iter().any(is_added)
+}
+
 fn is_shuffled(sent: &[Json], stored: &[Json]) -> bool {
-    sent.len() == stored.len() && sent.iter().all(|one| stored.contains(one))
+    let own = stored.iter().filter(|one| sent.contains(one));
+    sent.iter().all(|one| stored.contains(one)) && !own.eq(sent)
 }
 
 fn is_masked(value: &Json) -> bool {

@@ -6,7 +6,7 @@ use crate::live::body::{self, is_blank};
 use crate::live::table::{Removal, Style};
 use crate::live::trace::select;
 use crate::model::{Attribute, AttributeMap, Kind, Literal, PlanRule, Presence, Reset, Sent};
-use serde_json::Value as Json;
+use serde_json::{Value as Json, json};
 use std::collections::BTreeSet;
 
 /// Who has written one of these has decided what removal means.
@@ -149,7 +149,7 @@ impl Optional<'_> {
             {
                 self.corrected_default(initial)
             }
-            Some(initial) if !is_blank(initial) => self.filled_in(initial),
+            Some(initial) if !is_blank(initial) || initial.is_number() => self.filled_in(initial),
             _ if self.is_derived && self.attribute.kind != Kind::Boolean => {
                 self.filled_in(&Json::Null)
             }
@@ -228,6 +228,20 @@ impl Optional<'_> {
             .is_some_and(|all| all.contains(&removal))
     }
 
+    /// An object that is always planned shows drift in some members, while the server fills in or changes others.
+    fn planned_by_members(&self) -> Option<Fix> {
+        let Kind::Object(members) = &self.attribute.kind else {
+            return None;
+        };
+        let changes = |one: &Attribute| one.plan == PlanRule::ChangesOnUpdate;
+        let is_kept = self.attribute.presence == Presence::OptionalComputed
+            && self.attribute.plan == PlanRule::KeepsPriorValue;
+        let applies = members.values().all(|one| one.presence != Presence::Required)
+            && (self.attribute.presence == Presence::Optional || is_kept && members.values().any(changes));
+        let evidence = "the server fills in some of its members";
+        applies.then(|| self.entry("default", json!({}), evidence))
+    }
+
     /// For an argument that has a value although it is not configured.
     fn filled_in(&self, initial: &Json) -> Option<Fix> {
         let attribute = self.attribute;
@@ -237,6 +251,9 @@ impl Optional<'_> {
         );
         if attribute.replaces {
             return (!is_computed).then(|| self.entry("default", "server", evidence));
+        }
+        if let Some(fix) = self.planned_by_members() {
+            return Some(fix);
         }
         let is_chosen_again = [Removal::Plain, Removal::Null, Removal::Empty]
             .into_iter()
@@ -250,6 +267,12 @@ impl Optional<'_> {
             None if attribute.kind == Kind::Boolean => {
                 Some(self.entry("default", "server", evidence))
             }
+            // A request that does not work would only add an error to each removal.
+            None if self.working.is_some() && !is_chosen_again => Some(self.entry(
+                "default",
+                "server",
+                "the server fills in a value, and no request makes it do so again",
+            )),
             None => Some(self.entry("clear", "reset", evidence)),
         }
     }

@@ -56,9 +56,7 @@ impl Experiment<'_> {
             .new_value(
                 body::get(&instance.config, path),
                 stored.as_ref(),
-                &instance.marker,
-            )
-            .cloned()
+                &instance.marker,)
     }
 
     /// `None` if no object is left to go on with.

@@ -8,6 +8,7 @@ use crate::live::trace::property_path;
 use crate::model::{Method, Operation};
 use crate::openapi::Location;
 use serde_json::{Value as Json, json};
+use tfsdk_conventions::id;
 use tfsdk_rest::observe::HttpRequest;
 
 const CURSORS: [&str; 6] = [
@@ -91,13 +92,17 @@ impl Experiment<'_> {
             .await
             .ok()
             .filter(Exchange::is_success);
-        let known = body::elements(&page.body);
-        next.is_some_and(|next| {
-            body::elements(&next.body)
-                .iter()
-                .any(|one| one.is_object() && !known.contains(one))
-        })
+        let known = identities(&page.body);
+        next.is_some_and(|next| identities(&next.body).iter().any(|one| !known.contains(one)))
     }
+}
+
+/// What tells the listed objects apart. Other properties, such as an age, may differ from one request to the next.
+fn identities(page: &Json) -> Vec<&Json> {
+    let objects = body::elements(page).into_iter().filter(|one| one.is_object());
+    objects
+        .map(|one| id::KEYS.iter().find_map(|key| one.get(key)).unwrap_or(one))
+        .collect()
 }
 
 fn named<'a>(parameters: &[&'a str], words: &[&str]) -> Option<&'a str> {

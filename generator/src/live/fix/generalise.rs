@@ -21,7 +21,7 @@ impl Fixer<'_> {
             additions = generalised(&additions, addition, &self.measured).unwrap_or(additions);
         }
         if additions != self.additions
-            && let Ok(analysis) = self.analyse(&additions)
+            && let Ok(analysis) = self.analyse(&additions, None)
         {
             (self.additions, self.analysis) = (additions, analysis.into());
             self.save();

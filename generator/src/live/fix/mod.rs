@@ -24,13 +24,21 @@ const EMPTY_OVERLAY: &str =
 /// The text of the mapping, and that of the overlay if it changes.
 pub type Files = (String, Option<String>);
 
+/// A mapping that has not been written.
+pub struct Draft<'a> {
+    pub mapping: &'a str,
+    /// One more than the mapping names.
+    pub overlay: Option<&'a str>,
+    /// An analysis, and the only resource in which the draft differs from it.
+    pub change: Option<(&'a Analysis, &'a str)>,
+}
+
 /// The mapping, and how to analyse the document with another one.
 pub struct Rebuild<'a> {
     pub mapping: String,
     /// The text of [`OVERLAY`], if the file exists.
     pub overlay: Option<String>,
-    /// Takes a mapping and a further overlay.
-    pub analyse: &'a dyn Fn(&str, Option<&str>) -> Option<Analysis>,
+    pub analyse: &'a dyn Fn(&Draft) -> Option<Analysis>,
     /// Writes the files. Without `--fix`, entries are only suggested.
     pub save: Option<&'a dyn Fn(&Files) -> Result<(), String>>,
 }
@@ -68,6 +76,15 @@ fn split(additions: &[Addition]) -> (Vec<Addition>, Vec<Addition>) {
 pub struct Suggestion {
     pub attribute: Option<String>,
     pub additions: Vec<Addition>,
+}
+
+impl Suggestion {
+    /// Its evidence, if it changes what an update sends.
+    pub fn about_update(&self) -> Option<&str> {
+        let mut all = self.additions.iter();
+        let body = all.find(|one| one.keys.get(2..).is_some_and(|keys| keys == ["update", "body"]))?;
+        Some(&body.evidence)
+    }
 }
 
 pub struct Fixer<'a> {
@@ -185,15 +202,19 @@ impl<'a> Fixer<'a> {
         all
     }
 
-    /// Entries must not add or remove a resource.
-    fn analyse(&self, additions: &[Addition]) -> Result<Analysis, Refusal> {
+    /// Entries must not add or remove a resource. `only` is the one resource that the new ones affect.
+    fn analyse(&self, additions: &[Addition], only: Option<&str>) -> Result<Analysis, Refusal> {
         let rebuild = self.rebuild.as_ref().ok_or(Refusal::Invalid)?;
         rebuild.files(additions).ok_or(Refusal::Taken)?;
         let (actions, entries) = split(additions);
         let actions = &actions[self.saved_actions..];
         let overlay = edit::apply(EMPTY_OVERLAY, actions).filter(|_| !actions.is_empty());
         let mapping = edit::apply(&rebuild.mapping, &entries).ok_or(Refusal::Taken)?;
-        let analysis = (rebuild.analyse)(&mapping, overlay.as_deref());
+        let analysis = (rebuild.analyse)(&Draft {
+            mapping: &mapping,
+            overlay: overlay.as_deref(),
+            change: only.map(|type_name| (&*self.analysis, type_name)),
+        });
         let is_alike = |new: &Analysis| {
             new.model
                 .resources
@@ -220,8 +241,12 @@ impl Drafts for ResourceDrafts<'_> {
                     .iter()
                     .all(|(keys, value)| is_harmless(&format!("{keys:?} {value}")))
         };
+        // Another resource may share an overlay's schema, or lose an operation that an entry names.
+        let mut keys = fixes.iter().flat_map(|fix| &fix.entries).flat_map(|(keys, _)| keys);
+        let is_local = !keys.any(|key| [ACTIONS[0], "then", "call"].contains(&key.as_str()));
+        let additions = self.fixer.with(self.type_name, fixes);
         match fixes.iter().all(is_printable) {
-            true => self.fixer.analyse(&self.fixer.with(self.type_name, fixes)),
+            true => self.fixer.analyse(&additions, is_local.then_some(self.type_name)),
             false => Err(Refusal::Invalid),
         }
     }

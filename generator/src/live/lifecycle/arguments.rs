@@ -77,7 +77,7 @@ impl Lifecycle<'_> {
         let path = probe.path.as_str();
         let configured = body::get(&self.subject.config, path).clone();
         let initial = self.read_argument(path, &configured).await;
-        if let Some(value) = probe.new_value(&configured, initial.value(), &self.subject.marker)
+        if let Some(value) = &probe.new_value(&configured, initial.value(), &self.subject.marker)
             && self.can_change(path)
             && self.applies(Step::Update)
         {
@@ -91,8 +91,9 @@ impl Lifecycle<'_> {
             self.outcome.record(Step::Update, path, Ok(()));
             self.import().await;
             let earlier = Some(&configured).filter(|one| !one.is_null());
-            let other = earlier.or(probe.values.iter().find(|other| *other != value));
-            if let Some(other) = other
+            let others = probe.values.iter().map(|other| probe.beside(other, initial.value()));
+            let other = earlier.cloned().into_iter().chain(others).find(|other| other != value);
+            if let Some(other) = &other
                 && !self.drift(path, other).await
             {
                 return false;

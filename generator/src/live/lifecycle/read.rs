@@ -223,6 +223,30 @@ impl Lifecycle<'_> {
             .not_applicable(Step::DataSource, "it has no data source");
     }
 
+    /// Whether the server's own complete list lacks the subject, so that no provider could list it.
+    async fn is_unlisted(&self) -> bool {
+        let server = &self.context.server;
+        let Some(index) = server.latest(&self.subject.marker) else {
+            return false;
+        };
+        let listed = server.list(&server.object(index)).await;
+        let is_marked = body::mentions(&self.subject.config, &self.subject.marker);
+        listed.is_some_and(|(all, is_complete)| {
+            is_marked && is_complete && !body::mentions(&all.into(), &self.subject.marker)
+        })
+    }
+
+    async fn record_listing(&mut self, subject: &str, result: Checked) {
+        let is_missing = result.as_ref().is_err_and(|one| one.cause == Cause::NotListed);
+        if is_missing && self.is_unlisted().await {
+            let note = "the server's own list does not have the new object";
+            self.outcome.not_applicable(Step::List, note);
+            self.outcome.notes.push(note.to_owned());
+        } else {
+            self.record(Step::List, subject, result);
+        }
+    }
+
     pub(super) async fn list(&mut self) {
         let resource = &self.recipe.resource;
         let collection = resource
@@ -239,7 +263,7 @@ impl Lifecycle<'_> {
                 .filter(|_| self.applies(Step::List))
             {
                 let result = self.expect_listed(Some(&name), &config).await;
-                self.record(Step::List, &name, result);
+                self.record_listing(&name, result).await;
             }
         }
         if self
@@ -263,7 +287,7 @@ impl Lifecycle<'_> {
                 .map(|(name, _)| (name.clone(), state[name].clone()))
                 .collect();
             let result = self.expect_listed(None, &config).await;
-            self.record(Step::List, "", result);
+            self.record_listing("", result).await;
         }
         self.outcome.not_applicable(Step::List, "it has no list");
     }
@@ -297,7 +321,10 @@ impl Lifecycle<'_> {
             };
             let has_id = |one: &Json| {
                 id.is_none_or(|id| {
-                    one == id || body::members(one).iter().any(|member| member.value == id)
+                    // An open object has its undocumented members as JSON text.
+                    let encoded = id.to_string();
+                    let is_id = |value: &Json| value == id || *value == encoded;
+                    one == id || body::members(one).iter().any(|member| is_id(member.value))
                 })
             };
             if body::elements(&listed)

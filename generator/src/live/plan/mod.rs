@@ -59,7 +59,7 @@ impl Planner<'_> {
         Some(Recipe {
             type_name: type_name.to_owned(),
             name: names::attribute(resource, &references),
-            resource: resource.clone(),
+            resource: with_identity(resource),
             references,
             overrides,
             provided,
@@ -213,6 +213,15 @@ impl Recipe {
                 && !self.is_overridden(name)
         })
     }
+}
+
+/// A resource with import formats of its own has the attributes of its id only in those.
+fn with_identity(resource: &Resource) -> Resource {
+    let mut resource = resource.clone();
+    if let Some(format) = resource.state.import_formats.first().filter(|_| resource.import.is_empty()) {
+        resource.import = references::placeholders(format).map(str::to_owned).collect();
+    }
+    resource
 }
 
 /// The attribute in the last segment of the object's URL.

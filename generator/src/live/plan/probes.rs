@@ -100,17 +100,34 @@ impl Probe {
         configured: &Json,
         stored: Option<&Json>,
         marker: &str,
-    ) -> Option<&Json> {
+    ) -> Option<Json> {
         // A string that the server or the document has chosen is one of few, or generated.
         let is_chosen = self.class == Class::Word
             && stored.is_some_and(|one| !body::is_empty(one) && !body::mentions(one, marker))
             && !body::mentions(configured, marker);
         let is_new = |value: &Json| !body::covers(stored.unwrap_or(&Json::Null), value);
-        let mut others = self.values.iter().filter(|value| *value != configured);
+        let is_same = |value: &Json| {
+            value == configured
+                || value.is_object() && configured.is_object() && body::covers(value, configured) && body::covers(configured, value)
+        };
+        let mut others = self.values.iter().filter(|value| !is_same(value));
         let new = others
             .clone()
             .find(|value| is_new(value) && (self.is_given || !is_chosen));
-        new.or(others.next().filter(|_| self.is_given))
+        let value = new.or(others.next().filter(|_| self.is_given))?;
+        Some(self.beside(value, stored.filter(|_| configured.is_null())))
+    }
+
+    /// A made-up list keeps the elements that the server has put there, such as the creator among the writers.
+    pub fn beside(&self, value: &Json, initial: Option<&Json>) -> Json {
+        match (value, initial) {
+            (Json::Array(own), Some(Json::Array(theirs)))
+                if !self.is_given && self.class == Class::Words && theirs.iter().all(Json::is_string) =>
+            {
+                own.iter().chain(theirs.iter().filter(|one| !own.contains(one))).cloned().collect()
+            }
+            _ => value.clone(),
+        }
     }
 }
 
@@ -139,7 +156,9 @@ impl Class {
             .next()
             .unwrap_or(path)
             .trim_end_matches('s');
-        let is_plain = !OTHER_OBJECTS.contains(&last) && !attribute.sensitive;
+        // A create has sent a made-up value for what is required anyway.
+        let is_sent = attribute.presence == Presence::Required && attribute.kind == Kind::String;
+        let is_plain = (is_sent || !OTHER_OBJECTS.contains(&last)) && !attribute.sensitive;
         match &attribute.kind {
             Kind::String if choices(attribute).is_some() => Self::Choice,
             Kind::String if TEXTS.contains(&name.as_str()) => Self::Text,
@@ -239,6 +258,12 @@ impl Sampler<'_> {
             .map(|value| self.expand(value))
             .collect();
         let is_given = !values.is_empty();
+        // Another marker makes a second value of `{unique}`.
+        let marker = &format!("{}a", self.marker);
+        let second = given[1].filter(|value| value.is_string());
+        let second = second.map(|value| Sampler { marker, ..*self }.expand(value));
+        let second = second.filter(|value| !values.contains(value));
+        values.extend(second);
         if is_given && matches!(class, Class::Flag | Class::Text)
             || !is_given && is_safe(self.recipe, path, attribute)
         {
@@ -331,6 +356,11 @@ fn generated(sampler: &Sampler, path: &str, attribute: &Attribute, class: Class)
                 .map(|end| json!({"tfacc": format!("{marker}{end}")}))
                 .into()
         }
+        (_, Kind::Map(element)) if **element == Kind::Json && attribute.validators.is_empty() => {
+            ["a", "b"]
+                .map(|end| json!({"tfacc": format!("\"{marker}{end}\"")}))
+                .into()
+        }
         // In descending order, which shows a server that sorts.
         (Class::Labels | Class::Words, Kind::List(_) | Kind::Set(_)) if options.len() > 1 => {
             vec![json!([options[1], options[0]]), json!([options[0]])]
@@ -338,8 +368,10 @@ fn generated(sampler: &Sampler, path: &str, attribute: &Attribute, class: Class)
         (Class::Labels | Class::Words, Kind::List(_) | Kind::Set(_))
             if attribute.validators.is_empty() && attribute.example.is_none() =>
         {
+            // A server that keeps a hash set returns two elements in their order half of the time.
+            let unsorted = ["d", "a", "f", "b", "e"].map(|end| format!("{marker}{end}"));
             vec![
-                json!([format!("{marker}b"), format!("{marker}a")]),
+                json!(unsorted),
                 json!([format!("{marker}c")]),
             ]
         }

@@ -8,7 +8,7 @@ use super::names;
 use super::references::placeholders;
 use super::{Recipe, candidates, is_argument};
 use crate::live::body;
-use crate::model::{Attribute, AttributeMap, Form, Kind, Literal, Presence, Validator};
+use crate::model::{Attribute, AttributeMap, Form, Kind, Literal, Presence, Sent, Validator};
 use crate::view;
 use serde_json::Value as Json;
 use std::collections::BTreeMap;
@@ -82,6 +82,9 @@ impl Sampler<'_> {
         if !self.adjustments.is_bare || has_literal_name {
             self.add_texts(&mut config, &given);
         }
+        if !body::mentions(&config, self.marker) && !recipe.is_singleton() {
+            self.add_marker(&mut config, &given);
+        }
         if !resource.protected_by.is_empty() {
             config[&resource.protected_by] = false.into();
         }
@@ -119,6 +122,34 @@ impl Sampler<'_> {
             {
                 body::set(config, path, self.text(path, "first").unwrap_or_default());
             }
+        }
+    }
+
+    /// Marks an object without a name or a text, by any optional argument of the create that takes the marker.
+    fn add_marker(&self, config: &mut Json, given: &Json) {
+        let is_open = |path: &String| {
+            let in_create = |one: &Attribute| matches!(one.sent, Sent::Always | Sent::OnCreate);
+            self.recipe.attribute(path).is_some_and(in_create) && !overrides::decides(given, path)
+        };
+        let mut open = candidates(self.recipe);
+        open.retain(is_open);
+        // A map's own key has no meaning to the server, unlike an element of a list.
+        let is_map = |one: &Attribute| matches!(one.kind, Kind::Map(_));
+        open.sort_by_key(|path| !self.recipe.attribute(path).is_some_and(is_map));
+        let alias = open.iter().find_map(|path| {
+            let attribute = self.recipe.resource.attributes.get(path)?;
+            let is_alias = attribute.kind == Kind::String && path.ends_with("alias");
+            let name = names::unique(attribute, self.marker, self.adjustments.style, "");
+            Some((path, name.filter(|_| is_alias)?.into()))
+        });
+        let probed = || {
+            open.iter().find_map(|path| {
+                let value = self.probe(path)?.values.pop()?;
+                body::mentions(&value, self.marker).then_some((path, value))
+            })
+        };
+        if let Some((path, value)) = alias.or_else(probed) {
+            body::set(config, path, value);
         }
     }
 

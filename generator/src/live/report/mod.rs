@@ -69,7 +69,7 @@ pub enum Fault {
     Server,
     /// The test of another resource shows the cause.
     Parent,
-    /// `gen` knows no mapping for this behaviour.
+    /// No mapping entry follows from the measurements.
     Gen,
 }
 

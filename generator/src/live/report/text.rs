@@ -164,8 +164,8 @@ impl Problem {
             }
             Fault::Parent => "a resource that this one needs failed; correct that one first",
             Fault::Gen => {
-                "`gen` knows no mapping key for this response; if it names a cause, such as a \
-                 dependent object, remove that; otherwise write a hook"
+                "no mapping entry follows from the measurements; if the message names an entry or a \
+                 cause, such as a dependent object, act on that; otherwise write a hook"
             }
         };
         let suggested = self

@@ -99,10 +99,21 @@ impl Object {
             .iter()
             .chain(&operations.delete)
             .chain(follow_ups);
+        // The model has no list where the document does not describe the elements.
+        let collection = direct.iter().find_map(|read| {
+            let (create, (start, _)) = (&operations.create, read.path.rsplit_once("/{")?);
+            (create.path.trim_end_matches('/') == start).then(|| crate::model::Operation {
+                method: read.method,
+                path: create.path.clone(),
+                path_parameters: create.path_parameters.clone(),
+                ..(*read).clone()
+            })
+        });
         let list = listed
             .into_iter()
             .chain(&operations.list)
             .chain(&resource.find)
+            .chain(collection.iter().filter(|one| one.method == crate::model::Method::Get))
             .next();
         Self {
             type_name: type_name.to_owned(),

@@ -43,7 +43,8 @@ pub(crate) fn reset_removed(
             {
                 *value = reset;
             }
-            false
+            // An object with a default is planned as if it were configured.
+            attribute.default.is_some() && matches!(attribute.kind, Kind::Object(_))
         },
     );
 }

@@ -66,7 +66,9 @@ pub fn list(producer: &Producer<'_>, one: &Relative<'_>) -> Option<Scored> {
         let mut keys = last.as_deref().into_iter().chain(producer.taken.own.iter());
         keys.any(|key| element.key(key, &producer.noun).is_some())
     };
-    (shows(producer, &element) || is_linked()).then(|| scored(Fact::ListByEvidence, one))
+    let is_named_list = one.meaning.verb == Verb::List && one.meaning.route.verb.is_some();
+    (shows(producer, &element) || is_linked())
+        .then(|| scored(Fact::ListByEvidence, one).with(is_named_list, 1, "named as a list"))
 }
 
 /// A delete whose request can name the object at `address`, and no other.

@@ -17,8 +17,14 @@ use crate::lower::selection::{self, additions, entities, extent, former_names};
 use crate::model::Provider;
 use std::collections::BTreeSet;
 
-/// Adds all generated types, and lists every other operation under `skipped`.
-pub fn add_types(context: Context<'_>, provider: &mut Provider, sink: &mut Sink) {
+/// Adds all generated types, and lists every other operation under `skipped`. With `only`, a resource's name in
+/// the mapping, it adds just that resource and its data sources.
+pub(super) fn add_types(
+    context: Context<'_>,
+    provider: &mut Provider,
+    only: Option<&str>,
+    sink: &mut Sink,
+) {
     let Context { api, mapping, .. } = context;
     let mut decided = vec![None; api.operations.len()];
     let mut proposals = former_names::propose(api, mapping, &provider.name);
@@ -31,8 +37,12 @@ pub fn add_types(context: Context<'_>, provider: &mut Provider, sink: &mut Sink)
     let named = named_sources::claim(context, &mut proposals, sink);
     let mut used = vec![false; api.operations.len()];
     let mut of_forms = BTreeSet::new();
+    proposals.retain(|proposal| only.is_none_or(|name| proposal.name == name));
     for proposal in &proposals {
         of_forms.extend(proposals::add(context, proposal, provider, &mut used, sink));
+    }
+    if only.is_some() {
+        return;
     }
     for (name, own) in &mapping.resources {
         documentation::add(provider, name, own);

@@ -196,6 +196,10 @@ impl RestResource {
         known: &Value,
         not_found: Failure,
     ) -> Result<(), Failure> {
+        if not_found.is_forbidden() {
+            let existence = Box::pin(self.weigh_denial(exchange, not_found, known)).await;
+            return existence.map(drop);
+        }
         let Some(missing) = exchange.take_not_found() else {
             return Ok(());
         };

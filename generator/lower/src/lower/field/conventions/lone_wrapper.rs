@@ -3,6 +3,7 @@
 use super::sections::SECTIONS;
 use super::{Table, is_same_noun, references};
 use crate::model::Fact;
+use crate::openapi::{Additional, Shape};
 
 pub fn flatten(table: &mut Table<'_>) {
     let api = table.api;
@@ -24,7 +25,11 @@ pub fn flatten(table: &mut Table<'_>) {
     // An operation of its own updates it as a whole.
     let has_operation = site.parameters.subpaths.contains(&wrapper.name);
     let is_plain = wrapper.is_plain_object(api) && references::id_steps(api, sent).is_none();
-    let is_wrapper = only_groups && is_whole && is_plain;
+    // Flattening would leave no place for the members that the document does not name.
+    let is_open = wrapper.field.schemas(api).iter().any(
+        |one| matches!(&one.shape, Shape::Object(object) if object.additional == Additional::Any),
+    );
+    let is_wrapper = only_groups && is_whole && is_plain && !is_open;
     if !applies || !is_wrapper || is_mapped || has_operation {
         return;
     }
