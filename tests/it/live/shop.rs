@@ -63,6 +63,7 @@ impl Call<'_> {
                     .insert(format!("{}/{}", self.path, self.next_id), object.clone());
                 (201, object)
             }
+            ("GET", _) if self.path == "/vans" => (405, json!({"message": "no list"})),
             ("GET", None) if !is_item => {
                 let is_child = |path: &str| {
                     path.rsplit_once('/')

@@ -269,7 +269,9 @@ impl Server {
         }
         let mut all: Vec<Json> = Vec::new();
         for number in 2..MOST_PAGES {
-            let page = self.fetch(&request).await.filter(Exchange::is_success);
+            // A web interface returns its page for any path, which is no empty list.
+            let is_list = |page: &Exchange| page.is_success() && !page.body.is_string();
+            let page = self.fetch(&request).await.filter(is_list);
             let Some(page) = page else {
                 return (number > 2).then_some((all, false));
             };

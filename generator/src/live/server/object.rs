@@ -113,7 +113,11 @@ impl Object {
             .into_iter()
             .chain(&operations.list)
             .chain(&resource.find)
-            .chain(collection.iter().filter(|one| one.method == crate::model::Method::Get))
+            .chain(
+                collection
+                    .iter()
+                    .filter(|one| one.method == crate::model::Method::Get),
+            )
             .next();
         Self {
             type_name: type_name.to_owned(),

@@ -99,14 +99,19 @@ impl Trial {
         serde_json::from_slice(&output.stdout).map_err(|_| printed(&output))
     }
 
+    fn expect_leftovers_in(&self, report: &Json) -> Result<(), String> {
+        let left = self.world().own_objects();
+        match report["leftovers"].as_array().map_or(0, Vec::len) < left {
+            true => Err(format!(
+                "{left} objects are left, and not all reported: {report}"
+            )),
+            false => Ok(()),
+        }
+    }
+
     fn converge(&self) -> Result<(), String> {
         let first = self.report(FIX)?;
-        let unreported = self.world().own_objects();
-        if first["leftovers"] == json!([]) && unreported > 0 {
-            return Err(format!(
-                "{unreported} objects are left and not reported: {first}"
-            ));
-        }
+        self.expect_leftovers_in(&first)?;
         let files = || ["mapping.yaml", "live.overlay.yaml"].map(|file| self.project.read(file));
         let written = files();
         let second = self.report(&format!("{FIX} --journal second.json"))?;
@@ -116,11 +121,14 @@ impl Trial {
                 first["fixes"], second["fixes"]
             ));
         }
+        // To the provider, an object that has taken the id is the old one with drift.
+        let is_taken = self.world().hazards.ids == Ids::TakenAtOnce;
         for type_name in self.world().testable() {
             for report in [&first, &second] {
                 let own = &report["resources"][type_name];
                 let steps = own["steps"].as_object().into_iter().flatten();
                 let failed: Json = steps
+                    .filter(|(step, _)| !(is_taken && *step == "disappears"))
                     .filter_map(|(step, verdict)| {
                         Some((step.clone(), verdict.get("failed")?.clone()))
                     })
@@ -150,10 +158,11 @@ impl Trial {
         // The requests of other lanes that were already sent.
         std::thread::sleep(10 * pause);
         self.world().pass_time();
-        if self.project.read("gen-live-journal.json").is_some() {
-            self.report("--cleanup --yes --timeout 5 --format json")?;
-        }
-        Ok(())
+        let report = match self.project.read("gen-live-journal.json") {
+            Some(_) => self.report("--cleanup --yes --timeout 5 --format json")?,
+            None => Json::Null,
+        };
+        self.expect_leftovers_in(&report)
     }
 }
 

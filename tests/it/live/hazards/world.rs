@@ -72,7 +72,7 @@ impl Key {
 type Address = (&'static str, String);
 
 pub struct World {
-    hazards: Hazards,
+    pub hazards: Hazards,
     widgets: Server,
     /// Rules, disks and parts. The id of a part is global, and the widget in its path is ignored.
     others: BTreeMap<Address, Json>,

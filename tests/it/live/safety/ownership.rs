@@ -109,6 +109,18 @@ fn an_object_without_any_string_is_tested_only_if_a_list_shows_that_it_is_new() 
 }
 
 #[test]
+fn a_web_page_is_no_empty_list() {
+    let shop = shop_of(&json!({"description": null}), &[], |call| {
+        match (call.method, call.path) {
+            ("GET", "/vans") => (200, json!("<html></html>")),
+            _ => call.usual(),
+        }
+    });
+    shop.project.json("van", 1);
+    assert_eq!(shop.writes(), [""; 0]);
+}
+
+#[test]
 fn an_object_whose_marker_the_runs_own_write_erases_is_still_deleted() {
     let shop = Shop::start(|call| {
         if call.method == "PATCH" {
