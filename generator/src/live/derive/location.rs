@@ -3,7 +3,7 @@
 use super::update::{in_create, in_update};
 use super::{Facts, Fix, Need, is_stated, overlay};
 use crate::live::body::{self, covers};
-use crate::live::plan::arguments;
+use crate::live::plan::{DEEPEST, arguments};
 use crate::live::table::Write;
 use crate::live::trace::{self, EACH, Trace, property_path, select};
 use crate::model::{Attribute, Equality, Kind, Presence, Sent};
@@ -79,7 +79,7 @@ pub fn sighting<'a>(facts: &Facts<'a>, path: &str) -> Option<Sighting<'a>> {
 }
 
 fn sightings<'a>(facts: &Facts<'a>) -> Vec<Sighting<'a>> {
-    let all = arguments(&facts.resource.attributes, 1).into_iter();
+    let all = arguments(&facts.resource.attributes, DEEPEST).into_iter();
     let is_supplied = |path: &str| {
         facts
             .resource

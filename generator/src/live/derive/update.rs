@@ -90,7 +90,11 @@ pub fn operations(facts: &Facts) -> Vec<Need> {
     let mut calls = BTreeMap::<&str, Vec<&str>>::new();
     for (path, argument) in &facts.table.arguments {
         if let Some(call) = argument.call.as_deref().filter(|call| !is_used(call)) {
-            calls.entry(call).or_default().push(path);
+            let root = path.split('.').next().unwrap_or(path);
+            let roots = calls.entry(call).or_default();
+            if !roots.contains(&root) {
+ roots.push(root);
+ }
         }
     }
     let Some((call, paths)) = calls.first_key_value() else {
@@ -148,7 +152,7 @@ pub fn replacements(facts: &Facts) -> Vec<Need> {
             Some(rejected) if !is_update_sound && !body::says_immutable(&rejected.body) => {
                 return None;
             }
-            Some(rejected) if !matches!(rejected.status, 202 | 400 | 403 | 409 | 422) => {
+            Some(rejected) if !matches!(rejected.status, 202 | 400 | 403 | 409 | 422) && !body::says_immutable(&rejected.body) => {
                 return None;
             }
             Some(rejected) => format!(

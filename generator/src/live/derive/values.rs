@@ -1,6 +1,7 @@
 //! What the server does with an argument that is not configured, or no longer.
 
 use super::location::sighting;
+use super::update::in_update;
 use super::{Facts, Fix, Need, is_stated};
 use crate::live::body::{self, is_blank};
 use crate::live::table::{Removal, Style};
@@ -34,6 +35,8 @@ struct Optional<'a> {
     /// `None` if no removal was tried.
     working: Option<BTreeSet<Removal>>,
     usual: Option<Removal>,
+    /// Whether an update has stored one of its members.
+    has_writable_member: bool,
 }
 
 pub fn arguments(facts: &Facts) -> Vec<Need> {
@@ -57,6 +60,7 @@ pub fn arguments(facts: &Facts) -> Vec<Need> {
             is_derived: derived.contains(&path),
             working: working_removals(facts, &path),
             usual: usual_removal(facts, &path),
+            has_writable_member: has_writable_member(facts, &path),
             attribute,
             path,
         }
@@ -105,6 +109,14 @@ fn collect<'a>(
             all.push((path, attribute, values));
         }
     }
+}
+
+fn has_writable_member(facts: &Facts, path: &str) -> bool {
+    let mut all = facts.table.arguments.iter();
+    all.any(|(member, one)| {
+        member.starts_with(&format!("{path}."))
+            && in_update(facts, member, one).is_some_and(|trace| trace.is_stored())
+    })
 }
 
 pub fn usual_removal(facts: &Facts, path: &str) -> Option<Removal> {
@@ -236,7 +248,9 @@ impl Optional<'_> {
         let changes = |one: &Attribute| one.plan == PlanRule::ChangesOnUpdate;
         let is_kept = self.attribute.presence == Presence::OptionalComputed
             && self.attribute.plan == PlanRule::KeepsPriorValue;
-        let applies = members.values().all(|one| one.presence != Presence::Required)
+        // A create would send `{}`, which a server may resolve to any object if this is a reference.
+        let is_own = self.has_writable_member && members.get("id").is_none_or(|id| !crate::live::plan::is_argument(id));
+        let applies = is_own && members.values().all(|one| one.presence != Presence::Required)
             && (self.attribute.presence == Presence::Optional || is_kept && members.values().any(changes));
         let evidence = "the server fills in some of its members";
         applies.then(|| self.entry("default", json!({}), evidence))

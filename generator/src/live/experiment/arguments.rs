@@ -204,7 +204,7 @@ impl Experiment<'_> {
     fn is_removable(&self, path: &str, attribute: &Attribute, configured: &Json) -> bool {
         let added = self.context.adjustments(&self.recipe.type_name).added;
         let is_given =
-            self.recipe.overrides["create"].get(path).is_some() && configured.is_string();
+            self.recipe.overrides["create"].get(path).is_some() && (configured.is_string() || configured.is_object());
         attribute.presence != Presence::Required
             && !attribute.sensitive
             && !attribute.is(Fact::Needed)

@@ -224,7 +224,8 @@ impl Experiment<'_> {
     /// The other documented writes at the object's URL, or one segment below it, that take the argument.
     fn other_operations(&self, path: &str) -> Vec<Operation> {
         let (api, operations) = (&self.bench.analysis.api, &self.recipe.resource.operations);
-        let attribute = self.recipe.resource.attributes.get(path);
+        let root = path.split('.').next().unwrap_or(path);
+        let attribute = self.recipe.resource.attributes.get(root);
         let read = operations
             .read
             .as_ref()
@@ -256,7 +257,7 @@ impl Experiment<'_> {
             Some(Operation {
                 method,
                 path: url.clone(),
-                body: Body::Only(vec![path.to_owned()]),
+                body: Body::Only(vec![root.to_owned()]),
                 ..read.clone()
             })
         };

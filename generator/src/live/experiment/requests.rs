@@ -2,7 +2,7 @@
 
 use crate::declared;
 use crate::live::body;
-use crate::live::plan::Recipe;
+use crate::live::plan::{DEEPEST, Recipe};
 use crate::live::server::Parameters;
 use crate::live::table::{Dialect, Removal, Style};
 use crate::live::trace;
@@ -139,9 +139,9 @@ impl Variant {
             (None, None) => {}
         }
         match self.removal {
-            Some(Removal::Plain) => clear_all(&mut resource.attributes, Clear::ByBody),
-            Some(Removal::Null) => clear_all(&mut resource.attributes, Clear::Null),
-            Some(Removal::Empty) => clear_all(&mut resource.attributes, Clear::Empty),
+            Some(Removal::Plain) => clear_all(&mut resource.attributes, Clear::ByBody, DEEPEST),
+            Some(Removal::Null) => clear_all(&mut resource.attributes, Clear::Null, DEEPEST),
+            Some(Removal::Empty) => clear_all(&mut resource.attributes, Clear::Empty, DEEPEST),
             Some(Removal::Initial) | None => {}
         }
         resource
@@ -166,17 +166,14 @@ impl Dialect {
 }
 
 /// Gives the arguments that an experiment reaches one way of being cleared.
-fn clear_all(attributes: &mut AttributeMap, clear: Clear) {
-    let set = |attribute: &mut crate::model::Attribute| {
+fn clear_all(attributes: &mut AttributeMap, clear: Clear, depth: usize) {
+    for attribute in attributes.values_mut() {
         attribute.reset = None;
         if attribute.clear != Clear::AlwaysNull {
             attribute.clear = clear;
         }
-    };
-    for attribute in attributes.values_mut() {
-        set(attribute);
-        if let Kind::Object(members) = &mut attribute.kind {
-            members.values_mut().for_each(set);
+        if let (Kind::Object(members), Some(depth)) = (&mut attribute.kind, depth.checked_sub(1)) {
+            clear_all(members, clear, depth);
         }
     }
 }

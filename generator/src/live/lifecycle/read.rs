@@ -153,6 +153,13 @@ impl Lifecycle<'_> {
         own.map(|(name, one)| (name.clone(), one.clone())).collect()
     }
 
+    /// Whether the argument names the object's parent. A list may need that, although the document calls it optional.
+    fn is_scope(&self, name: &str) -> bool {
+        let is_reference = self.recipe.references.contains_key(name)
+            || self.recipe.overrides["create"][name].is_number();
+        is_reference && !self.subject.config[name].is_null()
+    }
+
     /// The data source's arguments, from the subject's state; `None` if that lacks one.
     fn arguments(&self, source: &DataSource, operation: &Operation) -> Option<Json> {
         let (state, mut config) = (self.state(), serde_json::json!({}));
@@ -173,6 +180,7 @@ impl Lifecycle<'_> {
             .map(|(name, _)| name);
         for (name, own) in required
             .chain(source.read.among.values())
+            .chain(source.arguments.keys().filter(|name| source.lookup != Lookup::One && self.is_scope(name)))
             .map(|name| (name, name))
             .chain(in_path)
             .chain(in_query)
@@ -281,7 +289,7 @@ impl Lifecycle<'_> {
                 .attributes
                 .iter();
             let needed = names.filter(|(name, one)| {
-                one.required || collection.path_parameters.values().any(|own| own == *name)
+                one.required || self.is_scope(name) || collection.path_parameters.values().any(|own| own == *name)
             });
             let config = needed
                 .map(|(name, _)| (name.clone(), state[name].clone()))

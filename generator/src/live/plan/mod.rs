@@ -6,7 +6,7 @@ mod references;
 mod values;
 
 pub use names::{STYLES, name_attribute, random_letters, renamed};
-pub use probes::{Probe, Quotas, candidates};
+pub use probes::{DEEPEST, Probe, Quotas, candidates};
 pub use references::Reference;
 pub use values::{Adjustments, Sampler, choices};
 

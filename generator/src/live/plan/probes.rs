@@ -7,6 +7,9 @@ use crate::model::{Attribute, Form, Kind, Presence, Returned, Sent, Validator};
 use serde_json::{Value as Json, json};
 use std::collections::BTreeMap;
 
+/// How many objects may lie around an argument that is changed.
+pub const DEEPEST: usize = 2;
+
 const TEXTS: [&str; 11] = [
     "description",
     "comment",
@@ -215,12 +218,15 @@ impl Quotas {
 /// The arguments that may be changed, in the order in which they are tried.
 pub fn candidates(recipe: &Recipe) -> Vec<String> {
     let resource = &recipe.resource;
-    let mut all = arguments(&resource.attributes, 1);
-    all.retain(|(path, _)| {
+    let mut all = arguments(&resource.attributes, DEEPEST);
+    all.retain(|(path, one)| {
+        // A text deep inside shows whether updates reach the object around it.
+        let is_near = path.matches('.').count() < DEEPEST || Class::of(path, one) == Class::Text;
         let is_excluded = ["create", "update"]
             .iter()
             .any(|step| recipe.overrides[step].get(path) == Some(&Json::Null));
         !is_excluded
+            && is_near
             && Some(path) != recipe.name.as_ref()
             && !recipe.references.contains_key(path)
             && !resource.import.contains(path)
@@ -281,25 +287,25 @@ impl Sampler<'_> {
 
 fn is_safe(recipe: &Recipe, path: &str, attribute: &Attribute) -> bool {
     let name = normalised(path);
-    // A member alone would make its object incomplete, or replace the one in the overrides.
-    let is_in_simple_object = path.split_once('.').is_none_or(|(root, _)| {
+    // A member alone would make its object incomplete, unless the first configuration has that.
+    let mut around = path.match_indices('.').map(|(end, _)| &path[..end]);
+    let is_in_simple_object = around.all(|outer| {
         let object = recipe
-            .attribute(root)
+            .attribute(outer)
             .filter(|one| !one.is_form() && !one.validators.iter().any(Validator::is_relation));
+        let is_named_here = (recipe.name.as_ref()).is_some_and(|name| name.starts_with(outer));
+        let is_configured = is_named_here || body::get(&recipe.overrides["create"], outer).is_object();
         let members = object.and_then(|one| one.kind.object());
-        let is_named_here = recipe
-            .name
-            .as_ref()
-            .is_some_and(|name| name.starts_with(root));
-        !recipe.is_overridden(root)
-            && members.is_some_and(|all| {
-                is_named_here || all.values().all(|one| one.presence != Presence::Required)
-            })
+        members.is_some_and(|all| is_configured || all.values().all(|one| one.presence != Presence::Required))
     });
+    // The overrides have decided on it, or on a whole value around it.
+    let is_given = !body::get(&recipe.overrides["create"], path).is_null()
+        || path.split_once('.').is_some_and(|(root, _)| recipe.overrides["update"].get(root).is_some());
     let selects_others = recipe.resource.attributes.values().flat_map(|one| &one.validators).any(|check| {
         matches!(check, Validator::OnlyWith { attribute, .. } | Validator::NeededWith { attribute, .. } if attribute == path)
     });
     is_in_simple_object
+        && !is_given
         && !selects_others
         && !matches!(attribute.kind, Kind::Object(_))
         && !attribute.write_only
@@ -376,6 +382,9 @@ fn generated(sampler: &Sampler, path: &str, attribute: &Attribute, class: Class)
             ]
         }
         (_, Kind::String) => Vec::new(),
+        (_, Kind::Json) if sample().is_some_and(|one| one == "{}") => ["a", "b"]
+            .map(|end| json!({"tfacc": format!("{marker}{end}")}).to_string().into())
+            .into(),
         _ => sample().into_iter().collect(),
     }
 }

@@ -38,8 +38,9 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
 use tfsdk_rest::Client;
 use tfsdk_rest::observe::{HttpRequest, HttpResponse, Observer};
 
-/// So many 401 or 403 responses without an accepted write in between mean bad credentials.
-const MOST_DENIALS: u32 = 3;
+/// So many denials without an accepted write in between mean bad credentials. A 403 counts once for each path,
+/// because some servers return it for a body that they dislike.
+const MOST_DENIALS: usize = 3;
 
 /// The server as one lane sees it. A lane runs one test at a time, concurrently with other lanes.
 pub struct Server {
@@ -63,7 +64,7 @@ struct State {
     secrets: Secrets,
     lanes: usize,
     requests: u32,
-    denials: u32,
+    denials: Vec<String>,
     has_response: bool,
     has_written: bool,
     /// Why nothing but cleanup is sent any more.
@@ -346,7 +347,7 @@ impl State {
         let had_response = self.has_response;
         self.has_response |= exchange.status != 0;
         if exchange.is_success() && exchange.is_write() {
-            (self.has_written, self.denials) = (true, 0);
+            (self.has_written, self.denials) = (true, Vec::new());
         }
         let names_credentials = || {
             [
@@ -370,9 +371,12 @@ impl State {
             403 => !self.has_written && (exchange.is_write() || names_credentials()),
             _ => false,
         };
-        self.denials += u32::from(is_denied);
+        let path = &exchange.request.path;
+        if is_denied && (exchange.status == 401 || !self.denials.contains(path)) {
+            self.denials.push(path.clone());
+        }
         let is_certain = !self.has_written && (exchange.status == 401 || names_credentials());
-        (is_denied && (is_certain || self.denials >= MOST_DENIALS)).then(|| {
+        (is_denied && (is_certain || self.denials.len() >= MOST_DENIALS)).then(|| {
             format!(
                 "the server rejects the credentials: {} returned {}; correct the provider's \
                  environment variables and run again",
