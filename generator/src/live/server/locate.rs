@@ -268,12 +268,15 @@ impl Server {
             request.body = object.search.as_deref().unwrap_or("{}").into();
         }
         let mut all: Vec<Json> = Vec::new();
+        // A short first page is the whole list, unless it lacks the object and a second page has more.
+        let is_expected = object.history.has_seen() && object.history.deletion.is_none();
+        let mut is_short = false;
         for number in 2..MOST_PAGES {
             // A web interface returns its page for any path, which is no empty list.
             let is_list = |page: &Exchange| page.is_success() && !page.body.is_string();
             let page = self.fetch(&request).await.filter(is_list);
             let Some(page) = page else {
-                return (number > 2).then_some((all, false));
+                return (number > 2).then_some((all, is_short));
             };
             let mut found = elements(&page.body);
             if found.is_empty()
@@ -296,6 +299,10 @@ impl Server {
             let is_found = all[known..]
                 .iter()
                 .any(|one| body::is_marked(one, &object.marker));
+            is_short = match number {
+                2 => count < SMALLEST_PAGE && !has_more(&page, count),
+                _ => is_short && count == 0,
+            };
             request.query = match next_query(&page) {
                 _ if is_found => return Some((all, false)),
                 Some(query) if count > 0 => query,
@@ -304,12 +311,10 @@ impl Server {
                     let is_round = known.is_multiple_of(5) || known.is_power_of_two();
                     return Some((
                         all,
-                        found.is_empty() || !is_round && !has_more(&page, known),
+                        found.is_empty() || is_short || !is_round && !has_more(&page, known),
                     ));
                 }
-                _ if number == 2 && count < SMALLEST_PAGE && !has_more(&page, count) => {
-                    return Some((all, true));
-                }
+                _ if is_short && !is_expected => return Some((all, true)),
                 _ => {
                     let others = request.query.into_iter().filter(|(name, _)| name != "page");
                     others

@@ -173,11 +173,8 @@ impl World {
             Key::Port | Key::Choice => false,
         };
         let rules = has_rules.then_some("acme_rule");
-        // `--fix` derives no default for a free text, or for a member of a list's elements.
-        let widgets = (!self.hazards.widgets.fills).then_some("acme_widget");
-        ["acme_part"]
+        ["acme_widget", "acme_part"]
             .into_iter()
-            .chain(widgets)
             .chain(rules)
             .collect()
     }
