@@ -27,7 +27,14 @@ impl Sighting<'_> {
             Trace::Altered(_) => !found.is_null(),
             _ => covers(found, self.value) && (!found.is_null() || self.stored().is_null()),
         };
-        self.attribute.is_readable() && is_there
+        self.attribute.is_readable() && self.unread_around(facts).is_empty() && is_there
+    }
+
+    /// The paths of the objects around it that the provider does not read.
+    fn unread_around(&self, facts: &Facts) -> Vec<&str> {
+        let around = self.path.match_indices('.').map(|(end, _)| &self.path[..end]);
+        let is_unread = |path: &&str| facts.recipe.attribute(path).is_some_and(|one| !one.is_readable());
+        around.filter(is_unread).collect()
     }
 
     fn stored(&self) -> Json {
@@ -161,14 +168,20 @@ fn filled_reference(facts: &Facts, path: &str, attribute: &Attribute) -> Option<
 
 fn relocation(facts: &Facts, sighting: &Sighting, keys: &[String]) -> Option<Need> {
     let (path, inside) = (sighting.path.as_str(), facts.inside(keys)?);
-    let always = |fix: Fix| fix.and(&["attributes", path, "read"], "always");
+    let around = sighting.unread_around(facts);
+    let with_around = |fix: Fix| {
+        let add = |fix: Fix, outer: &&str| fix.and(&["attributes", outer, "read"], "always");
+        around.iter().fold(fix, add)
+    };
+    let always = |fix: Fix| with_around(fix.and(&["attributes", path, "read"], "always"));
     if inside == facts.recipe.wire_keys(path) {
         let fix = sighting.fix(
             "read",
             "always",
             "responses have the value, although the document omits it",
         );
-        return (!sighting.attribute.is_readable()).then(|| fix.into());
+        let is_unread = !sighting.attribute.is_readable() || !around.is_empty();
+        return is_unread.then(|| with_around(fix).into());
     }
     let mut others = arguments(&facts.resource.attributes, 1).into_iter();
     if others.any(|(other, one)| {
@@ -177,13 +190,13 @@ fn relocation(facts: &Facts, sighting: &Sighting, keys: &[String]) -> Option<Nee
         return None;
     }
     // A member is found below its object.
-    let around = path
+    let outer = path
         .rsplit_once('.')
         .map(|(parent, _)| facts.recipe.wire_keys(parent))
         .unwrap_or_default();
     let from = property_path(
         inside
-            .strip_prefix(&around[..])
+            .strip_prefix(&outer[..])
             .filter(|rest| !rest.is_empty())?,
     );
     let read = sighting.fix(
@@ -250,6 +263,16 @@ pub fn is_listed_for_others(facts: &Facts, path: &str) -> bool {
     // If the run's own element has it, only the read omits it.
     let is_own = listed.iter().any(|one| body::mentions(one, &facts.table.token));
     facts.table.reads().any(|one| has_it(&one)) || !listed.is_empty() && !is_own
+}
+
+/// A number that the server has taken as the id of another object, which is a string.
+pub fn parent_type(facts: &Facts) -> Vec<Need> {
+    let path = facts.table.sent_as_string.iter().filter(|path| {
+        let is_stored = sighting(facts, path).is_some_and(|one| one.trace.is_stored());
+        is_stored && facts.recipe.attribute(path).is_some_and(|one| one.kind != Kind::String)
+    });
+    path.map(|path| Fix::attribute(path, "type", "string", "it takes an id, and ids are strings").into())
+        .collect()
 }
 
 /// Properties that have another type than the document says.

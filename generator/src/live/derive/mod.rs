@@ -44,6 +44,7 @@ const STAGES: [&[Rule]; 4] = [
         absence::gone,
         absence::soft_delete,
         location::stamps,
+        location::parent_type,
     ],
     &[location::locations],
     &[

@@ -53,7 +53,10 @@ pub fn arguments(facts: &Facts) -> Vec<Need> {
     );
     let optional = |(path, attribute, [configured, initial, other]): Unconfigured<'_>| {
         Optional {
-            initial: configured.is_null().then(|| initial.clone()),
+            initial: configured.is_null().then(|| match initial {
+                Json::Null if path.contains('.') => before_tracer(facts, &path),
+                _ => initial.clone(),
+            }),
             is_constant: twin.is_some()
                 && initial == other
                 && !body::mentions(initial, &facts.table.token),
@@ -109,6 +112,13 @@ fn collect<'a>(
             all.push((path, attribute, values));
         }
     }
+}
+
+/// A member's value before it was first set. The server may have filled it in along with the object around it.
+fn before_tracer(facts: &Facts, path: &str) -> Json {
+    let update = facts.table.arguments.get(path).and_then(|one| one.update.as_ref());
+    let before = update.and_then(|write| Some(facts.decoded(write.reads()?.0)));
+    before.map(|read| body::get(&read, path).clone()).unwrap_or_default()
 }
 
 fn has_writable_member(facts: &Facts, path: &str) -> bool {
@@ -380,7 +390,9 @@ pub fn computed(facts: &Facts) -> Vec<Need> {
             one.plan == PlanRule::KeepsPriorValue && !is_stated(one, &["volatile", "stable"])
         };
         facts.recipe.attribute(path).is_some_and(|one| {
-            is_kept(one) && (one.presence == Presence::Computed || Some(path) == id)
+            // A secret that the server changes by itself is a token for its next update.
+            let is_token = one.sensitive && one.presence == Presence::OptionalComputed && body::get(facts.config(), path).is_null();
+            is_kept(one) && (one.presence == Presence::Computed || is_token || Some(path) == id)
         })
     });
     changed

@@ -39,7 +39,29 @@ impl Experiment<'_> {
                 }
             }
         }
+        self.measure_parent().await;
         self.check_merging().await;
+    }
+
+    /// Makes the subject a child of another object of its own type, as in a tree of folders.
+    async fn measure_parent(&mut self) -> Option<()> {
+        let (path, kind) = self.recipe.own_parent()?;
+        let parent = self.create_another(&[]).await.ok()?;
+        let id = self.own_id(parent.index)?;
+        let value = match (kind, id.parse::<i64>()) {
+            (Kind::String, _) => id.into(),
+            (_, Ok(number)) => number.into(),
+            (_, Err(_)) => {
+                self.table.sent_as_string = Some(path.to_owned());
+                id.into()
+            }
+        };
+        self.measure_argument(path, value).await?;
+        // Deleting the parent must not take the subject with it.
+        if body::get(&self.subject.instance.config, path).is_null() {
+            self.bench.discard(&parent.instance).await;
+        }
+        Some(())
     }
 
     /// A value that the subject does not have.

@@ -46,10 +46,7 @@ impl Experiment<'_> {
             .iter()
             .filter(|_| carrier.is_none())
             .flat_map(|write| self.dialects(&config, path, value, write));
-        let dialects = dialects.map(|dialect| Variant {
-            dialect,
-            ..Variant::default()
-        });
+        let dialects = dialects.map(|dialect| Variant { dialect, ..self.variant() });
         let operations = self
             .other_operations(path)
             .into_iter()

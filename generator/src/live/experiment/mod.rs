@@ -61,9 +61,10 @@ pub async fn run(
         context,
         recipe: bench.recipe,
         requests: Requests::new(bench.recipe, &analysis.model),
+        // Without a delete there is no second object for the tracers.
+        is_bare: bench.recipe.can_delete(),
         bench,
         subject: Subject::default(),
-        is_bare: true,
         patience: update::FIRST_PATIENCE,
         instances: Vec::new(),
         table: Table {

@@ -19,6 +19,8 @@ pub struct Variant {
     pub create_wrap: Option<String>,
     pub dialect: Dialect,
     pub removal: Option<Removal>,
+    /// A top-level argument that is sent as a string, whatever its type.
+    pub as_string: Option<String>,
     /// In place of the update.
     pub operation: Option<Operation>,
 }
@@ -137,6 +139,9 @@ impl Variant {
             (Some(other), update) => *update = Some(other.clone()),
             (None, Some(update)) => self.dialect.apply_to(update),
             (None, None) => {}
+        }
+        if let Some(attribute) = self.as_string.as_ref().and_then(|name| resource.attributes.get_mut(name)) {
+            (attribute.kind, attribute.validators) = (Kind::String, Vec::new());
         }
         match self.removal {
             Some(Removal::Plain) => clear_all(&mut resource.attributes, Clear::ByBody, DEEPEST),

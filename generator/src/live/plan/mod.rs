@@ -144,6 +144,22 @@ impl Recipe {
         self.resource.operations.update.is_some() && is_sent(root) && is_sent(path)
     }
 
+    /// The optional argument by which an object refers to another one of its type.
+    pub fn own_parent(&self) -> Option<(&str, &Kind)> {
+        let noun = self.type_name.rsplit('_').next().unwrap_or_default();
+        let mut all = self.resource.attributes.iter();
+        let (name, attribute) = all.find(|(name, one)| {
+            let stem = name.trim_end_matches("_id").trim_end_matches(noun);
+            stem.trim_end_matches('_') == "parent"
+                && matches!(one.kind, Kind::String | Kind::Integer | Kind::Number)
+                && matches!(one.presence, Presence::Optional | Presence::OptionalComputed)
+                && self.is_updated(name)
+                && !self.is_overridden(name)
+                && !self.references.contains_key(*name)
+        })?;
+        Some((name, &attribute.kind))
+    }
+
     pub fn is_overridden(&self, path: &str) -> bool {
         let root = path.split('.').next().unwrap_or(path);
         ["create", "update"]

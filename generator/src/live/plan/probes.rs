@@ -227,6 +227,7 @@ pub fn candidates(recipe: &Recipe) -> Vec<String> {
             .any(|step| recipe.overrides[step].get(path) == Some(&Json::Null));
         !is_excluded
             && is_near
+            && recipe.own_parent().is_none_or(|(name, _)| name != path)
             && Some(path) != recipe.name.as_ref()
             && !recipe.references.contains_key(path)
             && !resource.import.contains(path)
