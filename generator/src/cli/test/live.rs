@@ -345,7 +345,9 @@ fn read_mapping(input: &InputArguments, path: &Path) -> Result<String, Problem> 
 /// The input with `text` as its mapping; `None` if that has errors.
 fn analyse_with(input: &InputArguments, path: &Path, draft: &Draft) -> Option<Analysis> {
     let (sources, mut inputs) = input::open(input, input::mapping_path(input), &mut Vec::new())?;
-    inputs.mapping = Some(sources.add(path, draft.mapping.to_owned()).ok()?);
+    if !draft.mapping.trim().is_empty() {
+        inputs.mapping = Some(sources.add(path, draft.mapping.to_owned()).ok()?);
+    }
     if let Some(overlay) = draft.overlay {
         let file = sources.add(&path.with_file_name(live::OVERLAY), overlay.to_owned());
         inputs.overlays.insert(0, file.ok()?);

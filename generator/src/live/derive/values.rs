@@ -4,7 +4,7 @@ use super::location::sighting;
 use super::update::in_update;
 use super::{Facts, Fix, Need, is_stated};
 use crate::live::body::{self, is_blank};
-use crate::live::table::{Removal, Style};
+use crate::live::table::{Argument, Removal, Style};
 use crate::live::trace::select;
 use crate::model::{Attribute, AttributeMap, Kind, Literal, PlanRule, Presence, Reset, Sent};
 use serde_json::{Value as Json, json};
@@ -37,6 +37,8 @@ struct Optional<'a> {
     usual: Option<Removal>,
     /// Whether an update has stored one of its members.
     has_writable_member: bool,
+    /// Whether the server has stored a made-up text in it, so that it is no reference.
+    is_free_text: bool,
 }
 
 pub fn arguments(facts: &Facts) -> Vec<Need> {
@@ -51,6 +53,10 @@ pub fn arguments(facts: &Facts) -> Vec<Need> {
         [facts.config(), &first, twin.as_ref().unwrap_or(&Json::Null)],
         &mut all,
     );
+    let lists = traced_lists(facts);
+    for (path, members, [sent, stored]) in &lists {
+        collect(members, &format!("{path}."), [sent, stored, &Json::Null], &mut all);
+    }
     let optional = |(path, attribute, [configured, initial, other]): Unconfigured<'_>| {
         Optional {
             initial: configured.is_null().then(|| match initial {
@@ -64,6 +70,9 @@ pub fn arguments(facts: &Facts) -> Vec<Need> {
             working: working_removals(facts, &path),
             usual: usual_removal(facts, &path),
             has_writable_member: has_writable_member(facts, &path),
+            is_free_text: facts.table.arguments.get(&path).is_some_and(|one| {
+                body::mentions(&one.value, &facts.table.token) && !one.removals.is_empty()
+            }),
             attribute,
             path,
         }
@@ -73,6 +82,20 @@ pub fn arguments(facts: &Facts) -> Vec<Need> {
         .filter_map(optional)
         .map(Need::from)
         .collect()
+}
+
+/// The lists of objects that only an update has set, each with its first element as it was sent and as it was read.
+fn traced_lists<'a>(facts: &Facts<'a>) -> Vec<(&'a String, &'a AttributeMap, [Json; 2])> {
+    let traced = |(path, argument): (&'a String, &'a Argument)| {
+        let (Kind::List(element) | Kind::Set(element)) = &facts.recipe.attribute(path)?.kind else {
+            return None;
+        };
+        let after = facts.decoded(argument.update.as_ref()?.reads()?.1);
+        let first = [&argument.value, body::get(&after, path)].map(|list| list[0].clone());
+        let is_new = body::get(facts.config(), path).is_null() && first.iter().all(Json::is_object);
+        Some((path, element.object().filter(|_| is_new)?, first))
+    };
+    facts.table.arguments.iter().filter_map(traced).collect()
 }
 
 /// An optional argument with its values in the configuration and in two new objects.
@@ -231,7 +254,7 @@ impl Optional<'_> {
         let is_setting = match initial {
             Json::Bool(_) => true,
             Json::Number(_) => !self.path.ends_with("id"),
-            Json::String(text) => is_choice && text != "server",
+            Json::String(text) => (is_choice || self.is_free_text) && text != "server",
             _ => false,
         };
         let applies = is_setting && (self.is_constant || is_blank(initial)) && !self.is_derived;
