@@ -93,7 +93,7 @@ fn traced_lists<'a>(facts: &Facts<'a>) -> Vec<(&'a String, &'a AttributeMap, [Js
         let after = facts.decoded(argument.update.as_ref()?.reads()?.1);
         let first = [&argument.value, body::get(&after, path)].map(|list| list[0].clone());
         let is_new = body::get(facts.config(), path).is_null() && first.iter().all(Json::is_object);
-        Some((path, element.object().filter(|_| is_new)?, first))
+        Some((path, &**element.object().filter(|_| is_new)?, first))
     };
     facts.table.arguments.iter().filter_map(traced).collect()
 }
