@@ -300,7 +300,9 @@ impl Server {
                 .iter()
                 .any(|one| body::is_marked(one, &object.marker));
             is_short = match number {
-                2 => count < SMALLEST_PAGE && !has_more(&page, count),
+                2 => {
+                    count < SMALLEST_PAGE && !has_more(&page, count) && next_query(&page).is_none()
+                }
                 _ => is_short && count == 0,
             };
             request.query = match next_query(&page) {
