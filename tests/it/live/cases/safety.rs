@@ -67,8 +67,10 @@ async fn no_line_keeps_the_members_of_a_removed_object_on_the_server() {
     });
     shop.project.json("--fix", 0);
     let mut core = provider(&shop).await;
-    converge(&mut core, &json!({"access": {"viewers": ["guest"]}})).await;
-    converge(&mut core, &json!({})).await;
+    for config in [json!({"access": {"viewers": ["guest"]}}), json!({})] {
+        core.apply(WIDGET, config.clone()).await.unwrap();
+        core.plan(WIDGET, config).await.unwrap().expect_empty();
+    }
     assert_eq!(
         only_widget(&shop).1["access"],
         json!({"editors": ["owner"]})

@@ -1,5 +1,6 @@
 //! `--fix` against random servers on which other people have objects too.
 //!
+//! Every third run goes to its end and is repeated; the others are killed and cleaned up.
 //! `LIVE_SEEDS` sets the number of servers, or a range such as `7..8`.
 
 mod document;
@@ -121,26 +122,10 @@ impl Trial {
                 first["fixes"], second["fixes"]
             ));
         }
-        // To the provider, an object that has taken the id is the old one with drift.
-        let is_taken = self.world().hazards.ids == Ids::TakenAtOnce;
-        for type_name in self.world().testable() {
-            for report in [&first, &second] {
-                let own = &report["resources"][type_name];
-                let steps = own["steps"].as_object().into_iter().flatten();
-                let failed: Json = steps
-                    .filter(|(step, _)| !(is_taken && *step == "disappears"))
-                    .filter_map(|(step, verdict)| {
-                        Some((step.clone(), verdict.get("failed")?.clone()))
-                    })
-                    .collect();
-                if failed != json!({}) || !own["skipped"].is_null() || own.is_null() {
-                    let (mapping, skipped) =
-                        (written[0].as_deref().unwrap_or_default(), &own["skipped"]);
-                    return Err(format!(
-                        "{type_name} has not passed: {failed}, skipped: {skipped}\n{mapping}"
-                    ));
-                }
-            }
+        let hazards = self.world().hazards;
+        let mapping = written[0].as_deref().unwrap_or_default();
+        for report in [first, second] {
+            expect_passes(hazards, &report).map_err(|why| format!("{why}\n{mapping}"))?;
         }
         Ok(())
     }
@@ -164,6 +149,23 @@ impl Trial {
         };
         self.expect_leftovers_in(&report)
     }
+}
+
+/// Only what no mapping can express may fail.
+fn expect_passes(hazards: Hazards, report: &Json) -> Result<(), String> {
+    for type_name in hazards.testable() {
+        let own = &report["resources"][type_name];
+        let steps = own["steps"]
+            .as_object()
+            .filter(|_| own["skipped"].is_null());
+        for (step, verdict) in steps.ok_or_else(|| format!("{type_name} is not tested: {own}"))? {
+            let mut problems = verdict["failed"].as_array().into_iter().flatten();
+            if let Some(problem) = problems.find(|one| !hazards.excuses(step, one)) {
+                return Err(format!("{type_name} fails in `{step}`: {problem}"));
+            }
+        }
+    }
+    Ok(())
 }
 
 fn check(seed: u64) -> Result<(), String> {

@@ -46,6 +46,37 @@ pub enum Ids {
     TakenAtOnce,
 }
 
+impl Hazards {
+    /// The resource types that must pass. The run rightly refuses to create a rule whose key may be taken.
+    pub fn testable(self) -> Vec<&'static str> {
+        let Hazards {
+            key,
+            lists_rules,
+            describes_rules,
+            refers_to_disk,
+            ..
+        } = self;
+        let has_rules = match key {
+            Key::Network | Key::Word => true,
+            Key::None => lists_rules || describes_rules || refers_to_disk,
+            Key::Port | Key::Choice => false,
+        };
+        let rules = has_rules.then_some("acme_rule");
+        ["acme_widget", "acme_part"]
+            .into_iter()
+            .chain(rules)
+            .collect()
+    }
+
+    /// Whether no mapping could prevent this problem of a report.
+    pub fn excuses(self, step: &str, problem: &Json) -> bool {
+        // To the provider, an object that has taken the id is the old one with drift.
+        let is_taken = self.ids == Ids::TakenAtOnce && step == "disappears";
+        // No mapping key states that the server adds a key to every map.
+        is_taken || self.widgets.fills && step == "update" && problem["attribute"] == "labels"
+    }
+}
+
 impl Key {
     pub fn property(self) -> Option<(&'static str, Json)> {
         let (name, mut schema) = match self {
@@ -156,27 +187,6 @@ impl World {
         let widgets = self.widgets.widgets.iter();
         let widgets = widgets.map(|(id, one)| (("widgets", id.clone()), one.clone().into()));
         widgets.chain(self.others.clone()).collect()
-    }
-
-    /// The resource types that must pass. The run rightly refuses to create a rule whose key may be taken.
-    pub fn testable(&self) -> Vec<&'static str> {
-        let Hazards {
-            key,
-            lists_rules,
-            describes_rules,
-            refers_to_disk,
-            ..
-        } = self.hazards;
-        let has_rules = match key {
-            Key::Network | Key::Word => true,
-            Key::None => lists_rules || describes_rules || refers_to_disk,
-            Key::Port | Key::Choice => false,
-        };
-        let rules = has_rules.then_some("acme_rule");
-        ["acme_widget", "acme_part"]
-            .into_iter()
-            .chain(rules)
-            .collect()
     }
 
     pub fn own_objects(&self) -> usize {
