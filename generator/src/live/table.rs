@@ -28,8 +28,6 @@ pub struct Table {
     pub updated: Option<Json>,
     /// Whether an update gave the object another id.
     pub moves_id: bool,
-    /// An argument that was sent as a string, although the document says that it is a number.
-    pub sent_as_string: Option<String>,
     /// By attribute path.
     pub arguments: BTreeMap<String, Argument>,
     /// The response to a deliberately invalid write of an object that exists.

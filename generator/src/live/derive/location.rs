@@ -265,16 +265,6 @@ pub fn is_listed_for_others(facts: &Facts, path: &str) -> bool {
     facts.table.reads().any(|one| has_it(&one)) || !listed.is_empty() && !is_own
 }
 
-/// A number that the server has taken as the id of another object, which is a string.
-pub fn parent_type(facts: &Facts) -> Vec<Need> {
-    let path = facts.table.sent_as_string.iter().filter(|path| {
-        let is_stored = sighting(facts, path).is_some_and(|one| one.trace.is_stored());
-        is_stored && facts.recipe.attribute(path).is_some_and(|one| one.kind != Kind::String)
-    });
-    path.map(|path| Fix::attribute(path, "type", "string", "it takes an id, and ids are strings").into())
-        .collect()
-}
-
 /// Properties that have another type than the document says.
 pub fn types(facts: &Facts) -> Vec<Need> {
     let mut fixes = std::collections::BTreeMap::new();

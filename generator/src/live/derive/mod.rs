@@ -44,7 +44,6 @@ const STAGES: [&[Rule]; 4] = [
         absence::gone,
         absence::soft_delete,
         location::stamps,
-        location::parent_type,
     ],
     &[location::locations],
     &[

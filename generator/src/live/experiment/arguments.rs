@@ -49,12 +49,9 @@ impl Experiment<'_> {
         let parent = self.create_another(&[]).await.ok()?;
         let id = self.own_id(parent.index)?;
         let value = match (kind, id.parse::<i64>()) {
-            (Kind::String, _) => id.into(),
-            (_, Ok(number)) => number.into(),
-            (_, Err(_)) => {
-                self.table.sent_as_string = Some(path.to_owned());
-                id.into()
-            }
+            (Kind::Integer | Kind::Number, Ok(number)) => number.into(),
+            _ => id.into(),
+            
         };
         self.measure_argument(path, value).await?;
         // Deleting the parent must not take the subject with it.

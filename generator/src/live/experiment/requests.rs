@@ -19,8 +19,8 @@ pub struct Variant {
     pub create_wrap: Option<String>,
     pub dialect: Dialect,
     pub removal: Option<Removal>,
-    /// A top-level argument that is sent as a string, whatever its type.
-    pub as_string: Option<String>,
+    /// Top-level attributes that are strings, although the document says that they are numbers.
+    pub strings: Vec<String>,
     /// In place of the update.
     pub operation: Option<Operation>,
 }
@@ -91,8 +91,23 @@ impl<'a> Requests<'a> {
         {
             plan[other] = body::get(&plan, name).clone();
         }
-        self.codec(variant)
+        let variant = Variant {
+            strings: self.mistyped([&prior, &plan]),
+            ..variant.clone()
+        };
+        self.codec(&variant)
             .update(&prior.to_string(), &plan.to_string(), &object.to_string())
+    }
+
+    /// The numbers that hold an id of the server which is none.
+    fn mistyped(&self, states: [&Json; 2]) -> Vec<String> {
+        let is_text = |value: &Json| value.as_str().is_some_and(|one| one.parse::<f64>().is_err());
+        let all = self.recipe.resource.attributes.iter();
+        all.filter(|(name, one)| {
+            matches!(one.kind, Kind::Integer | Kind::Number) && states.iter().any(|state| is_text(&state[name.as_str()]))
+        })
+        .map(|(name, _)| name.clone())
+        .collect()
     }
 
     /// The object in a response, by attribute name.
@@ -140,8 +155,10 @@ impl Variant {
             (None, Some(update)) => self.dialect.apply_to(update),
             (None, None) => {}
         }
-        if let Some(attribute) = self.as_string.as_ref().and_then(|name| resource.attributes.get_mut(name)) {
-            (attribute.kind, attribute.validators) = (Kind::String, Vec::new());
+        for name in &self.strings {
+            if let Some(attribute) = resource.attributes.get_mut(name) {
+                (attribute.kind, attribute.validators) = (Kind::String, Vec::new());
+            }
         }
         match self.removal {
             Some(Removal::Plain) => clear_all(&mut resource.attributes, Clear::ByBody, DEEPEST),

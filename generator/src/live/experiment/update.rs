@@ -20,7 +20,6 @@ impl Experiment<'_> {
     pub(super) fn variant(&self) -> Variant {
         Variant {
             dialect: self.table.dialect.clone(),
-            as_string: self.table.sent_as_string.clone(),
             ..Variant::default()
         }
     }

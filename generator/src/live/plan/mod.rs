@@ -151,7 +151,7 @@ impl Recipe {
         let (name, attribute) = all.find(|(name, one)| {
             let stem = name.trim_end_matches("_id").trim_end_matches(noun);
             stem.trim_end_matches('_') == "parent"
-                && matches!(one.kind, Kind::String | Kind::Integer | Kind::Number)
+                && matches!(one.kind, Kind::String | Kind::Scalar(_) | Kind::Integer | Kind::Number)
                 && matches!(one.presence, Presence::Optional | Presence::OptionalComputed)
                 && self.is_updated(name)
                 && !self.is_overridden(name)

@@ -382,7 +382,7 @@ fn generated(sampler: &Sampler, path: &str, attribute: &Attribute, class: Class)
                 json!([format!("{marker}c")]),
             ]
         }
-        (_, Kind::String) => Vec::new(),
+        (_, Kind::String | Kind::Scalar(_)) => Vec::new(),
         (_, Kind::Json) if sample().is_some_and(|one| one == "{}") => ["a", "b"]
             .map(|end| json!({"tfacc": format!("{marker}{end}")}).to_string().into())
             .into(),
