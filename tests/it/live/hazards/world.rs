@@ -70,8 +70,9 @@ impl Hazards {
 
     /// Whether no mapping could prevent this problem of a report.
     pub fn excuses(self, step: &str, problem: &Json) -> bool {
-        // To the provider, an object that has taken the id is the old one with drift.
-        let is_taken = self.ids == Ids::TakenAtOnce && step == "disappears";
+        // An object that has taken the id looks like the old one with drift, or like its remains.
+        let is_taken = self.ids == Ids::TakenAtOnce
+            && (step == "disappears" || problem["cause"] == "not-destroyed");
         // No mapping key states that the server adds a key to every map.
         is_taken || self.widgets.fills && step == "update" && problem["attribute"] == "labels"
     }
