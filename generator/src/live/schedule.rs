@@ -2,6 +2,7 @@
 
 use super::fix::{Fixer, Suggestion};
 use super::outcome::{Cause, Failure, Outcome, Step};
+use super::table::Table;
 use super::{Context, Selection, derive, experiment, lifecycle};
 use futures_util::stream::{FuturesUnordered, StreamExt};
 use std::cell::RefCell;
@@ -82,13 +83,14 @@ async fn test(
         None => fixer.borrow_mut().fix(type_name, &table),
         Some(_) => Vec::new(),
     };
-    let analysis = fixer.borrow().analysis.clone();
-    let recipes = context.recipes(&analysis, type_name)?;
-    let standings = recipes
-        .last()
-        .map(|own| derive::standings(&table, &analysis, own));
-    let mut outcome =
-        lifecycle::run(context, &analysis, &recipes, standings.unwrap_or_default()).await?;
+    let mut outcome = verify(context, fixer, type_name, &table).await?;
+    let is_rejected = |(step, _, failure): (Step, &str, &Failure)| step == Step::Create && failure.cause == Cause::Rejected;
+    let is_worse = table.created.is_some() && outcome.failures().any(is_rejected);
+    if is_worse && fixer.borrow_mut().withdraw(type_name) {
+        outcome = verify(context, fixer, type_name, &table).await?;
+        let note = "the entries for its attributes were taken back, because the server rejected a create with them";
+        outcome.notes.push(note.to_owned());
+    }
     // The lifecycle changes one argument at a time, so it may miss an update that erases the others.
     if let Some(evidence) = suggestions.iter().find_map(Suggestion::about_update)
         && outcome.failures().all(|(step, ..)| step != Step::Update)
@@ -100,6 +102,14 @@ async fn test(
         suggestions,
         requests: context.server.requests_in_lane(),
     })
+}
+
+/// One lifecycle with the mapping as it is now.
+async fn verify(context: &Context<'_>, fixer: &RefCell<Fixer<'_>>, type_name: &str, table: &Table) -> Result<Outcome, String> {
+    let analysis = fixer.borrow().analysis.clone();
+    let recipes = context.recipes(&analysis, type_name)?;
+    let standings = recipes.last().map(|own| derive::standings(table, &analysis, own));
+    Box::pin(lifecycle::run(context, &analysis, &recipes, standings.unwrap_or_default())).await
 }
 
 #[cfg(test)]

@@ -58,10 +58,13 @@ fn run(root: &Path, generator: &Path, server: &str, data: &Path) -> Result<()> {
     );
     report(
         &format!(
-            "live --fix, {server}, {} requests (aim 120 s, 200 MB)",
+            "live --fix, {server}, {} requests (aim 180 s, 200 MB)",
             result["requests"]
         ),
         ran.cost,
     );
+    for (name, resource) in result["resources"].as_object().into_iter().flatten() {
+        println!("  {name}: {} requests", resource["requests"]);
+    }
     Ok(())
 }

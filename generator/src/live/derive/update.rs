@@ -3,7 +3,7 @@
 use super::{Facts, Fix, Need};
 use crate::live::body;
 use crate::live::table::{Argument, Style};
-use crate::live::trace::Trace;
+use crate::live::trace::{Trace, select};
 use crate::model::{Body, IfMatch, Operation, Presence, Sent};
 use serde_json::{Value as Json, json};
 use std::collections::BTreeMap;
@@ -136,9 +136,13 @@ pub fn in_create<'a>(facts: &Facts<'a>, path: &str, argument: &'a Argument) -> O
                 .in_object(&Json::Null, facts.table.first_read()?),
         );
     }
-    facts
-        .tracer(path, &argument.value)
-        .in_create(argument.create.as_ref()?)
+    let trace = facts.tracer(path, &argument.value).in_create(argument.create.as_ref()?)?;
+    // A value that each new object has of its own is no sign of the tracer.
+    let mut twins = facts.table.first_read().zip(facts.table.twin.as_ref()).into_iter();
+    Some(match &trace {
+        Trace::Altered(keys) if twins.any(|(one, other)| select(one, keys) != select(other, keys)) => Trace::Ignored,
+        _ => trace,
+    })
 }
 
 /// Arguments whose tracer a create stores and an update does not, and those that a create needs.

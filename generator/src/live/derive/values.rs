@@ -63,9 +63,10 @@ pub fn arguments(facts: &Facts) -> Vec<Need> {
                 Json::Null if path.contains('.') => before_tracer(facts, &path),
                 _ => initial.clone(),
             }),
-            is_constant: twin.is_some()
-                && initial == other
-                && !body::mentions(initial, &facts.table.token),
+            is_constant: match twin {
+ Some(_) => initial == other && !body::mentions(initial, &facts.table.token),
+ None => initial.is_boolean(),
+ },
             is_derived: derived.contains(&path),
             working: working_removals(facts, &path),
             usual: usual_removal(facts, &path),
@@ -415,7 +416,9 @@ pub fn computed(facts: &Facts) -> Vec<Need> {
         facts.recipe.attribute(path).is_some_and(|one| {
             // A secret that the server changes by itself is a token for its next update.
             let is_token = one.sensitive && one.presence == Presence::OptionalComputed && body::get(facts.config(), path).is_null();
-            is_kept(one) && (one.presence == Presence::Computed || is_token || Some(path) == id)
+            // No update can reset a create-only argument, so it is as good as computed.
+            let is_fixed = one.replaces && one.presence == Presence::OptionalComputed;
+            is_kept(one) && (one.presence == Presence::Computed || is_token || is_fixed || Some(path) == id)
         })
     });
     changed

@@ -69,6 +69,11 @@ impl Experiment<'_> {
                 self.table.dialect = variant.dialect;
                 return Some((write, variant.operation));
             }
+            // Where the model's update never works, the operation that does tells what the server ignores.
+            let is_broken = first.as_ref().is_some_and(|one| one.rejection().is_some()) && !self.has_updated();
+            if is_broken && variant.operation.is_some() && write.reads().is_some() && !self.is_stored(path, value, &write) {
+                first = Some(write);
+            }
         }
         if !first
             .as_ref()
@@ -222,7 +227,8 @@ impl Experiment<'_> {
     fn other_operations(&self, path: &str) -> Vec<Operation> {
         let (api, operations) = (&self.bench.analysis.api, &self.recipe.resource.operations);
         let root = path.split('.').next().unwrap_or(path);
-        let attribute = self.recipe.resource.attributes.get(root);
+        // An operation would take the whole object around a member from the update, which works.
+        let attribute = self.recipe.resource.attributes.get(root).filter(|_| root == path || !self.has_updated());
         let read = operations
             .read
             .as_ref()
@@ -243,7 +249,7 @@ impl Experiment<'_> {
                 .trim_end_matches('/');
             let last = rest.strip_prefix('/').or(rest.is_empty().then_some(""))?;
             let is_update = match method {
-                Method::Put | Method::Patch => !last.contains(['/', '{']),
+                Method::Put | Method::Patch => !last.contains(['/', '{']) && (last != "status" || root == last),
                 Method::Post => last.is_empty() || SETTINGS.contains(&last),
                 Method::Get | Method::Delete => false,
             };

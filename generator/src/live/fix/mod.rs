@@ -142,6 +142,25 @@ impl<'a> Fixer<'a> {
         suggestions
     }
 
+    /// Takes back the resource's entries that change what a create sends. Returns whether there were any.
+    pub fn withdraw(&mut self, type_name: &str) -> bool {
+        let short = self.analysis.short(type_name);
+        let mut kept = self.additions.clone();
+        kept.retain(|one| match &one.keys[..] {
+            [_, name, key, ..] if name == short => !["attributes", "then"].contains(&key.as_str()),
+            _ => true,
+        });
+        if kept.len() == self.additions.len() {
+            return false;
+        }
+        let Ok(analysis) = self.analyse(&kept, None) else {
+            return false;
+        };
+        (self.additions, self.analysis) = (kept, analysis.into());
+        self.save();
+        true
+    }
+
     /// A run that is killed later keeps these entries. A file that cannot be written stops the run.
     fn save(&mut self) {
         let Some(rebuild) = &self.rebuild else { return };

@@ -249,7 +249,9 @@ impl Lifecycle<'_> {
         if is_missing && self.is_unlisted().await {
             let note = "the server's own list does not have the new object";
             self.outcome.not_applicable(Step::List, note);
-            self.outcome.notes.push(note.to_owned());
+            if self.outcome.notes.iter().all(|known| known != note) {
+ self.outcome.notes.push(note.to_owned());
+ }
         } else {
             self.record(Step::List, subject, result);
         }

@@ -8,7 +8,7 @@ mod values;
 pub use names::{STYLES, name_attribute, random_letters, renamed};
 pub use probes::{DEEPEST, Probe, Quotas, candidates};
 pub use references::Reference;
-pub use values::{Adjustments, Sampler, choices};
+pub use values::{Adjustments, Sampler, UNUSED_IDS, choices};
 
 use crate::model::{Attribute, AttributeMap, Kind, OnDestroy, Presence, Provider, Resource, Sent};
 use serde_json::Value as Json;

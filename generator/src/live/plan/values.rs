@@ -4,6 +4,8 @@ mod meaning;
 mod overrides;
 mod samples;
 
+pub use samples::UNUSED_IDS;
+
 use super::names;
 use super::references::placeholders;
 use super::{Recipe, candidates, is_argument};
@@ -28,6 +30,8 @@ pub struct Adjustments {
     pub values: BTreeMap<String, Json>,
     /// Whether optional texts are left out of the create.
     pub is_bare: bool,
+    /// Whether no optional argument is added for the marker alone.
+    pub is_unmarked: bool,
 }
 
 /// Makes the values of one object.
@@ -82,7 +86,10 @@ impl Sampler<'_> {
         if !self.adjustments.is_bare || has_literal_name {
             self.add_texts(&mut config, &given);
         }
-        if !body::mentions(&config, self.marker) && !recipe.is_singleton() {
+        // What belongs to an object of the run needs no marker.
+        let is_inside = recipe.references.values().any(|one| one.is_needed);
+        let needs_marker = !is_inside && !recipe.is_singleton() && !self.adjustments.is_unmarked;
+        if needs_marker && !body::mentions(&config, self.marker) {
             self.add_marker(&mut config, &given);
         }
         if !resource.protected_by.is_empty() {

@@ -11,7 +11,7 @@ use std::net::IpAddr;
 use tfsdk_conventions::id;
 
 /// Ids from here on fit 32 bits, and no server has assigned them.
-const UNUSED_IDS: u64 = 2_000_000_000;
+pub const UNUSED_IDS: u64 = 2_000_000_000;
 
 impl Sampler<'_> {
     /// `given` is merged into `config` afterwards.
