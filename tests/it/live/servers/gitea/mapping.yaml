@@ -1,1 +1,2 @@
+version: 2
 provider: {auth: {token: {scheme: AuthorizationHeaderToken, prefix: "token "}}}

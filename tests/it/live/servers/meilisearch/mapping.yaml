@@ -1,1 +1,2 @@
+version: 2
 provider: {name: meilisearch}

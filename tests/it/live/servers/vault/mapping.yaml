@@ -1,1 +1,2 @@
+version: 2
 provider: {auth: {token: {env: VAULT_TOKEN}}}
