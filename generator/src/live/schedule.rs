@@ -6,7 +6,7 @@ use super::table::Table;
 use super::{Context, Selection, derive, experiment, lifecycle};
 use futures_util::stream::{FuturesUnordered, StreamExt};
 use std::cell::RefCell;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// A small run is quick anyway, and is spared the errors that some servers return for concurrent writes.
 const MOST_SERIAL_TESTS: usize = 10;
@@ -34,6 +34,7 @@ pub async fn run(
     };
     let jobs = context.options.jobs.unwrap_or(usual);
     let (mut waiting, mut running) = (Vec::from_iter(&selection.tests), Vec::new());
+    let (mut crowded, mut repeated) = (BTreeSet::new(), Vec::new());
     let (mut tasks, mut results) = (FuturesUnordered::new(), BTreeMap::new());
     loop {
         while let Some(next) = next_ready(&waiting, &running)
@@ -41,6 +42,9 @@ pub async fn run(
         {
             let test = waiting.remove(next);
             running.push(test);
+            if running.len() > 1 {
+ crowded.extend(running.iter().map(|(name, _)| name));
+ }
             tasks.push(async move {
                 (
                     &test.0,
@@ -49,11 +53,30 @@ pub async fn run(
             });
         }
         let Some((type_name, result)) = tasks.next().await else {
-            return results;
+            break;
         };
+        if crowded.contains(type_name) && result.as_ref().is_ok_and(|one| may_be_overloaded(&one.outcome)) {
+            repeated.push(type_name);
+        }
         running.retain(|(other, _)| other != type_name);
         results.insert(type_name.clone(), result);
     }
+    for type_name in repeated {
+        let alone = Box::pin(test(&context.lane(), fixer, type_name)).await;
+        if context.server.stopped().is_some() {
+            break;
+        }
+        results.insert(type_name.clone(), alone);
+    }
+    results
+}
+
+/// Whether the other tests may have caused a failure, so that this one is repeated alone.
+fn may_be_overloaded(outcome: &Outcome) -> bool {
+    outcome.failures().any(|(.., failure)| {
+        let mut statuses = failure.traffic.iter().map(|one| one.status);
+        failure.cause == Cause::Timeout || statuses.any(|status| matches!(status, 0 | 423 | 429 | 500..))
+    })
 }
 
 /// A test waits for those of its parents, whose fixes it needs. Nor does it share its own type with a running one.

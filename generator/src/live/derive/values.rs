@@ -202,7 +202,7 @@ impl Optional<'_> {
             _ => self.cleared(),
         };
         let may_vary = self.attribute.kind != Kind::Boolean
-            && !self.attribute.is_enforced()
+            && (!self.attribute.is_enforced() || self.attribute.kind == Kind::Json)
             && !self.attribute.replaces;
         let is_known = self.attribute.plan != PlanRule::ChangesOnUpdate
             && !is_stated(self.attribute, &["volatile", "stable"]);

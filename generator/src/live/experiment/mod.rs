@@ -11,6 +11,7 @@ mod requests;
 mod update;
 
 use super::Context;
+use super::bench::status::Pauses;
 use super::bench::{Bench, Instance};
 use super::plan::Recipe;
 use super::server::Exchange;
@@ -21,6 +22,8 @@ use requests::Requests;
 use serde_json::Value as Json;
 use std::time::Duration;
 use tfsdk_rest::observe::HttpRequest;
+
+const LONGEST_BUSY: Duration = Duration::from_secs(30);
 
 /// An object of the experiment, as it is now.
 #[derive(Clone, Default)]
@@ -118,8 +121,7 @@ impl Experiment<'_> {
     /// Sends a write and waits for its task. The error has the status 0 if nothing was sent.
     async fn write(&mut self, request: &HttpRequest) -> Result<Exchange, Response> {
         self.context.server.take_traffic();
-        let sent = self.context.server.send(request).await;
-        let exchange = sent.map_err(Response::unsent)?;
+        let exchange = self.send_patiently(request).await.map_err(Response::unsent)?;
         if !exchange.is_success() {
             return Err((&exchange).into());
         }
@@ -131,6 +133,20 @@ impl Experiment<'_> {
             task => {
                 self.table.task = self.table.task.take().or(task);
                 Ok(exchange)
+            }
+        }
+    }
+
+    /// Repeats a write that the server was too busy for, unless it may have created something.
+    async fn send_patiently(&self, request: &HttpRequest) -> Result<Exchange, String> {
+        let (server, mut pauses) = (&self.context.server, Pauses::within(LONGEST_BUSY));
+        let objects = server.object_count_in_lane();
+        loop {
+            let exchange = server.send(request).await?;
+            let is_create = server.object_count_in_lane() != objects;
+            let is_busy = exchange.status == 429 || exchange.status == 503 && !is_create;
+            if !is_busy || !pauses.next().await {
+                return Ok(exchange);
             }
         }
     }

@@ -37,6 +37,7 @@ use serde_json::Value as Json;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
 use tfsdk_rest::Client;
 use tfsdk_rest::observe::{HttpRequest, HttpResponse, Observer};
+use tokio::sync::RwLock;
 
 /// So many denials without an accepted write in between mean bad credentials. A 403 counts once for each path,
 /// because some servers return it for a body that they dislike.
@@ -55,6 +56,8 @@ struct Run {
     most_requests: u32,
     store: Store,
     state: Mutex<State>,
+    /// A create has it alone, and other writes share it. A busy server's error would leave a create in doubt.
+    turn: Arc<RwLock<()>>,
 }
 
 /// What all lanes share.
@@ -87,6 +90,8 @@ struct Lane {
     searches: Vec<Route>,
     traffic: Vec<Exchange>,
     is_cleaning: bool,
+    /// The guard of `Run::turn`, while a write is in flight.
+    turn: Option<Box<dyn Send>>,
     requests: u32,
 }
 
@@ -113,6 +118,7 @@ impl Server {
             url: journal.url,
             most_requests,
             store,
+            turn: Arc::default(),
             state: Mutex::new(State {
                 objects: journal.objects,
                 ..State::default()
@@ -191,6 +197,11 @@ impl Server {
         self.state().objects.len()
     }
 
+    pub fn object_count_in_lane(&self) -> usize {
+        let lane = self.lane().number;
+        self.state().objects.iter().filter(|one| one.lane == lane).count()
+    }
+
     /// The index of the latest object with `marker`.
     pub fn latest(&self, marker: &str) -> Option<usize> {
         self.state()
@@ -210,7 +221,10 @@ impl Server {
 
     /// The lane's exchanges since the last call.
     pub fn take_traffic(&self) -> Vec<Exchange> {
-        std::mem::take(&mut self.lane().traffic)
+        let mut lane = self.lane();
+        // A request that timed out has no response to end its turn.
+        lane.turn = None;
+        std::mem::take(&mut lane.traffic)
     }
 
     pub fn traffic(&self) -> Vec<Exchange> {
@@ -258,7 +272,8 @@ impl Server {
     /// Sends a request of the test's own, which passes the same guard as the provider's.
     pub async fn send(&self, request: &HttpRequest) -> Result<Exchange, String> {
         self.admit(request).await?;
-        let exchange = self.send_unguarded(request).await?;
+        let sent = self.send_unguarded(request).await;
+        let exchange = sent.inspect_err(|_| self.lane().turn = None)?;
         self.conclude(&exchange);
         Ok(exchange)
     }
@@ -267,12 +282,26 @@ impl Server {
         // A request that timed out has no response to wait for.
         self.lane().creating = None;
         self.lane().target = None;
+        self.lane().turn = None;
         self.count()?;
-        Box::pin(self.authorise(request)).await
+        let turn = self.await_turn(request).await;
+        Box::pin(self.authorise(request)).await?;
+        self.lane().turn = turn;
+        Ok(())
+    }
+
+    async fn await_turn(&self, request: &HttpRequest) -> Option<Box<dyn Send>> {
+        let (turn, is_create) = (self.run.turn.clone(), self.lane().intent.is_some());
+        match is_create {
+            _ if self.is_read(request) => None,
+            true => Some(Box::new(turn.write_owned().await)),
+            false => Some(Box::new(turn.read_owned().await)),
+        }
     }
 
     /// Notes what an admitted request has done to the run's objects.
     fn conclude(&self, exchange: &Exchange) {
+        self.lane().turn = None;
         self.finish_create(exchange);
         let target = self.lane().target.take();
         if let Some(target) = target {
