@@ -43,8 +43,8 @@ pub async fn run(
             let test = waiting.remove(next);
             running.push(test);
             if running.len() > 1 {
- crowded.extend(running.iter().map(|(name, _)| name));
- }
+                crowded.extend(running.iter().map(|(name, _)| name));
+            }
             tasks.push(async move {
                 (
                     &test.0,
@@ -55,7 +55,11 @@ pub async fn run(
         let Some((type_name, result)) = tasks.next().await else {
             break;
         };
-        if crowded.contains(type_name) && result.as_ref().is_ok_and(|one| may_be_overloaded(&one.outcome)) {
+        if crowded.contains(type_name)
+            && result
+                .as_ref()
+                .is_ok_and(|one| may_be_overloaded(&one.outcome))
+        {
             repeated.push(type_name);
         }
         running.retain(|(other, _)| other != type_name);
@@ -75,7 +79,8 @@ pub async fn run(
 fn may_be_overloaded(outcome: &Outcome) -> bool {
     outcome.failures().any(|(.., failure)| {
         let mut statuses = failure.traffic.iter().map(|one| one.status);
-        failure.cause == Cause::Timeout || statuses.any(|status| matches!(status, 0 | 423 | 429 | 500..))
+        failure.cause == Cause::Timeout
+            || statuses.any(|status| matches!(status, 0 | 423 | 429 | 500..))
     })
 }
 
@@ -100,14 +105,21 @@ async fn test(
     let analysis = fixer.borrow().analysis.clone();
     let table =
         experiment::run(context, &analysis, &context.recipes(&analysis, type_name)?).await?;
-    if let Ok(dir) = std::env::var("GEN_TABLES") { let _ = std::fs::write(format!("{dir}/{type_name}.json"), serde_json::to_string_pretty(&table).unwrap()); } // TEMP
+    if let Ok(dir) = std::env::var("GEN_TABLES") {
+        let _ = std::fs::write(
+            format!("{dir}/{type_name}.json"),
+            serde_json::to_string_pretty(&table).unwrap(),
+        );
+    } // TEMP
     // What fails after the run has stopped says nothing about the server.
     let suggestions = match context.server.stopped() {
         None => fixer.borrow_mut().fix(type_name, &table),
         Some(_) => Vec::new(),
     };
     let mut outcome = verify(context, fixer, type_name, &table).await?;
-    let is_rejected = |(step, _, failure): (Step, &str, &Failure)| step == Step::Create && failure.cause == Cause::Rejected;
+    let is_rejected = |(step, _, failure): (Step, &str, &Failure)| {
+        step == Step::Create && failure.cause == Cause::Rejected
+    };
     let is_worse = table.created.is_some() && outcome.failures().any(is_rejected);
     if is_worse && fixer.borrow_mut().withdraw(type_name) {
         outcome = verify(context, fixer, type_name, &table).await?;
@@ -118,7 +130,21 @@ async fn test(
     if let Some(evidence) = suggestions.iter().find_map(Suggestion::about_update)
         && outcome.failures().all(|(step, ..)| step != Step::Update)
     {
-        outcome.record(Step::Update, "", Err(Failure::new(Cause::Overwritten, evidence)));
+        outcome.record(
+            Step::Update,
+            "",
+            Err(Failure::new(Cause::Overwritten, evidence)),
+        );
+    }
+    if outcome.failures().next().is_none() {
+        let unwritten = suggestions.iter().flat_map(|one| &one.additions);
+        outcome.notes.extend(unwritten.map(|one| {
+            format!(
+                "the measurement calls for `{}`: {}",
+                one.line(),
+                one.evidence
+            )
+        }));
     }
     Ok(Tested {
         outcome,
@@ -128,11 +154,24 @@ async fn test(
 }
 
 /// One lifecycle with the mapping as it is now.
-async fn verify(context: &Context<'_>, fixer: &RefCell<Fixer<'_>>, type_name: &str, table: &Table) -> Result<Outcome, String> {
+async fn verify(
+    context: &Context<'_>,
+    fixer: &RefCell<Fixer<'_>>,
+    type_name: &str,
+    table: &Table,
+) -> Result<Outcome, String> {
     let analysis = fixer.borrow().analysis.clone();
     let recipes = context.recipes(&analysis, type_name)?;
-    let standings = recipes.last().map(|own| derive::standings(table, &analysis, own));
-    Box::pin(lifecycle::run(context, &analysis, &recipes, standings.unwrap_or_default())).await
+    let standings = recipes
+        .last()
+        .map(|own| derive::standings(table, &analysis, own));
+    Box::pin(lifecycle::run(
+        context,
+        &analysis,
+        &recipes,
+        standings.unwrap_or_default(),
+    ))
+    .await
 }
 
 #[cfg(test)]

@@ -230,7 +230,10 @@ fn judge(name: &str, clean: &[&str]) {
     let printed = super::printed(&output);
     assert!(printed.contains("the server is as before"), "{printed}");
     for object in clean {
-        assert!(printed.contains(&format!("\n{object}\n    clean\n")), "{object}: {printed}");
+        assert!(
+            printed.contains(&format!("\n{object}\n    clean\n")),
+            "{object}: {printed}"
+        );
     }
 }
 

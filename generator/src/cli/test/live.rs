@@ -5,7 +5,9 @@ use crate::cli::arguments::{Format, InputArguments};
 use crate::cli::{DONE, WRONG, input, report};
 use crate::diagnostic::{Sink, harmless};
 use crate::files::Problem;
-use crate::live::{self, Draft, Environment, Files, Journal, Options, Rebuild, Report, Selection, Store};
+use crate::live::{
+    self, Draft, Environment, Files, Journal, Options, Rebuild, Report, Selection, Store,
+};
 use crate::report::Analysis;
 use crate::source;
 use indicatif::{ProgressBar, ProgressStyle};
@@ -354,7 +356,9 @@ fn analyse_with(input: &InputArguments, path: &Path, draft: &Draft) -> Option<An
     }
     match draft.change {
         Some((before, type_name)) => gen_lower::analyse_again(sources, &inputs, before, type_name),
-        None => crate::analyse(sources, &inputs, &mut Sink::default()).1.ok(),
+        None => crate::analyse(sources, &inputs, &mut Sink::default())
+            .1
+            .ok(),
     }
 }
 

@@ -57,6 +57,8 @@ pub fn envelopes(facts: &Facts) -> Vec<Need> {
         ),
         ("update", operations.update.as_ref(), table.updated.as_ref()),
     ];
+    let id = table.created.as_ref().and_then(|one| one.id.clone());
+    let has_own_id = |object: &Json| id.is_some() && body::text(&object["id"]) == id;
     let observed = responses.into_iter().filter_map(|(key, operation, body)| {
         let (operation, body) = (operation?, body?);
         let pointer = trace::pointer(&trace::envelope(
@@ -69,7 +71,7 @@ pub fn envelopes(facts: &Facts) -> Vec<Need> {
         let is_object = key == "read"
             || body
                 .pointer(&pointer)
-                .is_some_and(|one| body::is_marked(one, &table.token));
+                .is_some_and(|one| body::is_marked(one, &table.token) || has_own_id(one));
         is_object.then_some((key, operation, pointer))
     });
     let observed: Vec<_> = observed.collect();

@@ -3,7 +3,7 @@
 use super::update::{in_create, in_update};
 use super::{Facts, Fix, Need, is_stated, overlay};
 use crate::live::body::{self, covers};
-use crate::live::plan::{DEEPEST, arguments};
+use crate::live::plan::{DEEPEST, arguments, is_argument};
 use crate::live::table::Write;
 use crate::live::trace::{self, EACH, Trace, property_path, select};
 use crate::model::{Attribute, Equality, Kind, Presence, Sent};
@@ -32,8 +32,16 @@ impl Sighting<'_> {
 
     /// The paths of the objects around it that the provider does not read.
     fn unread_around(&self, facts: &Facts) -> Vec<&str> {
-        let around = self.path.match_indices('.').map(|(end, _)| &self.path[..end]);
-        let is_unread = |path: &&str| facts.recipe.attribute(path).is_some_and(|one| !one.is_readable());
+        let around = self
+            .path
+            .match_indices('.')
+            .map(|(end, _)| &self.path[..end]);
+        let is_unread = |path: &&str| {
+            facts
+                .recipe
+                .attribute(path)
+                .is_some_and(|one| !one.is_readable())
+        };
         around.filter(is_unread).collect()
     }
 
@@ -139,6 +147,13 @@ fn ids_in(stored: &Json, kind: &Kind) -> Option<Vec<String>> {
         }
         (Kind::Integer, Json::Object(_)) if stored["id"].is_number() => Some(vec!["id".to_owned()]),
         (Kind::String, Json::Object(_)) if stored["id"].is_string() => Some(vec!["id".to_owned()]),
+        // A choice with its label.
+        (Kind::String, Json::Object(_)) if stored["value"].is_string() => {
+            Some(vec!["value".to_owned()])
+        }
+        (Kind::Integer, Json::Object(_)) if stored["value"].is_number() => {
+            Some(vec!["value".to_owned()])
+        }
         _ => None,
     }
 }
@@ -261,7 +276,9 @@ pub fn is_listed_for_others(facts: &Facts, path: &str) -> bool {
     let has_it = |one: &&Json| facts.tracer(path, &Json::Null).own_keys(one).is_some();
     let listed: Vec<_> = elements.filter(has_it).collect();
     // If the run's own element has it, only the read omits it.
-    let is_own = listed.iter().any(|one| body::mentions(one, &facts.table.token));
+    let is_own = listed
+        .iter()
+        .any(|one| body::mentions(one, &facts.table.token));
     facts.table.reads().any(|one| has_it(&one)) || !listed.is_empty() && !is_own
 }
 
@@ -283,7 +300,19 @@ pub fn types(facts: &Facts) -> Vec<Need> {
                 Some(Json::Bool(_)) => "bool",
                 _ => "json",
             };
-            if facts.recipe.attribute(&path).is_some() {
+            // An argument's type is that of requests, so JSON would only make it unusable.
+            let is_scalar_argument = |one: &Attribute| {
+                is_argument(one)
+                    && matches!(
+                        one.kind.innermost(),
+                        Kind::String | Kind::Integer | Kind::Number | Kind::Boolean
+                    )
+            };
+            if facts
+                .recipe
+                .attribute(&path)
+                .is_some_and(|one| kind != "json" || !is_scalar_argument(one))
+            {
                 fixes.insert(
                     path.clone(),
                     Fix::attribute(
@@ -394,9 +423,15 @@ fn is_salted(facts: &Facts, sighting: &Sighting) -> bool {
         let [before, after] = [before, after].map(|read| select(read, keys));
         before != after && !body::is_empty(&before) && !body::is_empty(&after)
     };
-    let mut twins = facts.table.first_read().zip(facts.table.twin.as_ref()).into_iter();
+    let mut twins = facts
+        .table
+        .first_read()
+        .zip(facts.table.twin.as_ref())
+        .into_iter();
     let is_hashed = sighting.attribute.sensitive && !covers(&sighting.stored(), sighting.value);
-    is_hashed && !is_stated(sighting.attribute, &["read"]) && (reads.any(varies) || twins.any(varies))
+    is_hashed
+        && !is_stated(sighting.attribute, &["read"])
+        && (reads.any(varies) || twins.any(varies))
 }
 
 fn has_more_members(stored: &serde_json::Map<String, Json>, sent: &str) -> bool {
@@ -404,7 +439,9 @@ fn has_more_members(stored: &serde_json::Map<String, Json>, sent: &str) -> bool 
         return false;
     };
     let is_added = |(key, value): (&String, &Json)| !sent.contains_key(key) && !value.is_null();
-    sent.iter().all(|(key, value)| stored.get(key) == Some(value)) && stored.iter().any(is_added)
+    sent.iter()
+        .all(|(key, value)| stored.get(key) == Some(value))
+        && stored.iter().any(is_added)
 }
 
 fn is_shuffled(sent: &[Json], stored: &[Json]) -> bool {

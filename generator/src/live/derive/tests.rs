@@ -107,7 +107,9 @@ fn table(changes: Json) -> Table {
         "deletion": {"before": widget(json!({})), "after": {"status": 404}},
     });
     for (pointer, value) in changes.as_object().expect("an object") {
-        *pointer.split('/').fold(&mut table, |inner, key| &mut inner[key]) = value.clone();
+        *pointer
+            .split('/')
+            .fold(&mut table, |inner, key| &mut inner[key]) = value.clone();
     }
     serde_json::from_value(table).expect("a table")
 }

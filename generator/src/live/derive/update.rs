@@ -93,8 +93,8 @@ pub fn operations(facts: &Facts) -> Vec<Need> {
             let root = path.split('.').next().unwrap_or(path);
             let roots = calls.entry(call).or_default();
             if !roots.contains(&root) {
- roots.push(root);
- }
+                roots.push(root);
+            }
         }
     }
     let Some((call, paths)) = calls.first_key_value() else {
@@ -136,11 +136,21 @@ pub fn in_create<'a>(facts: &Facts<'a>, path: &str, argument: &'a Argument) -> O
                 .in_object(&Json::Null, facts.table.first_read()?),
         );
     }
-    let trace = facts.tracer(path, &argument.value).in_create(argument.create.as_ref()?)?;
+    let trace = facts
+        .tracer(path, &argument.value)
+        .in_create(argument.create.as_ref()?)?;
     // A value that each new object has of its own is no sign of the tracer.
-    let mut twins = facts.table.first_read().zip(facts.table.twin.as_ref()).into_iter();
+    let mut twins = facts
+        .table
+        .first_read()
+        .zip(facts.table.twin.as_ref())
+        .into_iter();
     Some(match &trace {
-        Trace::Altered(keys) if twins.any(|(one, other)| select(one, keys) != select(other, keys)) => Trace::Ignored,
+        Trace::Altered(keys)
+            if twins.any(|(one, other)| select(one, keys) != select(other, keys)) =>
+        {
+            Trace::Ignored
+        }
         _ => trace,
     })
 }
@@ -156,7 +166,10 @@ pub fn replacements(facts: &Facts) -> Vec<Need> {
             Some(rejected) if !is_update_sound && !body::says_immutable(&rejected.body) => {
                 return None;
             }
-            Some(rejected) if !matches!(rejected.status, 202 | 400 | 403 | 409 | 422) && !body::says_immutable(&rejected.body) => {
+            Some(rejected)
+                if !matches!(rejected.status, 202 | 400 | 403 | 409 | 422)
+                    && !body::says_immutable(&rejected.body) =>
+            {
                 return None;
             }
             Some(rejected) => format!(

@@ -55,7 +55,12 @@ pub fn arguments(facts: &Facts) -> Vec<Need> {
     );
     let lists = traced_lists(facts);
     for (path, members, [sent, stored]) in &lists {
-        collect(members, &format!("{path}."), [sent, stored, &Json::Null], &mut all);
+        collect(
+            members,
+            &format!("{path}."),
+            [sent, stored, &Json::Null],
+            &mut all,
+        );
     }
     let optional = |(path, attribute, [configured, initial, other]): Unconfigured<'_>| {
         Optional {
@@ -64,9 +69,9 @@ pub fn arguments(facts: &Facts) -> Vec<Need> {
                 _ => initial.clone(),
             }),
             is_constant: match twin {
- Some(_) => initial == other && !body::mentions(initial, &facts.table.token),
- None => initial.is_boolean(),
- },
+                Some(_) => initial == other && !body::mentions(initial, &facts.table.token),
+                None => initial.is_boolean(),
+            },
             is_derived: derived.contains(&path),
             working: working_removals(facts, &path),
             usual: usual_removal(facts, &path),
@@ -140,9 +145,15 @@ fn collect<'a>(
 
 /// A member's value before it was first set. The server may have filled it in along with the object around it.
 fn before_tracer(facts: &Facts, path: &str) -> Json {
-    let update = facts.table.arguments.get(path).and_then(|one| one.update.as_ref());
+    let update = facts
+        .table
+        .arguments
+        .get(path)
+        .and_then(|one| one.update.as_ref());
     let before = update.and_then(|write| Some(facts.decoded(write.reads()?.0)));
-    before.map(|read| body::get(&read, path).clone()).unwrap_or_default()
+    before
+        .map(|read| body::get(&read, path).clone())
+        .unwrap_or_default()
 }
 
 fn has_writable_member(facts: &Facts, path: &str) -> bool {
@@ -283,9 +294,16 @@ impl Optional<'_> {
         let is_kept = self.attribute.presence == Presence::OptionalComputed
             && self.attribute.plan == PlanRule::KeepsPriorValue;
         // A create would send `{}`, which a server may resolve to any object if this is a reference.
-        let is_own = self.has_writable_member && members.get("id").is_none_or(|id| !crate::live::plan::is_argument(id));
-        let applies = is_own && members.values().all(|one| one.presence != Presence::Required)
-            && (self.attribute.presence == Presence::Optional || is_kept && members.values().any(changes));
+        let is_own = self.has_writable_member
+            && members
+                .get("id")
+                .is_none_or(|id| !crate::live::plan::is_argument(id));
+        let applies = is_own
+            && members
+                .values()
+                .all(|one| one.presence != Presence::Required)
+            && (self.attribute.presence == Presence::Optional
+                || is_kept && members.values().any(changes));
         let evidence = "the server fills in some of its members";
         applies.then(|| self.entry("default", json!({}), evidence))
     }
@@ -415,10 +433,13 @@ pub fn computed(facts: &Facts) -> Vec<Need> {
         };
         facts.recipe.attribute(path).is_some_and(|one| {
             // A secret that the server changes by itself is a token for its next update.
-            let is_token = one.sensitive && one.presence == Presence::OptionalComputed && body::get(facts.config(), path).is_null();
+            let is_token = one.sensitive
+                && one.presence == Presence::OptionalComputed
+                && body::get(facts.config(), path).is_null();
             // No update can reset a create-only argument, so it is as good as computed.
             let is_fixed = one.replaces && one.presence == Presence::OptionalComputed;
-            is_kept(one) && (one.presence == Presence::Computed || is_token || is_fixed || Some(path) == id)
+            is_kept(one)
+                && (one.presence == Presence::Computed || is_token || is_fixed || Some(path) == id)
         })
     });
     changed

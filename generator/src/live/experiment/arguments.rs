@@ -51,7 +51,6 @@ impl Experiment<'_> {
         let value = match (kind, id.parse::<i64>()) {
             (Kind::Integer | Kind::Number, Ok(number)) => number.into(),
             _ => id.into(),
-            
         };
         self.measure_argument(path, value).await?;
         // Deleting the parent must not take the subject with it.
@@ -71,11 +70,11 @@ impl Experiment<'_> {
             })?;
         let own = self.tracer(path, &Json::Null).own_keys(&self.subject.read);
         let stored = own.map(|keys| select(&self.subject.read, &keys));
-        probe
-            .new_value(
-                body::get(&instance.config, path),
-                stored.as_ref(),
-                &instance.marker,)
+        probe.new_value(
+            body::get(&instance.config, path),
+            stored.as_ref(),
+            &instance.marker,
+        )
     }
 
     /// `None` if no object is left to go on with.
@@ -222,8 +221,8 @@ impl Experiment<'_> {
 
     fn is_removable(&self, path: &str, attribute: &Attribute, configured: &Json) -> bool {
         let added = self.context.adjustments(&self.recipe.type_name).added;
-        let is_given =
-            self.recipe.overrides["create"].get(path).is_some() && (configured.is_string() || configured.is_object());
+        let is_given = self.recipe.overrides["create"].get(path).is_some()
+            && (configured.is_string() || configured.is_object());
         attribute.presence != Presence::Required
             && !attribute.sensitive
             && !attribute.is(Fact::Needed)

@@ -46,7 +46,10 @@ impl Experiment<'_> {
             .iter()
             .filter(|_| carrier.is_none())
             .flat_map(|write| self.dialects(&config, path, value, write));
-        let dialects = dialects.map(|dialect| Variant { dialect, ..self.variant() });
+        let dialects = dialects.map(|dialect| Variant {
+            dialect,
+            ..self.variant()
+        });
         let operations = self
             .other_operations(path)
             .into_iter()
@@ -70,8 +73,13 @@ impl Experiment<'_> {
                 return Some((write, variant.operation));
             }
             // Where the model's update never works, the operation that does tells what the server ignores.
-            let is_broken = first.as_ref().is_some_and(|one| one.rejection().is_some()) && !self.has_updated();
-            if is_broken && variant.operation.is_some() && write.reads().is_some() && !self.is_stored(path, value, &write) {
+            let is_broken =
+                first.as_ref().is_some_and(|one| one.rejection().is_some()) && !self.has_updated();
+            if is_broken
+                && variant.operation.is_some()
+                && write.reads().is_some()
+                && !self.is_stored(path, value, &write)
+            {
                 first = Some(write);
             }
         }
@@ -228,7 +236,12 @@ impl Experiment<'_> {
         let (api, operations) = (&self.bench.analysis.api, &self.recipe.resource.operations);
         let root = path.split('.').next().unwrap_or(path);
         // An operation would take the whole object around a member from the update, which works.
-        let attribute = self.recipe.resource.attributes.get(root).filter(|_| root == path || !self.has_updated());
+        let attribute = self
+            .recipe
+            .resource
+            .attributes
+            .get(root)
+            .filter(|_| root == path || !self.has_updated());
         let read = operations
             .read
             .as_ref()
@@ -249,7 +262,9 @@ impl Experiment<'_> {
                 .trim_end_matches('/');
             let last = rest.strip_prefix('/').or(rest.is_empty().then_some(""))?;
             let is_update = match method {
-                Method::Put | Method::Patch => !last.contains(['/', '{']) && (last != "status" || root == last),
+                Method::Put | Method::Patch => {
+                    !last.contains(['/', '{']) && (last != "status" || root == last)
+                }
                 Method::Post => last.is_empty() || SETTINGS.contains(&last),
                 Method::Get | Method::Delete => false,
             };

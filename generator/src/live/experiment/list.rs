@@ -2,9 +2,10 @@
 
 use super::Experiment;
 use crate::live::body::{self, members, normalised};
+use crate::live::plan::candidates;
 use crate::live::server::Exchange;
 use crate::live::table::Listing;
-use crate::live::trace::property_path;
+use crate::live::trace::{property_path, select};
 use crate::model::{Method, Operation};
 use crate::openapi::Location;
 use serde_json::{Value as Json, json};
@@ -61,6 +62,29 @@ impl Experiment<'_> {
         Some(())
     }
 
+    /// Spares each flag that exactly one other object has, such as that of the base currency.
+    pub(super) async fn spare_exclusive_flags(&self) -> Option<()> {
+        let server = &self.context.server;
+        let (mut others, _) = server.list(&server.object(self.subject.index)).await?;
+        others.retain(|one| !body::mentions(one, &server.token));
+        let is_exclusive = |path: &String| {
+            let tracer = self.tracer(path, &Json::Null);
+            let is_set = |one: &Json| {
+                tracer
+                    .own_keys(one)
+                    .is_some_and(|keys| select(one, &keys) == true)
+            };
+            !is_set(&self.subject.read) && others.iter().filter(|one| is_set(one)).count() == 1
+        };
+        let mut adjustments = self.context.adjustments(&self.recipe.type_name);
+        adjustments.exclusive = candidates(self.recipe)
+            .into_iter()
+            .filter(is_exclusive)
+            .collect();
+        self.context.adjust(&self.recipe.type_name, adjustments);
+        Some(())
+    }
+
     fn parameters(&self, list: &Operation) -> Vec<&str> {
         let documented = self
             .bench
@@ -93,13 +117,19 @@ impl Experiment<'_> {
             .ok()
             .filter(Exchange::is_success);
         let known = identities(&page.body);
-        next.is_some_and(|next| identities(&next.body).iter().any(|one| !known.contains(one)))
+        next.is_some_and(|next| {
+            identities(&next.body)
+                .iter()
+                .any(|one| !known.contains(one))
+        })
     }
 }
 
 /// What tells the listed objects apart. Other properties, such as an age, may differ from one request to the next.
 fn identities(page: &Json) -> Vec<&Json> {
-    let objects = body::elements(page).into_iter().filter(|one| one.is_object());
+    let objects = body::elements(page)
+        .into_iter()
+        .filter(|one| one.is_object());
     objects
         .map(|one| id::KEYS.iter().find_map(|key| one.get(key)).unwrap_or(one))
         .collect()

@@ -93,6 +93,7 @@ impl Experiment<'_> {
             return;
         }
         self.list().await;
+        self.spare_exclusive_flags().await;
         let can_delete = self.compare_with_twin().await;
         self.update_arguments().await;
         self.write_invalid().await;
@@ -121,7 +122,10 @@ impl Experiment<'_> {
     /// Sends a write and waits for its task. The error has the status 0 if nothing was sent.
     async fn write(&mut self, request: &HttpRequest) -> Result<Exchange, Response> {
         self.context.server.take_traffic();
-        let exchange = self.send_patiently(request).await.map_err(Response::unsent)?;
+        let exchange = self
+            .send_patiently(request)
+            .await
+            .map_err(Response::unsent)?;
         if !exchange.is_success() {
             return Err((&exchange).into());
         }

@@ -101,10 +101,15 @@ impl<'a> Requests<'a> {
 
     /// The numbers that hold an id of the server which is none.
     fn mistyped(&self, states: [&Json; 2]) -> Vec<String> {
-        let is_text = |value: &Json| value.as_str().is_some_and(|one| one.parse::<f64>().is_err());
+        let is_text = |value: &Json| {
+            value
+                .as_str()
+                .is_some_and(|one| one.parse::<f64>().is_err())
+        };
         let all = self.recipe.resource.attributes.iter();
         all.filter(|(name, one)| {
-            matches!(one.kind, Kind::Integer | Kind::Number) && states.iter().any(|state| is_text(&state[name.as_str()]))
+            matches!(one.kind, Kind::Integer | Kind::Number)
+                && states.iter().any(|state| is_text(&state[name.as_str()]))
         })
         .map(|(name, _)| name.clone())
         .collect()

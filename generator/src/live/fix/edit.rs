@@ -139,6 +139,11 @@ fn insert_in_block(
         let end = lines
             .last()
             .map_or(range.end, |(start, line)| start + line.len());
+        // Comments that are indented further belong to the last entry.
+        let trailing = text[end..].split_inclusive('\n');
+        let trailing = trailing
+            .take_while(|line| line.trim_start().starts_with('#') && indentation(line) > indent);
+        let end = end + trailing.map(str::len).sum::<usize>();
         text.insert_str(end, &block(addition, depth, indent));
         return Some(());
     };

@@ -82,7 +82,11 @@ impl Suggestion {
     /// Its evidence, if it changes what an update sends.
     pub fn about_update(&self) -> Option<&str> {
         let mut all = self.additions.iter();
-        let body = all.find(|one| one.keys.get(2..).is_some_and(|keys| keys == ["update", "body"]))?;
+        let body = all.find(|one| {
+            one.keys
+                .get(2..)
+                .is_some_and(|keys| keys == ["update", "body"])
+        })?;
         Some(&body.evidence)
     }
 }
@@ -261,11 +265,16 @@ impl Drafts for ResourceDrafts<'_> {
                     .all(|(keys, value)| is_harmless(&format!("{keys:?} {value}")))
         };
         // Another resource may share an overlay's schema, or lose an operation that an entry names.
-        let mut keys = fixes.iter().flat_map(|fix| &fix.entries).flat_map(|(keys, _)| keys);
+        let mut keys = fixes
+            .iter()
+            .flat_map(|fix| &fix.entries)
+            .flat_map(|(keys, _)| keys);
         let is_local = !keys.any(|key| [ACTIONS[0], "then", "call"].contains(&key.as_str()));
         let additions = self.fixer.with(self.type_name, fixes);
         match fixes.iter().all(is_printable) {
-            true => self.fixer.analyse(&additions, is_local.then_some(self.type_name)),
+            true => self
+                .fixer
+                .analyse(&additions, is_local.then_some(self.type_name)),
             false => Err(Refusal::Invalid),
         }
     }

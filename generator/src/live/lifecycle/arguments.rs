@@ -91,8 +91,15 @@ impl Lifecycle<'_> {
             self.outcome.record(Step::Update, path, Ok(()));
             self.import().await;
             let earlier = Some(&configured).filter(|one| !one.is_null());
-            let others = probe.values.iter().map(|other| probe.beside(other, initial.value()));
-            let other = earlier.cloned().into_iter().chain(others).find(|other| other != value);
+            let others = probe
+                .values
+                .iter()
+                .map(|other| probe.beside(other, initial.value()));
+            let other = earlier
+                .cloned()
+                .into_iter()
+                .chain(others)
+                .find(|other| other != value);
             if let Some(other) = &other
                 && !self.drift(path, other).await
             {
@@ -185,7 +192,7 @@ impl Lifecycle<'_> {
                 Some(Standing::Unseen) => "no response shows it as it was sent".to_owned(),
                 Some(Standing::Suspect) => "the test did not get to it".to_owned(),
                 None if is_configured => "it has no second value".to_owned(),
-                None => "it has no safe sample".to_owned(),
+                None => "a made-up value may be invalid, or affect other objects".to_owned(),
             };
             self.outcome.unverified.insert(path, reason);
         }

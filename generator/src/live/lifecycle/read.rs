@@ -169,8 +169,11 @@ impl Lifecycle<'_> {
                 operation.path_parameters.get(parameter).unwrap_or(name),
             )
         });
-                let in_query = source.read.query.iter().filter_map(|(parameter, name)| {
-            Some((name.attribute()?, operation.query.get(parameter)?.attribute()?))
+        let in_query = source.read.query.iter().filter_map(|(parameter, name)| {
+            Some((
+                name.attribute()?,
+                operation.query.get(parameter)?.attribute()?,
+            ))
         });
         let in_query = in_query.filter(|(_, own)| self.recipe.resource.import.contains(own));
         let required = source
@@ -180,7 +183,12 @@ impl Lifecycle<'_> {
             .map(|(name, _)| name);
         for (name, own) in required
             .chain(source.read.among.values())
-            .chain(source.arguments.keys().filter(|name| source.lookup != Lookup::One && self.is_scope(name)))
+            .chain(
+                source
+                    .arguments
+                    .keys()
+                    .filter(|name| source.lookup != Lookup::One && self.is_scope(name)),
+            )
             .map(|name| (name, name))
             .chain(in_path)
             .chain(in_query)
@@ -219,7 +227,7 @@ impl Lifecycle<'_> {
                 let mut configured = self.subject.config.as_object().into_iter().flatten();
                 let lost = configured.find(|(name, value)| {
                     let is_returned = matches!(self.stored(&object, name, value), Stored::Named(stored) if body::covers(&stored, value));
-                    is_returned && found.get(name.as_str()).is_some_and(|own| !body::covers(own, value))
+                    is_returned && found.get(name.as_str()).is_some_and(|own| !has_value(own, value))
                 });
                 lost.map_or(Ok(()), |(lost, _)| {
                     Err(Failure::new(Cause::NotRead, format!("`data.{name}` does not have the server's `{lost}`")).of(lost))
@@ -245,13 +253,15 @@ impl Lifecycle<'_> {
     }
 
     async fn record_listing(&mut self, subject: &str, result: Checked) {
-        let is_missing = result.as_ref().is_err_and(|one| one.cause == Cause::NotListed);
+        let is_missing = result
+            .as_ref()
+            .is_err_and(|one| one.cause == Cause::NotListed);
         if is_missing && self.is_unlisted().await {
             let note = "the server's own list does not have the new object";
             self.outcome.not_applicable(Step::List, note);
             if self.outcome.notes.iter().all(|known| known != note) {
- self.outcome.notes.push(note.to_owned());
- }
+                self.outcome.notes.push(note.to_owned());
+            }
         } else {
             self.record(Step::List, subject, result);
         }
@@ -291,7 +301,9 @@ impl Lifecycle<'_> {
                 .attributes
                 .iter();
             let needed = names.filter(|(name, one)| {
-                one.required || self.is_scope(name) || collection.path_parameters.values().any(|own| own == *name)
+                one.required
+                    || self.is_scope(name)
+                    || collection.path_parameters.values().any(|own| own == *name)
             });
             let config = needed
                 .map(|(name, _)| (name.clone(), state[name].clone()))
@@ -353,4 +365,12 @@ impl Lifecycle<'_> {
             format!("{list} does not have the new object"),
         ))
     }
+}
+
+/// A JSON attribute has a response's string in quotes.
+fn has_value(attribute: &Json, value: &Json) -> bool {
+    let decoded = attribute
+        .as_str()
+        .and_then(|text| serde_json::from_str::<Json>(text).ok());
+    body::covers(attribute, value) || decoded.is_some_and(|one| body::covers(&one, value))
 }

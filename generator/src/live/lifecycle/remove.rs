@@ -25,7 +25,8 @@ impl Lifecycle<'_> {
             .any(|name| name == path);
         let is_given_at_create = self.recipe.overrides["create"].get(path).is_some();
         // The overrides give such values because a create needs them, whatever the document says.
-        let is_needed = is_given_at_create && (value.is_string() || value.is_object()) && !probe.is_text();
+        let is_needed =
+            is_given_at_create && (value.is_string() || value.is_object()) && !probe.is_text();
         if value.is_null()
             || !is_optional
             || is_asked_for

@@ -151,8 +151,14 @@ impl Recipe {
         let (name, attribute) = all.find(|(name, one)| {
             let stem = name.trim_end_matches("_id").trim_end_matches(noun);
             stem.trim_end_matches('_') == "parent"
-                && matches!(one.kind, Kind::String | Kind::Scalar(_) | Kind::Integer | Kind::Number)
-                && matches!(one.presence, Presence::Optional | Presence::OptionalComputed)
+                && matches!(
+                    one.kind,
+                    Kind::String | Kind::Scalar(_) | Kind::Integer | Kind::Number
+                )
+                && matches!(
+                    one.presence,
+                    Presence::Optional | Presence::OptionalComputed
+                )
                 && self.is_updated(name)
                 && !self.is_overridden(name)
                 && !self.references.contains_key(*name)
@@ -234,8 +240,15 @@ impl Recipe {
 /// A resource with import formats of its own has the attributes of its id only in those.
 fn with_identity(resource: &Resource) -> Resource {
     let mut resource = resource.clone();
-    if let Some(format) = resource.state.import_formats.first().filter(|_| resource.import.is_empty()) {
-        resource.import = references::placeholders(format).map(str::to_owned).collect();
+    if let Some(format) = resource
+        .state
+        .import_formats
+        .first()
+        .filter(|_| resource.import.is_empty())
+    {
+        resource.import = references::placeholders(format)
+            .map(str::to_owned)
+            .collect();
     }
     resource
 }

@@ -111,7 +111,10 @@ impl Probe {
         let is_new = |value: &Json| !body::covers(stored.unwrap_or(&Json::Null), value);
         let is_same = |value: &Json| {
             value == configured
-                || value.is_object() && configured.is_object() && body::covers(value, configured) && body::covers(configured, value)
+                || value.is_object()
+                    && configured.is_object()
+                    && body::covers(value, configured)
+                    && body::covers(configured, value)
         };
         let mut others = self.values.iter().filter(|value| !is_same(value));
         let new = others
@@ -125,9 +128,14 @@ impl Probe {
     pub fn beside(&self, value: &Json, initial: Option<&Json>) -> Json {
         match (value, initial) {
             (Json::Array(own), Some(Json::Array(theirs)))
-                if !self.is_given && self.class == Class::Words && theirs.iter().all(Json::is_string) =>
+                if !self.is_given
+                    && self.class == Class::Words
+                    && theirs.iter().all(Json::is_string) =>
             {
-                own.iter().chain(theirs.iter().filter(|one| !own.contains(one))).cloned().collect()
+                own.iter()
+                    .chain(theirs.iter().filter(|one| !own.contains(one)))
+                    .cloned()
+                    .collect()
             }
             _ => value.clone(),
         }
@@ -272,7 +280,9 @@ impl Sampler<'_> {
         let second = second.filter(|value| !values.contains(value));
         values.extend(second);
         if is_given && matches!(class, Class::Flag | Class::Text)
-            || !is_given && is_safe(self.recipe, path, attribute)
+            || !is_given
+                && is_safe(self.recipe, path, attribute)
+                && !self.adjustments.exclusive.iter().any(|one| one == path)
         {
             values.extend(generated(self, path, attribute, class));
         }
@@ -295,13 +305,18 @@ fn is_safe(recipe: &Recipe, path: &str, attribute: &Attribute) -> bool {
             .attribute(outer)
             .filter(|one| !one.is_form() && !one.validators.iter().any(Validator::is_relation));
         let is_named_here = (recipe.name.as_ref()).is_some_and(|name| name.starts_with(outer));
-        let is_configured = is_named_here || body::get(&recipe.overrides["create"], outer).is_object();
+        let is_configured =
+            is_named_here || body::get(&recipe.overrides["create"], outer).is_object();
         let members = object.and_then(|one| one.kind.object());
-        members.is_some_and(|all| is_configured || all.values().all(|one| one.presence != Presence::Required))
+        members.is_some_and(|all| {
+            is_configured || all.values().all(|one| one.presence != Presence::Required)
+        })
     });
     // The overrides have decided on it, or on a whole value around it.
     let is_given = !body::get(&recipe.overrides["create"], path).is_null()
-        || path.split_once('.').is_some_and(|(root, _)| recipe.overrides["update"].get(root).is_some());
+        || path
+            .split_once('.')
+            .is_some_and(|(root, _)| recipe.overrides["update"].get(root).is_some());
     let selects_others = recipe.resource.attributes.values().flat_map(|one| &one.validators).any(|check| {
         matches!(check, Validator::OnlyWith { attribute, .. } | Validator::NeededWith { attribute, .. } if attribute == path)
     });
@@ -377,14 +392,15 @@ fn generated(sampler: &Sampler, path: &str, attribute: &Attribute, class: Class)
         {
             // A server that keeps a hash set returns two elements in their order half of the time.
             let unsorted = ["d", "a", "f", "b", "e"].map(|end| format!("{marker}{end}"));
-            vec![
-                json!(unsorted),
-                json!([format!("{marker}c")]),
-            ]
+            vec![json!(unsorted), json!([format!("{marker}c")])]
         }
         (_, Kind::String | Kind::Scalar(_)) => Vec::new(),
         (_, Kind::Json) if sample().is_some_and(|one| one == "{}") => ["a", "b"]
-            .map(|end| json!({"tfacc": format!("{marker}{end}")}).to_string().into())
+            .map(|end| {
+                json!({"tfacc": format!("{marker}{end}")})
+                    .to_string()
+                    .into()
+            })
             .into(),
         _ => sample().into_iter().collect(),
     }

@@ -32,6 +32,8 @@ pub struct Adjustments {
     pub is_bare: bool,
     /// Whether no optional argument is added for the marker alone.
     pub is_unmarked: bool,
+    /// Flags that only one object may have, so that setting them would change somebody else's.
+    pub exclusive: Vec<String>,
 }
 
 /// Makes the values of one object.

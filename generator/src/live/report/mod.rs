@@ -95,6 +95,8 @@ pub struct Problem {
 pub struct Entry {
     pub line: String,
     pub evidence: String,
+    #[serde(skip)]
+    pub is_action: bool,
 }
 
 #[derive(Debug, Serialize)]
@@ -112,6 +114,7 @@ impl From<&Addition> for Entry {
         Self {
             line: addition.line(),
             evidence: one_line(&addition.evidence),
+            is_action: addition.keys == super::fix::ACTIONS,
         }
     }
 }

@@ -2,8 +2,9 @@
 
 use super::{Fault, Problem, Report, ResourceReport, Verdict};
 use crate::diagnostic::harmless;
+use crate::live::fix::OVERLAY;
 use crate::live::outcome::Step;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 impl Report {
     /// `verbose` adds why steps do not apply, and all requests of a failed one.
@@ -24,10 +25,11 @@ impl Report {
                 );
             }
         }
-        if !self.fixes.is_empty() {
-            text += "\nadded to the mapping:\n";
+        let (actions, entries): (Vec<_>, Vec<_>) = self.fixes.iter().partition(|one| one.is_action);
+        for (file, fixes) in [("the mapping", entries), (OVERLAY, actions)] {
+            text.extend((!fixes.is_empty()).then(|| format!("\nadded to {file}:\n")));
             text.extend(
-                self.fixes
+                fixes
                     .iter()
                     .map(|one| format!("  {}\n", commented(&one.line, &one.evidence))),
             );
@@ -87,13 +89,19 @@ fn details(type_name: &str, resource: &ResourceReport, verbose: bool) -> Vec<Str
         .iter()
         .map(|why| format!("skipped: {why}"))
         .collect();
+    // One cause often fails several checks.
+    let mut shown = BTreeSet::new();
     for (step, problem) in resource.problems() {
-        lines.push(format!("{step}: {}: {}", problem.cause, problem.detail));
-        let traffic = problem.traffic.iter().filter(|_| verbose);
+        let title = format!("{step}: {}: {}", problem.cause, problem.detail);
+        if !shown.insert(title.clone()) && !verbose {
+            continue;
+        }
+        lines.push(title);
+        let traffic = problem.traffic.iter().filter(|_| verbose).cloned();
+        let mut own = problem.lines();
+        own.retain(|line| shown.insert(line.clone()) || verbose);
         lines.extend(
-            problem
-                .lines()
-                .iter()
+            own.into_iter()
                 .chain(traffic)
                 .map(|line| format!("  {line}")),
         );

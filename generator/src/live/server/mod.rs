@@ -199,7 +199,11 @@ impl Server {
 
     pub fn object_count_in_lane(&self) -> usize {
         let lane = self.lane().number;
-        self.state().objects.iter().filter(|one| one.lane == lane).count()
+        self.state()
+            .objects
+            .iter()
+            .filter(|one| one.lane == lane)
+            .count()
     }
 
     /// The index of the latest object with `marker`.
