@@ -105,12 +105,6 @@ async fn test(
     let analysis = fixer.borrow().analysis.clone();
     let table =
         experiment::run(context, &analysis, &context.recipes(&analysis, type_name)?).await?;
-    if let Ok(dir) = std::env::var("GEN_TABLES") {
-        let _ = std::fs::write(
-            format!("{dir}/{type_name}.json"),
-            serde_json::to_string_pretty(&table).unwrap(),
-        );
-    } // TEMP
     // What fails after the run has stopped says nothing about the server.
     let suggestions = match context.server.stopped() {
         None => fixer.borrow_mut().fix(type_name, &table),

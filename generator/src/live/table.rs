@@ -17,6 +17,8 @@ pub struct Table {
     pub create_wrap: Option<String>,
     /// The object with only what is required.
     pub created: Option<Created>,
+    /// Whether that object is a singleton that existed before, so that its values are not defaults.
+    pub is_borrowed: bool,
     /// The read of a second such object. What differs from the first is generated.
     pub twin: Option<Json>,
     pub task: Option<Task>,

@@ -110,10 +110,13 @@ impl<'a> Tracer<'a> {
         let has_taken = |keys: &[String]| {
             holds(&select(after, keys), self.value) && !holds(&select(before, keys), self.value)
         };
-        let mut near = all
+        let near = all
             .iter()
             .filter(|(kinship, _)| is_unique || *kinship <= farthest);
-        let taken = near.find(|(_, keys)| has_taken(keys));
+        // A label beside the value may differ only in letter case.
+        let taken = near
+            .filter(|(_, keys)| has_taken(keys))
+            .min_by_key(|(kinship, keys)| (*kinship, select(after, keys) != *self.value));
         let own = all
             .first()
             .filter(|(kinship, _)| *kinship <= Kinship::SameName);
@@ -217,7 +220,10 @@ pub fn holds(stored: &Json, sent: &Json) -> bool {
         (Json::Object(_), Json::Object(_)) => covers(stored, sent),
         (Json::Null, _) | (_, Json::Null) => false,
         (Json::Bool(_), _) => stored == sent,
-        (_, Json::Bool(flag)) => *stored == u8::from(*flag) || *stored == flag.to_string(),
+        (_, Json::Bool(flag)) => {
+            *stored == u8::from(*flag)
+                || stored.as_str().and_then(|text| text.parse().ok()) == Some(*flag)
+        }
         _ => is_scalar(stored) && is_scalar(sent) && covers(stored, sent),
     }
 }

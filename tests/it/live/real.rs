@@ -179,11 +179,8 @@ fn vault() {
     let mapping = "provider: {name: vault, auth: {token: {env: VAULT_TOKEN}}}\nresources: {mount: /sys/mounts, policy_acl: /sys/policies/acl}\n";
     project.write("mapping.yaml", mapping);
     let overrides = json!({"resources": {
-        // Responses have these only inside the untyped `config`, where no mapping can read them.
-        "vault_mount": {"create": {"type": "kv"}, "update": {
-            "allowed_managed_keys": null, "allowed_response_headers": null, "audit_non_hmac_request_keys": null,
-            "audit_non_hmac_response_keys": null, "delegated_auth_accessors": null, "passthrough_request_headers": null,
-        }},
+        // The server keeps a removed option, whatever is sent.
+        "vault_mount": {"create": {"type": "kv"}, "update": {"options": null}},
         "vault_policy_acl": {"create": {"policy": "path \"a\" {}"}, "update": {"policy": "path \"b\" {}"}},
     }});
     project.write("overrides.yaml", &overrides.to_string());

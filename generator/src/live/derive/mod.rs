@@ -7,6 +7,7 @@ mod absence;
 mod address;
 mod location;
 mod overlay;
+mod spelling;
 mod standing;
 #[cfg(test)]
 mod tests;
@@ -47,8 +48,8 @@ const STAGES: [&[Rule]; 4] = [
     ],
     &[location::locations],
     &[
-        location::types,
-        location::spellings,
+        spelling::types,
+        spelling::spellings,
         update::replacements,
         values::arguments,
         values::computed,

@@ -39,6 +39,8 @@ struct Optional<'a> {
     has_writable_member: bool,
     /// Whether the server has stored a made-up text in it, so that it is no reference.
     is_free_text: bool,
+    /// Whether `initial` is somebody's setting, and no default.
+    is_borrowed: bool,
 }
 
 pub fn arguments(facts: &Facts) -> Vec<Need> {
@@ -73,6 +75,7 @@ pub fn arguments(facts: &Facts) -> Vec<Need> {
                 None => initial.is_boolean(),
             },
             is_derived: derived.contains(&path),
+            is_borrowed: facts.table.is_borrowed,
             working: working_removals(facts, &path),
             usual: usual_removal(facts, &path),
             has_writable_member: has_writable_member(facts, &path),
@@ -198,6 +201,12 @@ pub fn working_removals(facts: &Facts, path: &str) -> Option<BTreeSet<Removal>> 
 
 impl Optional<'_> {
     fn fix(&self) -> Option<Fix> {
+        if self.is_borrowed {
+            let is_set = self.initial.as_ref().is_some_and(|one| !is_blank(one));
+            let evidence = "the singleton has a value although it is not configured";
+            return (is_set && self.attribute.presence == Presence::Optional)
+                .then(|| self.entry("default", "server", evidence));
+        }
         let fix = match self.initial.as_ref().filter(|one| !one.is_null()) {
             Some(initial)
                 if self

@@ -43,6 +43,23 @@ impl Experiment<'_> {
         self.check_merging().await;
     }
 
+    /// For a singleton that others rely on: only its texts, and what the overrides give.
+    pub(super) async fn update_texts(&mut self) {
+        for path in candidates(self.recipe) {
+            let probe = self.bench.with_sampler(
+                self.recipe,
+                &self.subject.instance.marker,
+                false,
+                |sampler| sampler.probe(&path),
+            );
+            if probe.is_some_and(|one| one.is_text() || one.is_given)
+                && let Some(value) = self.sample(&path)
+            {
+                self.measure_argument(&path, value).await;
+            }
+        }
+    }
+
     /// Makes the subject a child of another object of its own type, as in a tree of folders.
     async fn measure_parent(&mut self) -> Option<()> {
         let (path, kind) = self.recipe.own_parent()?;
@@ -224,6 +241,7 @@ impl Experiment<'_> {
         let is_given = self.recipe.overrides["create"].get(path).is_some()
             && (configured.is_string() || configured.is_object());
         attribute.presence != Presence::Required
+            && !self.table.is_borrowed
             && !attribute.sensitive
             && !attribute.is(Fact::Needed)
             && !is_given

@@ -5,7 +5,7 @@ use super::{Experiment, Subject};
 use crate::live::bench::status::Pauses;
 use crate::live::bench::{self, Bench, Instance, Lesson};
 use crate::live::body;
-use crate::live::server::{Exchange, Lookup, Parameters};
+use crate::live::server::{Exchange, Lookup, Parameters, Stage};
 use crate::live::table::{Created, Response, Write};
 use crate::model::Sent;
 use serde_json::Value as Json;
@@ -56,6 +56,8 @@ impl Experiment<'_> {
             },
         });
         self.subject = subject?;
+        self.table.is_borrowed =
+            self.context.server.object(self.subject.index).stage == Stage::Borrowed;
         Some(())
     }
 
@@ -172,9 +174,7 @@ impl Experiment<'_> {
         {
             self.instances.push(instance.clone());
         }
-        // A singleton that exists already is not for experiments.
-        let mut intent = bench::intent(self.recipe, instance);
-        intent.may_exist = false;
+        let intent = bench::intent(self.recipe, instance);
         self.context.server.expect_create(Some(intent));
         let result = self.write(&request).await;
         self.context.server.expect_create(None);

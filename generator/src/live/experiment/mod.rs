@@ -92,6 +92,9 @@ impl Experiment<'_> {
         if self.create_first().await.is_none() {
             return;
         }
+        if self.table.is_borrowed {
+            return self.update_texts().await;
+        }
         self.list().await;
         self.spare_exclusive_flags().await;
         let can_delete = self.compare_with_twin().await;

@@ -24,6 +24,8 @@ const EMPTY_OVERLAY: &str =
 /// The text of the mapping, and that of the overlay if it changes.
 pub type Files = (String, Option<String>);
 
+type Save<'a> = &'a dyn Fn(&Files) -> Result<(), String>;
+
 /// A mapping that has not been written.
 pub struct Draft<'a> {
     pub mapping: &'a str,
@@ -40,7 +42,7 @@ pub struct Rebuild<'a> {
     pub overlay: Option<String>,
     pub analyse: &'a dyn Fn(&Draft) -> Option<Analysis>,
     /// Writes the files. Without `--fix`, entries are only suggested.
-    pub save: Option<&'a dyn Fn(&Files) -> Result<(), String>>,
+    pub save: Option<Save<'a>>,
 }
 
 impl Rebuild<'_> {

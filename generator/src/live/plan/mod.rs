@@ -198,6 +198,9 @@ impl Recipe {
         };
         match self.overrides["skip"].as_str() {
             Some(reason) => Some(reason.to_owned()),
+            None if let Some((step, name)) = self.unknown_override() => Some(format!(
+                "`{name}` under `{step}` in the `--overrides` file is not one of its attributes"
+            )),
             None if !resource.hooks.is_empty() => Some(
                 "its hooks need the compiled crate: run \
                 `cargo test` there"
@@ -216,6 +219,15 @@ impl Recipe {
                 )
             }),
         }
+    }
+
+    fn unknown_override(&self) -> Option<(&'static str, &String)> {
+        ["create", "update"].into_iter().find_map(|step| {
+            let mut given = self.overrides[step].as_object()?.iter();
+            let (name, _) =
+                given.find(|(name, value)| !value.is_null() && self.attribute(name).is_none())?;
+            Some((step, name))
+        })
     }
 
     /// A path parameter of the create without a value. An example would address somebody else's object.

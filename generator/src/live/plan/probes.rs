@@ -176,6 +176,7 @@ impl Class {
             Kind::String if has_form(attribute, Form::Timestamp) && is_deadline(path) => {
                 Self::Deadline
             }
+            Kind::String if has_form(attribute, Form::Date) => Self::Deadline,
             Kind::String if is_plain => Self::Word,
             Kind::Boolean => Self::Flag,
             Kind::Integer | Kind::Number => Self::Number,
@@ -358,6 +359,9 @@ fn generated(sampler: &Sampler, path: &str, attribute: &Attribute, class: Class)
                 .and_then(Json::as_i64)
                 .map(|one| json!(one.saturating_add(1)));
             first.into_iter().chain(next).collect()
+        }
+        (Class::Deadline, _) if has_form(attribute, Form::Date) => {
+            [8, 9].map(|days| in_days(days)[..10].into()).into()
         }
         (Class::Deadline, _) => [8, 9].map(|days| in_days(days).into()).into(),
         // An example without the marker may name somebody else's object.

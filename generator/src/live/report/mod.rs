@@ -304,6 +304,12 @@ impl Writer<'_> {
             (_, 401..=403 | 429) | (Cause::Timeout, _) => Fault::Server,
             (Cause::InvalidConfiguration, _) => Fault::Values,
             (_, 400 | 404 | 409 | 422) if step == Step::Create => Fault::Values,
+            // The guard has refused the create.
+            (Cause::ProviderError, _)
+                if step == Step::Create && !failure.traffic.iter().any(|one| one.is_write()) =>
+            {
+                Fault::Values
+            }
             _ if !suggestion.is_empty() => Fault::Document,
             (_, 400 | 409 | 422) if step != Step::Destroy => Fault::Values,
             (_, 404 | 405 | 501) => Fault::Document,

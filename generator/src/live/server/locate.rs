@@ -93,9 +93,27 @@ impl Server {
     }
 
     pub(super) async fn read(&self, index: usize, id: &Parameters) -> Lookup {
-        match self.read_raw(&self.object(index), id).await {
+        let object = self.object(index);
+        match self.read_raw(&object, id).await {
+            Some(read) if read.status == 403 && !self.explains_denial(&object).await => {
+                Lookup::Unknown
+            }
             Some(read) => self.judge(index, id, &read),
             None => Lookup::Unknown,
+        }
+    }
+
+    /// Whether a 403 for the object is about it, and not about credentials that are wrong or have expired.
+    async fn explains_denial(&self, object: &Object) -> bool {
+        let owner = object.owner.as_ref().and_then(|marker| self.latest(marker));
+        let is_deleted = |one: &Object| one.history.deletion.is_some() || one.stage == Stage::Gone;
+        if is_deleted(object) || owner.is_some_and(|owner| is_deleted(&self.object(owner))) {
+            return true;
+        }
+        match (self.list(object).await, owner) {
+            (Some((all, _)), _) => !all.iter().any(|one| marks::is_marked(one, &object.marker)),
+            (None, Some(owner)) => !matches!(Box::pin(self.look(owner)).await, Lookup::Unknown),
+            (None, None) => false,
         }
     }
 

@@ -14,7 +14,7 @@ use crate::lower::identity::{parent_name, path_example};
 use crate::lower::lifecycle::hooks;
 use crate::lower::operation::{filters, pagination, request};
 use crate::lower::overrides::rules::Owner;
-use crate::lower::overrides::{entry, renaming};
+use crate::lower::overrides::{renaming, secrets::keep_secret};
 use crate::lower::resource::list_resource;
 use crate::lower::schema::description;
 use crate::mapping::Lookups;
@@ -167,7 +167,7 @@ fn elements(
     settings.settle_secrets(&attributes, &scope);
     settings.apply(&mut attributes, sink);
     match resource {
-        Some(resource) => entry::keep_secret(&mut attributes, &resource.attributes),
+        Some(resource) => keep_secret(&mut attributes, &resource.attributes),
         None if proposal.read.is_none() => {
             likely_secrets::report_under("rules", &scope, &proposal.name, own, sink)
         }

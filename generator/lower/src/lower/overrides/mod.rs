@@ -9,4 +9,5 @@ pub mod ownership;
 pub mod renaming;
 mod retype;
 pub mod rules;
+pub mod secrets;
 pub mod write_only_version;

@@ -1,0 +1,54 @@
+//! Hides a resource's secrets in the data sources that read them.
+
+use super::retype;
+use crate::infer;
+use crate::model::{Attribute, AttributeMap};
+
+/// What is a secret in the resource is one wherever it is read.
+pub fn keep_secret(attributes: &mut AttributeMap, resource: &AttributeMap) {
+    for moved in resource.values().filter(|one| !one.sent_at.is_empty()) {
+        let steps = infer::json_pointer::steps(&infer::json_pointer::normalize(&moved.wire));
+        hide_at(attributes, &steps, moved);
+    }
+    for (name, attribute) in attributes {
+        let Some(own) = resource
+            .get(name)
+            .filter(|own| shows_secret(attribute, own))
+        else {
+            continue;
+        };
+        attribute.sensitive |= own.sensitive;
+        if let (Some(inner), Some(own)) = (attribute.kind.object_mut(), own.kind.object()) {
+            keep_secret(inner, own);
+        }
+    }
+}
+
+/// Hides the property at `steps` as far as the attribute that is read from there is hidden.
+fn hide_at(attributes: &mut AttributeMap, steps: &[String], moved: &Attribute) {
+    let Some((first, rest)) = steps.split_first() else {
+        return;
+    };
+    let rest = rest.strip_prefix(&["*".to_owned()]).unwrap_or(rest);
+    for attribute in attributes.values_mut().filter(|one| one.wire == *first) {
+        if !rest.is_empty() && attribute.kind.object().is_some() {
+            if retype::holds_secret(moved)
+                && let Some(inner) = attribute.kind.object_mut()
+            {
+                hide_at(inner, rest, moved);
+            }
+        } else {
+            attribute.sensitive |= retype::holds_secret(moved);
+        }
+    }
+}
+
+/// Asked first, because changing a nested object copies it.
+fn shows_secret(read: &Attribute, own: &Attribute) -> bool {
+    let nested = read.kind.object().zip(own.kind.object());
+    own.sensitive && !read.sensitive
+        || nested.is_some_and(|(read, own)| {
+            read.iter()
+                .any(|(name, read)| own.get(name).is_some_and(|own| shows_secret(read, own)))
+        })
+}
