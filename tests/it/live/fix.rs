@@ -324,3 +324,28 @@ fn a_task_whose_envelope_has_a_status_of_its_own() {
         }
     });
 }
+
+#[test]
+fn a_value_beside_its_label() {
+    assert_fixed("from: description.value", |call| {
+        let (status, mut body) = call.usual();
+        let labelled = |object: &mut Json| {
+            if let Some(text) = object["description"].as_str() {
+                object["description"] = json!({"label": text.to_uppercase(), "value": text});
+            }
+        };
+        match body.as_array_mut() {
+            Some(all) => all.iter_mut().for_each(labelled),
+            None => labelled(&mut body),
+        }
+        (status, body)
+    });
+}
+
+#[test]
+fn an_existing_singleton_in_an_envelope() {
+    let shop = Shop::start(enveloped);
+    let fixes = shop.project.json("settings --fix", 0)["fixes"].to_string();
+    assert!(fixes.contains("unwrap: result"), "{fixes}");
+    shop.assert_untouched();
+}

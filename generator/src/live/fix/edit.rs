@@ -296,6 +296,10 @@ mod tests {
             assert_eq!(added(before, keys).as_deref(), Some(after));
         }
         assert_eq!(
+            added("a:\n  b: c\n  # d: e\n# end\n", "f").as_deref(),
+            Some("a:\n  b: c\n  # d: e\nf: full  # live: seen here\n# end\n")
+        );
+        assert_eq!(
             added("rules:\n- a\nb: c\n", "rules -").as_deref(),
             Some("rules:\n- a\n- full  # live: seen here\nb: c\n")
         );

@@ -130,10 +130,11 @@ impl Lifecycle<'_> {
         let is_ignored = failure.cause == Cause::NotStored
             || failure.cause == Cause::ProviderWarning && failure.attribute == path;
         let is_doubtful = is_guess && !is_confirmed && (is_ignored || self.is_disliked(&failure));
-        if !is_doubtful
-            && !matches!(failure.cause, Cause::Parent)
-            && !(is_guess && failure.cause == Cause::InvalidConfiguration)
-        {
+        let is_untried = match failure.cause {
+            Cause::Parent => true,
+            cause => is_guess && cause == Cause::InvalidConfiguration,
+        };
+        if !is_doubtful && !is_untried {
             return self.record(step, path, Err(failure));
         }
         let is_in_place = self.recipe.attribute(path).is_some_and(|one| !one.replaces);

@@ -34,3 +34,13 @@ fn another_object_with_a_journaled_id_is_left_and_reported() {
     assert_eq!(report["leftovers"][0]["path"], "/shelves/101", "{report}");
     assert_eq!(shop.writes(), [""; 0]);
 }
+
+#[test]
+fn a_denial_of_everything_does_not_count_as_gone() {
+    let shop = Shop::start(|_| (403, json!({"message": "access is denied"})));
+    let journal = RELEASED.replace("http://127.0.0.1:1", &shop.api.url);
+    shop.project.write("gen-live-journal.json", &journal);
+    let report = shop.project.json("--cleanup", 1);
+    assert_eq!(report["leftovers"][0]["path"], "/shelves/101", "{report}");
+    assert!(shop.project.read("gen-live-journal.json").is_some());
+}

@@ -95,3 +95,28 @@ fn a_literal_name_is_sent_as_it_is_written_unless_it_may_be_taken() {
         assert_eq!(shop.writes(), [""; 0]);
     }
 }
+
+#[test]
+fn a_flag_that_one_other_object_has_is_never_set() {
+    let shop = Shop::start(|call| {
+        assert_ne!(call.body["admin"], true);
+        call.usual()
+    });
+    shop.store().get_mut("/shelves/1").expect("a shelf")["admin"] = true.into();
+    let report = shop.project.json("shelf --fix", 0);
+    let unverified = &report["resources"]["shop_shelf"]["unverified"];
+    assert!(unverified["admin"].is_string(), "{report}");
+}
+
+#[test]
+fn an_override_of_an_unknown_attribute_is_reported() {
+    let shop = Shop::start(|call| call.usual());
+    let overrides = "resources: {shop_shelf: {update: {descripton: a}}}";
+    shop.project.write("overrides.yaml", overrides);
+    let output = shop
+        .project
+        .output("shelf --overrides overrides.yaml --yes", 1);
+    let printed = crate::live::printed(&output);
+    assert!(printed.contains("`descripton` under `update`"), "{printed}");
+    assert_eq!(shop.writes(), [""; 0]);
+}
