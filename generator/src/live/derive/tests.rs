@@ -34,7 +34,7 @@ components:
         name: {type: string}
         note: {type: string}
         colour: {type: string}
-        labels: {type: array, items: {type: string}}
+        steps: {type: array, items: {type: string}}
 "##;
 
 struct Offline;
@@ -140,11 +140,11 @@ fn a_tracer_under_another_name_is_read_from_there() {
 #[test]
 fn a_shuffled_list_ignores_its_order_also_beside_an_element_of_the_server() {
     for stored in [json!(["xqza", "xqzb"]), json!(["own", "xqza", "xqzb"])] {
-        let update = write(json!({}), json!({"labels": stored}));
+        let update = write(json!({}), json!({"steps": stored}));
         let argument = json!({"value": ["xqzb", "xqza"], "update": update});
         assert_eq!(
-            derived(json!({"arguments/labels": argument})),
-            json!({"attributes": {"labels": {"order": "ignore"}}})
+            derived(json!({"arguments/steps": argument})),
+            json!({"attributes": {"steps": {"order": "ignore"}}})
         );
     }
 }
@@ -173,10 +173,10 @@ fn a_write_that_is_always_ignored_is_not_hidden() {
 fn the_removal_that_works_is_sent() {
     let set = json!({"note": "second xqzaaa"});
     let kept = write(set.clone(), set.clone());
-    let removals = json!({"plain": kept, "null": kept, "empty": write(set, json!({"note": ""}))});
+    let removals = json!({"plain": kept, "empty": kept, "null": write(set, json!({"note": null}))});
     assert_eq!(
         derived(json!({"arguments/note/removals": removals})),
-        json!({"attributes": {"note": {"clear": "send_empty"}}})
+        json!({"attributes": {"note": {"clear": "send_null"}}})
     );
 }
 
