@@ -65,6 +65,11 @@ impl Bench<'_> {
                 && body::mentions(&rejected.body, &value.to_string())
                 && !recipe.is_overridden(path)
         });
+        let has_own_name = recipe
+            .name
+            .as_ref()
+            .is_some_and(|name| !recipe.is_overridden(name));
+        let may_unmark = !has_own_name && !adjustments.is_unmarked;
         let lesson = match (missing, invalid) {
             _ if let Some((path, _)) = unknown_id => {
                 adjustments.values.insert(path.clone(), 0.into());
@@ -79,7 +84,11 @@ impl Bench<'_> {
                 Lesson::Allowed
             }
             _ if rejected.status == 404 => return None,
-            _ if blames_name && recipe.name.is_some() && adjustments.style + 1 < STYLES.len() => {
+            _ if may_unmark && adjustments.is_bare => {
+                adjustments.is_unmarked = true;
+                Lesson::Guess
+            }
+            _ if blames_name && has_own_name && adjustments.style + 1 < STYLES.len() => {
                 adjustments.style += 1;
                 Lesson::Guess
             }
@@ -87,10 +96,7 @@ impl Bench<'_> {
                 (adjustments.is_bare, adjustments.style) = (true, 0);
                 Lesson::Guess
             }
-            _ if recipe.name.is_none() && !adjustments.is_unmarked => {
-                adjustments.is_unmarked = true;
-                Lesson::Guess
-            }
+
             _ => return None,
         };
         self.context.adjust(&recipe.type_name, adjustments);

@@ -120,3 +120,18 @@ fn an_override_of_an_unknown_attribute_is_reported() {
     assert!(printed.contains("`descripton` under `update`"), "{printed}");
     assert_eq!(shop.writes(), [""; 0]);
 }
+
+#[test]
+fn a_marker_that_the_server_rejects_is_left_out() {
+    let shop = Shop::start(|call| match call.body["catalog"].as_str() {
+        Some(name) => (422, json!({"message": format!("{name} was not found")})),
+        None => call.usual(),
+    });
+    let document = include_str!("../shop.yaml").replace("description: {type", "catalog: {type");
+    shop.project.write("openapi.yaml", &document);
+    let overrides = "resources: {shop_shelf: {create: {name: sample}}}";
+    shop.project.write("overrides.yaml", overrides);
+    let report = shop.project.json("shelf --overrides overrides.yaml", 0);
+    assert_eq!(report["passed"], 1, "{report}");
+    shop.assert_untouched();
+}
