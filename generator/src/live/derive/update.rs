@@ -151,8 +151,19 @@ pub fn in_create<'a>(facts: &Facts<'a>, path: &str, argument: &'a Argument) -> O
         {
             Trace::Ignored
         }
+        Trace::Altered(keys) if is_generated(facts, argument, keys) => Trace::Ignored,
         _ => trace,
     })
+}
+
+/// Whether a new object has a value there anyway, and the one with the tracer shows nothing of that.
+fn is_generated(facts: &Facts, argument: &Argument, keys: &[String]) -> bool {
+    let is_traced = |value: &Json| body::mentions(value, &facts.table.token);
+    let mut reads = argument.create.iter().filter_map(|write| write.reads());
+    is_traced(&argument.value)
+        && reads.any(|(before, after)| {
+            !body::is_empty(&select(before, keys)) && !is_traced(&select(after, keys))
+        })
 }
 
 /// Arguments whose tracer a create stores and an update does not, and those that a create needs.

@@ -52,6 +52,11 @@ impl PossibleKey {
         keys.collect()
     }
 
+    pub fn is_in(&self, element: &Json) -> bool {
+        let mut names = element.as_object().into_iter().flat_map(|all| all.keys());
+        names.any(|name| self.properties.contains(&normalised(name)))
+    }
+
     fn value<'a>(&self, body: &'a Json) -> Option<&'a Json> {
         let own = members(body)
             .into_iter()

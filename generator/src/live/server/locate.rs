@@ -296,7 +296,7 @@ impl Server {
             let Some(page) = page else {
                 return (number > 2).then_some((all, is_short));
             };
-            let mut found = elements(&page.body);
+            let mut found = own_elements(object, &page.body);
             if found.is_empty()
                 && let Some(entries) = page.body.as_object()
             {
@@ -345,6 +345,28 @@ impl Server {
         }
         Some((all, false))
     }
+}
+
+/// A page may have related objects in further arrays. Its own are those with the most of the resource's properties.
+fn own_elements<'a>(object: &Object, page: &'a Json) -> Vec<&'a Json> {
+    if page.is_array() {
+        return elements(page);
+    }
+    let arrays: Vec<_> = members(page)
+        .iter()
+        .filter_map(|one| one.value.as_array())
+        .collect();
+    let likeness = |array: &[Json]| {
+        let keys = object.possible_keys.iter();
+        keys.filter(|key| array.iter().any(|one| key.is_in(one)))
+            .count()
+    };
+    let best = arrays.iter().map(|array| likeness(array)).max();
+    let is_objects = |array: &[Json]| array.iter().all(Json::is_object);
+    let own = arrays
+        .into_iter()
+        .filter(|array| !is_objects(array) || Some(likeness(array)) == best);
+    own.flatten().collect()
 }
 
 /// The query of the next page's URL, from the `Link` header or the body.

@@ -135,3 +135,20 @@ fn a_marker_that_the_server_rejects_is_left_out() {
     assert_eq!(report["passed"], 1, "{report}");
     shop.assert_untouched();
 }
+
+#[test]
+fn the_ids_of_related_objects_beside_a_list_are_not_taken() {
+    let shop = Shop::start(|call| match (call.usual(), call.path) {
+        ((200, all), "/shelves") => {
+            let rooms = Vec::from_iter((101..120).map(|id| json!({"id": id, "name": "room"})));
+            (200, json!({"shelves": all, "rooms": rooms}))
+        }
+        (other, _) => other,
+    });
+    shop.project
+        .command("shelf --yes")
+        .output()
+        .expect("gen runs");
+    assert!(shop.writes().contains(&"PATCH /shelves/101".to_owned()));
+    shop.assert_untouched();
+}
