@@ -97,6 +97,15 @@ impl Bench<'_> {
             return false;
         };
         let object = server.object(index);
+        // A server may fail halfway, and keep the object.
+        let may_remain =
+            object.stage == Stage::Rejected && object.name.is_some() && !object.is_singleton();
+        if may_remain && let Lookup::Found(_) = server.look(index).await {
+            return server
+                .remove(index, self.context.options.timeout)
+                .await
+                .is_ok();
+        }
         let has_failed = object.stage == Stage::Uncertain
             && object.creation.is_some_and(|one| one.status == 500);
         if has_failed && matches!(server.look(index).await, Lookup::Missing) {

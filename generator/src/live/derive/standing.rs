@@ -3,7 +3,7 @@
 use super::Facts;
 use super::location::{is_listed_for_others, sighting};
 use super::update::{in_create, in_update, updates_anything};
-use super::values::{usual_removal, working_removals};
+use super::values::{side_effects, usual_removal, working_removals};
 use crate::live::plan::Recipe;
 use crate::live::table::{Argument, Table, Write};
 use crate::live::trace::Trace;
@@ -46,6 +46,11 @@ fn standing<'a>(facts: &Facts<'a>, path: &str, argument: &'a Argument) -> Option
         return unproven(facts, path, argument, updated.or(created));
     }
     let sighting = sighting(facts, path)?;
+    if matches!(sighting.trace, Trace::Altered(_)) && side_effects(facts).contains(path) {
+        return Some(Standing::Unusable(
+            "the server changes it by itself".to_owned(),
+        ));
+    }
     let is_removed = working_removals(facts, path)
         .is_none_or(|all| usual_removal(facts, path).is_some_and(|usual| all.contains(&usual)));
     let is_changed = attribute.replaces || is_stored(&updated) && argument.call.is_none();

@@ -382,7 +382,7 @@ impl Optional<'_> {
 }
 
 /// The paths of the attributes that have changed in an update of another one, and of the objects around them.
-fn side_effects(facts: &Facts) -> BTreeSet<String> {
+pub fn side_effects(facts: &Facts) -> BTreeSet<String> {
     let mut changed = BTreeSet::new();
     for (path, argument) in &facts.table.arguments {
         for (before, after) in argument.updates().filter_map(|write| write.reads()) {

@@ -68,7 +68,10 @@ impl Experiment<'_> {
             if let (Write::Accepted { before, .. }, Some(original)) = (&mut write, &original) {
                 before.clone_from(original);
             }
-            if self.has_worked(&config, path, value, &write) {
+            // A counter changes whatever is sent, which is no reason to leave an update that works.
+            let trace = self.tracer(path, value).in_update(&write);
+            let is_vague = matches!(trace, Some(Trace::Altered(_))) && self.has_updated();
+            if self.has_worked(&config, path, value, &write) && !is_vague {
                 self.table.dialect = variant.dialect;
                 return Some((write, variant.operation));
             }

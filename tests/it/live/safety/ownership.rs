@@ -165,3 +165,13 @@ fn a_foreign_id_below_the_runs_own_parent_gets_no_write() {
     shop.project.json("box", 1);
     shop.assert_untouched();
 }
+
+#[test]
+fn an_object_that_a_rejected_create_leaves_is_deleted() {
+    let shop = Shop::start(|call| match (call.usual(), call.method) {
+        (_, "POST") => (422, json!({"message": "the second step failed"})),
+        (response, _) => response,
+    });
+    shop.project.json("shelf", 1);
+    shop.assert_untouched();
+}
