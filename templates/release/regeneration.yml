@@ -19,7 +19,8 @@ defaults:
 
 env:
   SPEC: openapi.yaml
-  # The git URL#REVISION to install gen from. Leave it empty if Cargo.toml takes the SDK from git.
+  # Where gen comes from: FILE#sha256=HEX, the URL or path of a prebuilt wheel or archive, or a git URL#REVISION to
+  # compile. If it is empty, gen is compiled from the git revision that Cargo.toml takes the SDK from.
   GEN_SOURCE: ""
 
 jobs:
@@ -38,8 +39,13 @@ jobs:
         with:
           path: ~/.cargo/bin/gen
           key: gen-${{ env.GEN_SOURCE }}-${{ hashFiles('Cargo.toml') }}
-      - if: steps.cache.outputs.cache-hit != 'true'
-        run: rustup default 1.95.0 && bash scripts/install-gen.sh
+      - name: Install gen
+        if: steps.cache.outputs.cache-hit != 'true'
+        run: |
+          [[ $GEN_SOURCE == *#sha256=* ]] || rustup default 1.95.0
+          bash scripts/install-gen.sh --root ~/.cargo
+      # A runner without Rust does not have this folder on its PATH.
+      - run: echo ~/.cargo/bin >>"$GITHUB_PATH"
       # Saved at once: a job whose report fails saves nothing at its end.
       - if: steps.cache.outputs.cache-hit != 'true'
         uses: actions/cache/save@v5

@@ -6,10 +6,50 @@ use tfsdk_testing::terraform::{Mirror, Workspace};
 
 const MAPPING: &str = "provider: {registry: acme/prefect}\n";
 
-#[test]
-#[ignore = "needs Terraform and zip"]
-fn terraform_installs_the_dry_run() {
+/// A repository whose dependencies are small local crates, so that cargo lists them without a network.
+fn with_local_dependencies() -> Repository {
     let repository = Repository::new(MAPPING);
+    let script = r#"
+        package() { printf '[package]\nname = "%s"\nversion = "1.0.0"\nedition = "2024"\nlicense = "MIT"\n' "$1"; }
+        for crate in vendored-sdk/sdk crates/{bundler,bare,windows,testing}; do
+            mkdir -p $crate/src
+            touch $crate/src/lib.rs
+            package ${crate#*/} >$crate/Cargo.toml
+        done
+        echo 'Terms of the SDK' >vendored-sdk/LICENSE-MIT
+        echo 'Terms of bundled code' >crates/bundler/src/NOTICE
+        echo 'Terms of the Windows crate' >crates/windows/COPYING
+        echo 'Terms of the provider' >LICENSE
+        chmod +x LICENSE
+        rm -f Cargo.lock
+        package terraform-provider-prefect >Cargo.toml
+        echo '[workspace]
+            [dependencies]
+            sdk.path = "vendored-sdk/sdk"
+            bundler.path = "crates/bundler"
+            bare.path = "crates/bare"
+            [target."cfg(windows)".dependencies]
+            windows.path = "crates/windows"
+            [dev-dependencies]
+            testing.path = "crates/testing"' >>Cargo.toml"#;
+    repository.shell(script, 0);
+    repository
+}
+
+/// In place of the compiler's output, a binary holds the version and target that cargo was given.
+const NO_COMPILER: &str = r#"
+    rustup() { :; }
+    cargo() {
+        if [[ $1 != build ]]; then command cargo "$@"; return; fi
+        echo "$PROVIDER_VERSION ${*: -1}" >built
+        echo '{"executable": "built"}'
+    }
+    export -f rustup cargo"#;
+
+#[test]
+#[ignore = "needs Terraform, zip and jq"]
+fn terraform_installs_the_dry_run() {
+    let repository = with_local_dependencies();
     let binary = build::program("terraform-provider-prefect");
     repository.shell(
         &format!("ZIPOPT=-0 bash scripts/release.sh dry-run v1.2.3 {binary:?}"),
@@ -22,14 +62,11 @@ fn terraform_installs_the_dry_run() {
 }
 
 #[test]
-#[ignore = "needs zip, unzip and sha256sum"]
+#[ignore = "needs zip, unzip, jq and sha256sum"]
 fn a_release_has_the_names_that_registries_expect() {
-    let repository = Repository::new(MAPPING);
+    let repository = with_local_dependencies();
     repository.write("scripts/sign.sh", "cp \"$1\" \"$2\"");
-    // In place of the compiler's output, the binary holds the version and target that cargo was given.
     let script = r#"
-        rustup() { :; }; cargo() { echo "$PROVIDER_VERSION ${*: -1}" >built; echo built; }; jq() { cat; }
-        export -f rustup cargo jq
         for platform in {linux,darwin,windows}_{amd64,arm64}; do bash scripts/release.sh build v1.2.3 $platform; done
         bash scripts/release.sh package v1.2.3
         bash scripts/release.sh sign v1.2.3
@@ -39,7 +76,7 @@ fn a_release_has_the_names_that_registries_expect() {
         unzip -p ${name}_1.2.3_linux_arm64.zip ${name}_v1.2.3
         unzip -p ${name}_1.2.3_windows_amd64.zip ${name}_v1.2.3.exe
         cat ${name}_1.2.3_manifest.json"#;
-    let output = repository.shell(script, 0);
+    let output = repository.shell(&format!("{NO_COMPILER}{script}"), 0);
     assert_eq!(output.matches(": OK").count(), 7, "{output}");
     assert_has(
         &output,
@@ -56,7 +93,62 @@ fn a_release_has_the_names_that_registries_expect() {
 }
 
 #[test]
-#[ignore = "needs zip and gpg"]
+#[ignore = "needs zip, unzip and jq"]
+fn a_zip_carries_the_licences_of_what_is_linked_for_its_platform() {
+    let repository = with_local_dependencies();
+    let script = r#"
+        for platform in {linux,windows}_amd64; do bash scripts/release.sh build 1.2.3 $platform; done
+        bash scripts/release.sh package 1.2.3
+        cp dist/1.2.3/release/*SUMS first
+        bash scripts/release.sh build 1.2.3 linux_amd64
+        cargo() { exit 1; }
+        bash scripts/release.sh package 1.2.3
+        cmp first dist/1.2.3/release/*SUMS
+        for os in linux windows; do unzip -q dist/1.2.3/release/*_${os}_amd64.zip -d $os; done
+        test -x linux/terraform-provider-prefect_v1.2.3
+        test ! -x linux/LICENSE
+        test ! -x linux/THIRD-PARTY-NOTICES.txt"#;
+    repository.shell(&format!("{NO_COMPILER}{script}"), 0);
+    assert_eq!(repository.read("linux/LICENSE"), "Terms of the provider\n");
+    let linux = repository.read("linux/THIRD-PARTY-NOTICES.txt");
+    let windows = repository.read("windows/THIRD-PARTY-NOTICES.txt");
+    assert_has(
+        &linux,
+        &[
+            "Rust standard library",
+            "musl C library",
+            "Terms of the SDK",
+            "Terms of bundled code",
+            "bare 1.0.0: MIT\n\nThis crate ships no licence text.",
+        ],
+    );
+    assert_has(&windows, &["Terms of the Windows crate"]);
+    assert!(!windows.contains("musl"), "{windows}");
+    for absent in ["Windows", "testing", &repository.path().to_string_lossy()] {
+        assert!(!linux.contains(absent), "`{absent}` in:\n{linux}");
+    }
+    let script = "rm -r dist/1.2.3/licences; bash scripts/release.sh package 1.2.3";
+    assert_has(&repository.shell(script, 1), &["build it again"]);
+}
+
+#[test]
+#[ignore = "needs jq"]
+fn the_archive_of_gen_carries_the_licences_of_its_dependencies() {
+    let repository = Repository::new(MAPPING);
+    let archive = build::root().join("scripts/archive");
+    let script = format!(
+        r#"tar -xzf "$({archive:?} --binary "$GEN" --out .)"
+        cp gen-*/share/doc/gen/THIRD-PARTY-NOTICES.txt ."#
+    );
+    repository.shell(&script, 0);
+    assert_has(
+        &repository.read("THIRD-PARTY-NOTICES.txt"),
+        &["= clap ", "= ring ", "Permission is hereby granted"],
+    );
+}
+
+#[test]
+#[ignore = "needs zip, jq and gpg"]
 fn gpg_verifies_the_signature_of_a_mirrored_release() {
     let script = r#"
         export GNUPGHOME=$PWD/keys GPG_FINGERPRINT=a@example.com GPG_PASSPHRASE='two words'
@@ -70,7 +162,7 @@ fn gpg_verifies_the_signature_of_a_mirrored_release() {
         bash scripts/release.sh mirror 1.2.3
         gpg --verify dist/1.2.3/release/*SUMS{.sig,}
         for copy in dist/mirror/*/acme/prefect/*.zip; do cmp "$copy" dist/1.2.3/release/*.zip; done"#;
-    let repository = Repository::new(MAPPING);
+    let repository = with_local_dependencies();
     let too_early = repository.shell("bash scripts/release.sh sign 1.2.3", 1);
     assert_has(&too_early, &["has not been packaged"]);
     repository.shell(script, 0);
@@ -92,6 +184,45 @@ fn gen_is_installed_from_the_revision_of_the_sdk() {
         &repository.shell(&format!("{GENERATE} --sdk https://git.example/sdk"), 1),
         &["no revision"],
     );
+}
+
+#[test]
+#[ignore = "needs zip, unzip, curl and sha256sum"]
+fn a_prebuilt_gen_is_installed_only_with_its_checksum() {
+    let repository = Repository::new(MAPPING);
+    repository.write("provider_gen-1.data/scripts/gen", "#!/bin/sh\necho wheel\n");
+    repository.write("gen-1/bin/gen", "#!/bin/sh\necho archive\n");
+    repository.write("broken/bin/gen", "#!/bin/sh\nexit 1\n");
+    let pack = r#"
+        zip -qr gen.whl provider_gen-1.data
+        tar -czf gen.tar.gz gen-1
+        tar -czf broken.tar.gz broken
+        tar -czf other.tar.gz scripts"#;
+    repository.shell(pack, 0);
+    let install = |source: &str, code| {
+        let script = format!(
+            r#"cargo() {{ exit 9; }}; export -f cargo
+            sum() {{ sha256sum "$1" | cut -c 1-64; }}
+            GEN_SOURCE={source} bash scripts/install-gen.sh --root tools"#
+        );
+        repository.shell(&script, code)
+    };
+    let installed = || repository.shell("tools/bin/*", 0);
+    install("gen.whl#sha256=$(sum gen.whl)", 0);
+    assert_eq!(installed(), "wheel\n");
+    install("file://$PWD/gen.tar.gz#sha256=$(sum gen.tar.gz)", 0);
+    assert_eq!(installed(), "archive\n");
+    for (source, message) in [
+        ("gen.whl", "needs its checksum"),
+        ("gen.whl#abc123", "needs its checksum"),
+        ("gen.whl#sha256=", "64 hexadecimal digits"),
+        ("gen.whl#sha256=$(sum gen.tar.gz)", "has the checksum"),
+        ("other.tar.gz#sha256=$(sum other.tar.gz)", "not a wheel"),
+        ("broken.tar.gz#sha256=$(sum broken.tar.gz)", "does not run"),
+    ] {
+        assert_has(&install(source, 1), &[message]);
+        assert_eq!(installed(), "archive\n");
+    }
 }
 
 #[test]

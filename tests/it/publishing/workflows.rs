@@ -42,6 +42,21 @@ fn a_release_waits_for_a_check_that_fails_when_the_crate_is_out_of_date() {
 }
 
 #[test]
+fn rustup_is_used_only_to_compile_gen() {
+    let repository = Repository::new(MAPPING);
+    let install = step(&workflow(&repository, "regeneration"), "Install gen");
+    let commands = |source: &str| {
+        let script = format!(
+            "rustup() {{ echo rustup; }}; bash() {{ echo \"$1\"; }}; GEN_SOURCE={source}; {}",
+            install["run"].as_str().expect("a script")
+        );
+        repository.shell(&script, 0)
+    };
+    assert_eq!(commands("gen.whl#sha256=00"), "scripts/install-gen.sh\n");
+    assert_eq!(commands(""), "rustup\nscripts/install-gen.sh\n");
+}
+
+#[test]
 #[ignore = "needs jq"]
 fn the_report_replaces_only_its_own_comment() {
     let repository = Repository::new(MAPPING);
