@@ -4,7 +4,7 @@ use super::arguments::{Format, InputArguments};
 use super::progress::Progress;
 use super::{DONE, WRONG, input, regenerate, report};
 use crate::diagnostic::{Code, Diagnostic, Severity, Sink};
-use crate::draft::{self, Draft, Origin, SCHEMA_FILE};
+use crate::draft::{self, Draft, Origin, SCHEMA_FILE, Stainless};
 use crate::files::Problem;
 use crate::provider_schema::{self, ProviderSchema};
 use crate::report::{Analysis, one_line};
@@ -19,6 +19,7 @@ Examples:
   gen init --spec openapi.yaml --name acme --mapping acme/mapping.yaml
   gen init --spec openapi.yaml --from schema.json
   gen init --spec openapi.yaml --from generator_config.yml
+  gen init --spec openapi.yaml --from stainless
   gen init --spec openapi.yaml --from speakeasy --print";
 
 #[derive(Debug, clap::Args)]
@@ -32,8 +33,8 @@ pub struct Arguments {
     #[command(flatten)]
     input: InputArguments,
 
-    /// Convert the output of `terraform providers schema -json`, HashiCorp's generator_config.yml, or the document's `speakeasy` or `dikhan` annotations
-    #[arg(long, value_name = "FILE|speakeasy|dikhan")]
+    /// Convert the output of `terraform providers schema -json`, HashiCorp's generator_config.yml, a stainless.yml (`stainless` finds it), or the document's `speakeasy` or `dikhan` annotations
+    #[arg(long, value_name = "FILE|speakeasy|stainless|dikhan")]
     from: Option<PathBuf>,
 
     /// Write nothing; print the draft
@@ -76,27 +77,40 @@ fn init(arguments: &Arguments) -> Result<u8, Problem> {
         });
     }
     let config;
-    let mut predecessor = None;
-    let origin = match arguments.from.as_deref() {
+    let (mut predecessor, mut stainless) = (None, None);
+    let fail = |diagnostic: Box<Diagnostic>| {
+        let mut sink = Sink::default();
+        sink.push(*diagnostic);
+        report::diagnostics(&sink, &sources, input);
+        Ok(WRONG)
+    };
+    let found = match arguments.from.as_deref() {
+        Some(word) if word == "stainless" => Some(find_stainless(input)?),
+        _ => None,
+    };
+    let origin = match found.as_deref().or(arguments.from.as_deref()) {
         None => Origin::Inference,
         Some(word) if word == "speakeasy" => Origin::Speakeasy,
         Some(word) if word == "dikhan" => Origin::Dikhan,
         Some(file) => match open(file, &sources, &inputs) {
-            Ok((_, Some(schema))) => {
+            Ok((_, _, Some(schema))) => {
                 predecessor = Some(schema);
                 Origin::Inference
             }
-            Ok((file, None)) => {
+            Ok((number, file, None)) if found.is_some() || Stainless::recognises(&file.tree) => {
+                config = file;
+                match Stainless::read(&config.tree, number) {
+                    Ok(read) => stainless = Some(read),
+                    Err(diagnostic) => return fail(diagnostic),
+                }
+                Origin::Inference
+            }
+            Ok((_, file, None)) => {
                 config = file;
                 check_generator_config(&config)?;
                 Origin::HashiCorp(&config.tree)
             }
-            Err(diagnostic) => {
-                let mut sink = Sink::default();
-                sink.push(*diagnostic);
-                report::diagnostics(&sink, &sources, input);
-                return Ok(WRONG);
-            }
+            Err(diagnostic) => return fail(diagnostic),
         },
     };
     let trial = Trial {
@@ -105,20 +119,38 @@ fn init(arguments: &Arguments) -> Result<u8, Problem> {
         inputs: &inputs,
         path: &path,
     };
-    let mut draft = predecessor
-        .as_ref()
-        .map_or_else(|| Draft::start(origin), Draft::succeeding);
+    let mut draft = match (&predecessor, &stainless) {
+        (Some(old), _) => Draft::succeeding(old),
+        (_, Some(config)) => config.start(),
+        _ => Draft::start(origin),
+    };
     if let Some(version) = inputs.lock.mapping_version(&regenerate::likely_name(input)) {
         draft.keep_version(version);
     }
     let Some((analysis, _)) = trial.settle(&mut draft)? else {
         return Ok(WRONG);
     };
-    match &predecessor {
-        Some(old) => draft.add_predecessor(old, &analysis),
-        None => draft.add_resources(origin, &analysis),
+    let mut stated = None;
+    match (&predecessor, &stainless) {
+        (Some(old), _) => draft.add_predecessor(old, &analysis),
+        (_, Some(config)) => match config.add_resources(&mut draft, &analysis) {
+            Ok(steps) => stated = Some((config, steps)),
+            Err(diagnostic) => return fail(diagnostic),
+        },
+        _ => draft.add_resources(origin, &analysis),
     }
     drop(analysis);
+    if let Some((config, steps)) = stated {
+        let Some((analysis, _)) = trial.settle(&mut draft)? else {
+            // They explain why nothing is left to generate.
+            let notes = draft.not_carried.iter();
+            for note in notes.filter(|_| input.format != Format::Json) {
+                report::err(&format!("note: not carried over: {}\n", one_line(note)));
+            }
+            return Ok(WRONG);
+        };
+        config.add_attributes(&mut draft, &steps, &analysis);
+    }
     let Some((analysis, sink)) = trial.settle(&mut draft)? else {
         return Ok(WRONG);
     };
@@ -145,16 +177,34 @@ fn init(arguments: &Arguments) -> Result<u8, Problem> {
     Ok(report::strictly(input, draft.not_carried.is_empty(), DONE))
 }
 
-const FROM: &str = "`--from` takes the path of a generator_config.yml or of the output of \
-                    `terraform providers schema -json`, `speakeasy` or `dikhan`";
+const FROM: &str = "`--from` takes the path of a generator_config.yml, of a stainless.yml or of the \
+                    output of `terraform providers schema -json`, `speakeasy`, `stainless` or `dikhan`";
 
-/// The file, and the provider that it describes if it is a schema. Of several providers, that is the one that
-/// `--name` or else the document's title names.
+/// Beside the document, else in the current folder.
+fn find_stainless(input: &InputArguments) -> Result<PathBuf, Problem> {
+    let beside = input.spec.first().filter(|document| document.is_file());
+    let folders = beside.and_then(|document| document.parent()).into_iter();
+    let stems = ["stainless", "openapi.stainless", ".stainless/stainless"];
+    let names = stems.map(|stem| [format!("{stem}.yml"), format!("{stem}.yaml")]);
+    let names = names.concat();
+    let mut paths = folders
+        .chain([Path::new("")])
+        .flat_map(|folder| names.iter().map(|name| folder.join(name)));
+    paths.find(|path| path.is_file()).ok_or_else(|| Problem {
+        sentence: "there is no `stainless.yml`, `openapi.stainless.yml` or \
+            `.stainless/stainless.yml` beside the document or in the current folder"
+            .to_owned(),
+        help: "pass its path: `--from path/to/stainless.yml`".to_owned(),
+    })
+}
+
+/// The file with its number, and the provider that it describes if it is a schema. Of several providers, that is
+/// the one that `--name` or else the document's title names.
 fn open(
     path: &Path,
     sources: &Sources,
     inputs: &Inputs,
-) -> Result<(Rc<SourceFile>, Option<ProviderSchema>), Box<Diagnostic>> {
+) -> Result<(usize, Rc<SourceFile>, Option<ProviderSchema>), Box<Diagnostic>> {
     let number = sources.read(path).map_err(|error| error.help(FROM))?;
     let (file, document) = (sources.file(number), sources.file(inputs.document));
     let title = document
@@ -167,7 +217,7 @@ fn open(
     };
     let is_schema = provider_schema::is_schema_file(&file.tree);
     let schema = is_schema.then(|| provider_schema::read(&file.tree, number, is_wanted));
-    Ok((file.clone(), schema.transpose()?))
+    Ok((number, file.clone(), schema.transpose()?))
 }
 
 fn check_generator_config(file: &SourceFile) -> Result<(), Problem> {

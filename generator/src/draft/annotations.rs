@@ -155,7 +155,7 @@ pub fn count(api: &Api, prefix: &str) -> BTreeMap<String, usize> {
 }
 
 /// As in `openapi.yaml:12, 40; overlay.yaml:7`.
-fn locations(sources: &Sources, positions: Vec<Position>) -> String {
+pub fn locations(sources: &Sources, positions: Vec<Position>) -> String {
     let keys: Vec<_> = positions.into_iter().map(|at| (at, Place::Key)).collect();
     sources.locate_all(&keys);
     let mut offsets = BTreeMap::<_, BTreeSet<_>>::new();

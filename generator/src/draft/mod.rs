@@ -7,6 +7,9 @@ mod inferred;
 mod node;
 mod predecessor;
 mod speakeasy;
+mod stainless;
+
+pub(crate) use stainless::Config as Stainless;
 
 use crate::diagnostic::{Severity, Sink, Target};
 use crate::report::{Analysis, Coverage};
@@ -123,6 +126,7 @@ pub fn detect(analysis: &Analysis) -> Option<&'static str> {
     [
         ("x-speakeasy-entity", "speakeasy"),
         (dikhan::FAMILY, "dikhan"),
+        ("x-stainless-terraform", "stainless"),
     ]
     .into_iter()
     .find_map(|(prefix, tool)| has(prefix).then_some(tool))

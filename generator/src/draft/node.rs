@@ -43,6 +43,11 @@ impl Node {
         &mut self.entries[index]
     }
 
+    pub fn has(&self, key: &str) -> bool {
+        let mut entries = self.entries.iter();
+        entries.any(|entry| entry.key == key && entry.is_active())
+    }
+
     pub fn raw(&mut self, yaml: &str) {
         self.value = Some(yaml.to_owned());
     }

@@ -1,0 +1,53 @@
+//! From Stainless's `stainless.yml` and the document's `x-stainless-*` annotations.
+
+mod attributes;
+mod config;
+mod notes;
+mod pagination;
+mod provider;
+mod resources;
+
+pub(crate) use config::Config;
+
+use super::{Draft, Origin};
+use crate::diagnostic::{Code, Diagnostic};
+use crate::report::Analysis;
+
+impl Config<'_> {
+    /// The least mapping: the provider's name.
+    pub(crate) fn start(&self) -> Draft {
+        let mut draft = Draft::start(Origin::Inference);
+        if let Some(name) = provider::name(&self.root) {
+            draft.root.entry("provider").entry("name").text(&name);
+        }
+        draft
+    }
+
+    /// `analysis` is that of the draft so far. The result is for [`Self::add_attributes`].
+    pub(crate) fn add_resources(
+        &self,
+        draft: &mut Draft,
+        analysis: &Analysis,
+    ) -> Result<resources::Stated, Box<Diagnostic>> {
+        let mut notes = notes::Notes::default();
+        provider::import(&mut draft.root, &self.root, analysis, &mut notes);
+        let stated = resources::import(&mut draft.root, self, analysis, &mut notes);
+        notes.finish(draft, &analysis.api.sources);
+        stated.ok_or_else(|| {
+            let message = "the Stainless configuration yields no resource or data source";
+            let help = "check that its endpoints are in the document, and set `terraform: true` on a resource with a `create`, `retrieve` or `list` method";
+            Box::new(Diagnostic::error(Code::NothingToGenerate, message).at(&self.root.at.child("resources"), "").help(help))
+        })
+    }
+
+    /// `analysis` is that of the draft with its resources, whose attributes are known only then.
+    pub(crate) fn add_attributes(
+        &self,
+        draft: &mut Draft,
+        stated: &resources::Stated,
+        analysis: &Analysis,
+    ) {
+        resources::skip_unstated(&mut draft.root, stated, analysis);
+        attributes::import(draft, analysis, self.root.at.file);
+    }
+}
